@@ -23,16 +23,16 @@ fi
 mkdir -p "$state_dir/logs"
 
 [ "$dist/built" -ot "$state_dir/dev.pid" ] || stop_dev "the program is new: starting server, agent and edge again"
-if ! dev_pid >/dev/null; then
+if ! pid=$(dev_pid); then
   say "starting server, agent and edge (logs in $state_dir/logs)"
   setsid nohup ./vt dev --data-dir "$state_dir" --run-dir "$run_dir" --kernel-bundle "$(readlink -f $bundle_link)" \
     --http-port "$http_port" --grpc-port "$grpc_port" --servers "$servers" --driver "$driver" >> "$state_dir/logs/dev.log" 2>&1 < /dev/null &
-  echo $! > "$state_dir/dev.pid"
-  # The child is this shell until it has executed the program.
-  await 10 dev_pid > /dev/null || die "vt dev did not start; see $state_dir/logs/dev.log"
+  pid=$!
+  echo "$pid" > "$state_dir/dev.pid"
 fi
 node_ready() { prints '"health": "online"' vt_dev nodes list --json; }
-started() { dev_pid >/dev/null || die "vt dev ended; see $state_dir/logs/dev.log"; node_ready; }
+# Not by dev_pid: a process has no command line while it executes the next program, and this one does so five times.
+started() { kill -0 "$pid" 2>/dev/null || die "vt dev ended; see $state_dir/logs/dev.log"; node_ready; }
 limit=$((600 * servers))
 await "$limit" started || die "the node did not come online in $limit s; see $state_dir/logs"
 
