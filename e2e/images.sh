@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Images as people have them (nginx, Redis, a JVM, PostgreSQL, of Debian's packages), pushed with skopeo and deployed to real VMs on two nodes.
 # PostgreSQL keeps every transaction it acknowledged while its node's agent is killed, its volume snapshotted, backed up, and restored on
-# the other node. And a disk as Debian publishes them for clouds, which a VM boots by UEFI, and whose cloud-init sets up its networks. Needs root, a mirror of Debian and a built program (./dev build).
+# the other node, moved back, and adopted from a node that is lost.
+# And a disk as Debian publishes them for clouds, which a VM boots by UEFI, and whose cloud-init sets up its networks. Needs root, a mirror of Debian and a built program (./dev build).
 # e2e/images.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
@@ -21,7 +22,7 @@ password='correct horse battery staple'
 export PGPASSWORD=$password PGCONNECT_TIMEOUT=10
 sql() { on 1 psql -h fd99::2 -U postgres -d postgres -X -q -At -v ON_ERROR_STOP=1 -c "$1"; }
 
-all_steps() { printf '%s\n' up push serve database agent_killed backup restore disk; }
+all_steps() { printf '%s\n' up push serve database agent_killed backup restore move disk adopt; }
 
 step_up() {
   cluster_up
@@ -165,6 +166,51 @@ step_restore() {
   [ "$(comm -13 "$home/source" "$home/restored" | wc -l)" = 0 ] || fail "the restored database has rows that the source had not"
   [ "$(sql 'SELECT count(*) FROM (SELECT 1 FROM ledger GROUP BY client HAVING count(*) <> max(n)) gaps')" = 0 ] || fail "transactions are missing in between"
   say "   source $(wc -l <"$home/source") rows, restored $(wc -l <"$home/restored")"
+}
+
+# Storage.md §7: off a node that drains, under load until the process is told to stop, and the server is killed half-way.
+# What was acknowledged is on the other node.
+step_move() {
+  local from to running move old
+  from=$(node_of_db)
+  to=$((5 - from))
+  old=$(volume_of_db .id)
+  load 20 600 &
+  running=$!
+  expect_exit 0 operator nodes drain "node-$from" --yes
+  expect_exit 0 operator volumes move postgres-prod-data --to "node-$to" --org dev --yes
+  move=$(sed -nE 's/^ +move +(mov_[0-9a-z]+)$/\1/p' "$work/out")
+  expect_within 300 prints '"step": "(saving|restoring)"' operator moves describe "$move" --org dev --json
+  stop_role KILL server
+  start_server
+  expect_within 120 serves
+  expect_exit 0 operator wait move "$move" --org dev --for succeeded --wait-timeout 15m
+  ! wait $running || fail "the load went on while the database moved"
+  expect_within 60 sql 'SELECT 1'
+  [ "$(node_of_db)" = "$to" ] || fail "the database is not on node $to"
+  [ "$(volume_of_db .id)" != "$old" ] || fail "the volume was not replaced"
+  none_lost 20
+  expect_exit 0 operator nodes activate "node-$from" --yes
+}
+volume_of_db() { operator volumes list --org dev --json | jq -er ".items[] | select(.name == \"postgres-prod-data\") | $1"; }
+
+# Storage.md §8, disks intact: a node is gone, and its disk is in the other one.
+step_adopt() {
+  local from to volume
+  from=$(node_of_db)
+  to=$((5 - from))
+  volume=$(volume_of_db .id)
+  load 30 15
+  stop_role KILL "agent-$from"
+  stop_vms "$from"
+  cp --sparse=always "$home/agent-$from/volumes/devices/$volume.raw" "$home/agent-$to/volumes/devices/"
+  expect_exit 5 operator volumes adopt postgres-prod-data --node "node-$to" --org dev
+  expect_text "$work/err" 'may still use it'
+  expect_within 180 operator nodes delete "node-$from" --force --yes
+  expect_exit 0 operator volumes adopt postgres-prod-data --node "node-$to" --org dev
+  expect_within 180 sql 'SELECT 1'
+  [ "$(node_of_db)" = "$to" ] || fail "the database is not on node $to"
+  none_lost 30
 }
 
 # ADR 103. Without KVM each of its starts takes minutes.

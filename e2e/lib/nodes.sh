@@ -21,8 +21,7 @@ nodes_end() {
   if [ "${VT_E2E_KEEP:-no}" = no ]; then
     for role in "$home"/*.pid; do stop_role TERM "$(basename "$role" .pid)"; done
     for n in "${nodes[@]}"; do
-      [ ! -d "$home/agent-$n" ] || (as_node "$n" ./vt agent stop-vms --data-dir "$home/agent-$n" --run-dir "$run/$n" \
-        --kernel-bundle "$(readlink -f $bundle_link)" --overlay-device "vtw$tag$n") >>"$home/stop.log" 2>&1 || status=1
+      [ ! -d "$home/agent-$n" ] || stop_vms "$n" || status=1
     done
     hosts_down
     find /sys/fs/cgroup -depth -type d -path "*/vt-vms-vtw$tag*" -exec rmdir {} + || status=1
@@ -32,6 +31,12 @@ nodes_end() {
     say "kept: VT_E2E_HOME=$home VT_E2E_RUN=$run"
   fi
   exit $status
+}
+
+# stop_vms NUMBER: what a node runs, whose agent has ended.
+stop_vms() {
+  (as_node "$1" ./vt agent stop-vms --data-dir "$home/agent-$1" --run-dir "$run/$1" --kernel-bundle "$(readlink -f $bundle_link)" \
+    --overlay-device "vtw$tag$1") >>"$home/stop.log" 2>&1
 }
 
 # run_steps NAME [STEP...]: all steps in order, or the named ones.

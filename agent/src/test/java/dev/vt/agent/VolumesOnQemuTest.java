@@ -331,7 +331,7 @@ class VolumesOnQemuTest {
         // What it left in the store, a lock among it, is in nobody's way.
         job(backup("bak_2"));
         JobStatus second = server.awaitJob("bak_2", Duration.ofMinutes(4));
-        assertThat(second.getReasonCode()).isEmpty();
+        assertThat(second.getReasonCode()).as("%s", agent.log()).isEmpty();
         assertThat(second.getSizeBytes()).isEqualTo(GIB);
     }
 

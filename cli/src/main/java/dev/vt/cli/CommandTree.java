@@ -41,6 +41,7 @@ import dev.vt.cli.platform.RouteCommands;
 import dev.vt.cli.platform.SecretsCommands;
 import dev.vt.cli.platform.VolumeCommands;
 import dev.vt.cli.platform.VolumeJobCommands;
+import dev.vt.cli.platform.VolumeMoveCommands;
 import dev.vt.cli.resource.DeleteCommand;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.Kind;
@@ -252,7 +253,10 @@ final class CommandTree {
             group.addSubcommand("attach", make(new VolumeCommands.Attach()));
             group.addSubcommand("detach", make(new VolumeCommands.Detach()));
             group.addSubcommand("replace", make(new VolumeCommands.Replace()));
+            group.addSubcommand("move", make(new VolumeMoveCommands.Move()));
+            group.addSubcommand("adopt", make(new VolumeMoveCommands.Adopt()));
         });
+        resource(root, Kind.MOVE, group -> group.addSubcommand("cancel", make(new VolumeMoveCommands.CancelMove())));
         resource(root, Kind.SNAPSHOT, group -> {
             group.addSubcommand("create", make(new VolumeJobCommands.Snapshot()));
             group.addSubcommand("delete", about(make(new DeleteCommand(Kind.SNAPSHOT)), "delete a snapshot"));

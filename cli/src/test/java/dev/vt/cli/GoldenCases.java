@@ -63,6 +63,7 @@ final class GoldenCases {
         all.openings();
         all.volumes();
         all.volumeJobs();
+        all.moves();
         all.secrets();
         all.work();
         all.waiting();
@@ -619,6 +620,70 @@ final class GoldenCases {
                                 "attachment=" + ATTACHMENT))));
     }
 
+    private void moves() {
+        String volume = O + "/volumes/" + VOLUME;
+        Consumer<StubApi> one =
+                api -> api.on("GET " + O + "/volumes", page(Things.volume("in_use", Things.attachment())))
+                        .on("GET " + O + "/moves", page(Things.move("running", "saving")))
+                        .on("GET " + O + "/moves/" + Things.MOVE, Things.move("running", "saving"));
+        String to = " --to " + Things.NODE_2;
+        both(
+                "volumes-move",
+                "volumes move shop-prod-data --yes" + to,
+                one.andThen(api -> api.on(
+                        "POST " + volume + "/move",
+                        202,
+                        mutation(
+                                "volumes.move",
+                                "applied",
+                                Things.move("running", "copying"),
+                                NONE,
+                                "volume=" + VOLUME,
+                                "move=" + Things.MOVE))));
+        both("volumes-move-unconfirmed", "volumes move shop-prod-data" + to, one);
+        text(
+                "volumes-move-measured",
+                "volumes move shop-prod-data" + to,
+                api -> api.on(
+                        "GET " + O + "/volumes",
+                        page(Things.volume("in_use", Things.attachment())
+                                .replace(
+                                        "\"status_since\"",
+                                        "\"recovery\":{\"last_backup_id\":\"" + BACKUP
+                                                + "\",\"last_backup_at\":\"2030-01-02T03:04:05Z\",\"backup_seconds\":12,"
+                                                + "\"restore_seconds\":30},\"status_since\""))));
+        both(
+                "volumes-move-there",
+                "volumes move shop-prod-data --to " + Things.NODE,
+                one.andThen(api -> api.on(
+                        "POST " + volume + "/move",
+                        mutation("volumes.move", "unchanged", "null", NONE, "volume=" + VOLUME))));
+        both(
+                "volumes-adopt",
+                "volumes adopt shop-prod-data --node " + Things.NODE_2 + " --pool fast",
+                one.andThen(api -> api.on(
+                        "POST " + volume + "/adopt",
+                        mutation(
+                                "volumes.adopt",
+                                "applied",
+                                Things.volume("creating", Things.attachment()),
+                                NONE,
+                                "volume=" + VOLUME))));
+        both("moves-list", "moves list", one);
+        text("moves-describe", "moves describe " + Things.MOVE + " --events 0", one);
+        both(
+                "moves-cancel",
+                "moves cancel " + Things.MOVE,
+                one.andThen(api -> api.on(
+                        "POST " + O + "/moves/" + Things.MOVE + "/cancel",
+                        mutation(
+                                "moves.cancel",
+                                "applied",
+                                Things.move("cancelled", "saving"),
+                                NONE,
+                                "move=" + Things.MOVE))));
+    }
+
     private void vms() {
         String item = "/v1/vms/" + VM;
         String running = Things.vm("running");
@@ -879,7 +944,9 @@ final class GoldenCases {
                                 "backups.verify",
                                 "applied",
                                 Things.restore(),
-                                new String[] {change("create", "volume", "drill-01k9ejze95es8r65rzyjka7905", "created", false)},
+                                new String[] {
+                                    change("create", "volume", "drill-01k9ejze95es8r65rzyjka7905", "created", false)
+                                },
                                 "backup=" + BACKUP,
                                 "volume=" + VOLUME_2,
                                 "restore=" + RESTORE)));

@@ -22,6 +22,8 @@ final class Things {
     static final String NETWORK = "net_01k9ejze95es8r65rzyjka7921";
     static final String ROUTE = "rt_01k9ejze95es8r65rzyjka7941";
     static final String NODE = "node_01k9ejze95es8r65rzyjka7951";
+    static final String NODE_2 = "node_01k9ejze95es8r65rzyjka7952";
+    static final String MOVE = "mov_01k9ejze95es8r65rzyjka79m1";
     static final String VM = "vm_01k9ejze95es8r65rzyjka7952";
     static final String TEMPLATE = "tpl_01k9ejze95es8r65rzyjka7953";
     static final String OPERATION = "op_01k9ejze95es8r65rzyjka7954";
@@ -142,7 +144,7 @@ final class Things {
     static String attachment() {
         return "{\"id\":\"" + ATTACHMENT + "\"," + OWNERS + ",\"volume_id\":\"" + VOLUME
                 + "\",\"process_type\":\"db\",\"mount_path\":\"/var/lib/shop\",\"read_only\":false,"
-                + "\"managed_by\":\"manifest\",\"manifest_name\":\"data\"," + TIMES + "}";
+                + "\"managed_by\":\"manifest\",\"manifest_name\":\"data\",\"held\":false," + TIMES + "}";
     }
 
     /** @param attachment as JSON */
@@ -184,6 +186,13 @@ final class Things {
                 + "\"home_node_id\":\"" + NODE + "\",\"managed_by\":\"manifest\",\"manifest_name\":\"data\","
                 + "\"status\":\"" + status + "\",\"reason_code\":null,\"detail\":null,"
                 + "\"status_since\":\"2030-01-02T03:04:05Z\",\"attachment\":" + attachment + "," + TIMES + "}";
+    }
+
+    static String move(String status, String step) {
+        return "{\"id\":\"" + MOVE + "\"," + OWNERS + ",\"volume_id\":\"" + VOLUME + "\",\"new_volume_id\":null,"
+                + "\"source_node_id\":\"" + NODE + "\",\"target_node_id\":\"" + NODE_2 + "\",\"status\":\"" + status
+                + "\",\"step\":\"" + step + "\",\"step_since\":\"2030-01-02T03:04:05Z\",\"reason_code\":null,"
+                + "\"detail\":null,\"backup_id\":\"" + BACKUP + "\",\"restore_id\":null," + TIMES + "}";
     }
 
     private static final String JOB = ",\"reason_code\":null,\"detail\":null,\"size_bytes\":21474836480,";

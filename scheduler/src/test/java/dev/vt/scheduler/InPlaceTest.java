@@ -135,7 +135,11 @@ class InPlaceTest {
         assertThat(plan.gaps()).singleElement().extracting(Gap::reason).isEqualTo(Reasons.VOLUME_MOVING);
         world.movingVolumes.clear();
         world.volumeHomes.put("vol_1", "node_a");
-        assertThat(rendered(world.pass())).singleElement().asString().startsWith("allocate").contains("node_a");
+        assertThat(rendered(world.pass()))
+                .singleElement()
+                .asString()
+                .startsWith("allocate")
+                .contains("node_a");
     }
 
     /** Containers have no volumes (storage.md ST1), however much they are preferred. */

@@ -316,9 +316,8 @@ final class World {
 
     List<VolumeView> volumeViews() {
         List<VolumeView> views = new ArrayList<>();
-        volumeHomes.forEach(
-                (volume, home) -> views.add(new VolumeView(
-                        volume, home, !brokenVolumes.contains(volume), movingVolumes.contains(volume), null)));
+        volumeHomes.forEach((volume, home) -> views.add(
+                new VolumeView(volume, home, !brokenVolumes.contains(volume), movingVolumes.contains(volume), null)));
         return views;
     }
 

@@ -59,7 +59,7 @@ final class VolumeActor {
     private final AtomicReference<VolumeRecord> record;
     private final VolumeJobs jobs;
     private boolean named = true;
-    /** A making or freeing that failed is tried again then, or when a plan comes; MAX: none has. */
+    /** A making, finding or freeing that failed is tried again then, or when a plan comes; MAX: none has. */
     private Instant retryAt = Instant.MAX;
 
     private Duration retryDelay = FIRST_RETRY;
@@ -184,13 +184,19 @@ final class VolumeActor {
         if (!there && known.planned().desired() == Desired.CREATE && !known.wasThere() && mayTry()) {
             return create(pool);
         }
+        if (!known.wasThere() && known.planned().desired() == Desired.PRESENT && !(there && isTheVolume(pool))) {
+            if (mayTry()) {
+                // Whoever brings it may not be done.
+                tryLater();
+            }
+            return there
+                    ? becomeError("fs_mismatch", "the device here is another volume's, or is cut short")
+                    : becomeError("not_on_node", "");
+        }
         if (!there
                 && (known.planned().desired() == Desired.PRESENT
                         || known.planned().desired() == Desired.CREATE && known.wasThere())) {
             return becomeError("not_on_node", "");
-        }
-        if (there && !known.wasThere() && known.planned().desired() == Desired.PRESENT && !isTheVolume(pool)) {
-            return becomeError("fs_mismatch", "the device here is another volume's, or is cut short");
         }
         if (there
                 && !jobs.isFilling()
@@ -337,7 +343,7 @@ final class VolumeActor {
         if (!ours || pool.device(known.id()).isEmpty()) {
             throw new AttachRefused("not_on_node");
         }
-        if (!known.planned().fsUuid().equals(mount.fsUuid())) {
+        if (!known.planned().fsUuid().equals(mount.fsUuid()) || known.reason().equals("fs_mismatch")) {
             throw new AttachRefused("fs_mismatch");
         }
         String holder = known.holder();

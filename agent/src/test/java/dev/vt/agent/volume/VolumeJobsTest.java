@@ -111,7 +111,6 @@ class VolumeJobsTest {
             assertThat(server.awaitVolume(B, "error", PATIENCE).getReasonCode()).isEqualTo("fs_mismatch");
             copy.setLength(SIZE);
         }
-        brought(B, UUID);
         assertThat(server.awaitVolume(B, "available", PATIENCE).getSizeBytes()).isEqualTo(SIZE);
     }
 

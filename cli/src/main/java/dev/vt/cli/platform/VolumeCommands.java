@@ -23,12 +23,19 @@ import picocli.CommandLine.Parameters;
 public final class VolumeCommands {
     private VolumeCommands() {}
 
-    private static Doc find(Session session, String nameOrId) {
+    static Doc find(Session session, String nameOrId) {
         return DescribeCommand.find(session, Kind.VOLUME, nameOrId);
     }
 
-    private static String path(Session session, Doc volume) {
+    static String path(Session session, Doc volume) {
         return session.target().orgPath() + "/volumes/" + volume.str("id");
+    }
+
+    /** Names of nodes are for operators; ids are for everybody. */
+    static String node(Session session, String nameOrId) {
+        return nameOrId.startsWith("node_")
+                ? nameOrId
+                : DescribeCommand.find(session, Kind.NODE, nameOrId).str("id");
     }
 
     /** {@code 20Gi} or {@code 1536Mi} in bytes. */
@@ -43,12 +50,12 @@ public final class VolumeCommands {
         }
     }
 
-    private static int done(Session session, String sentence, Doc answer, Receipt.Next... next) {
+    static int done(Session session, String sentence, Doc answer, Receipt.Next... next) {
         new Receipt(sentence, session.target().label(), answer, session.idempotencyKey(), List.of(next)).print(session);
         return 0;
     }
 
-    private static Receipt.Next describe(String volume) {
+    static Receipt.Next describe(String volume) {
         return new Receipt.Next("describe", "vt volumes describe " + volume);
     }
 

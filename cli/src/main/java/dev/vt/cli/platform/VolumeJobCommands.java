@@ -113,11 +113,7 @@ public final class VolumeJobCommands {
                 body.put("new_volume_name", name);
             }
             if (node != null) {
-                // Names of nodes are for operators; ids are for everybody.
-                boolean named = !node.startsWith("node_");
-                body.put(
-                        "target_node_id",
-                        named ? DescribeCommand.find(session, Kind.NODE, node).str("id") : node);
+                body.put("target_node_id", VolumeCommands.node(session, node));
             }
             Doc answer = session.change(
                     "POST", Kind.RESTORE.collection().apply(session.target()), body, "restoring backup " + backup);

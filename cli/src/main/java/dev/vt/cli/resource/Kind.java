@@ -269,6 +269,17 @@ public record Kind(
                     Column.time("CREATED", "created_at"))
             .about("Restores: backups made into new volumes")
             .called(doc -> List.of());
+    public static final Kind MOVE = inOrg(
+                    "move",
+                    Column.of("ID", "id"),
+                    Column.of("STATUS", "status"),
+                    Column.of("STEP", "step"),
+                    Column.of("REASON", "reason_code"),
+                    Column.of("VOLUME", "volume_id"),
+                    Column.of("TO", "target_node_id"),
+                    Column.time("CREATED", "created_at"))
+            .about("Moves: volumes on their way to another node")
+            .called(doc -> List.of());
     public static final Kind EXEC_SESSION = inOrg(
                     "exec-session",
                     Column.of("ID", "id"),
@@ -431,6 +442,7 @@ public record Kind(
             SNAPSHOT,
             BACKUP,
             RESTORE,
+            MOVE,
             EXEC_SESSION,
             NODE,
             VM,

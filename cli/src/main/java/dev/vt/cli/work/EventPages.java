@@ -31,6 +31,7 @@ public final class EventPages {
             Map.entry("snap", "snapshot"),
             Map.entry("bak", "backup"),
             Map.entry("rst", "restore"),
+            Map.entry("mov", "volume_move"),
             Map.entry("inst", "instance"),
             Map.entry("exec", "exec_session"),
             Map.entry("node", "node"),

@@ -120,13 +120,8 @@ final class SnapshotReader {
                     .list();
         }
         return Volumes.attached(handle).stream()
-                .map(volume ->
-                        new VolumeView(
-                        volume.id(),
-                        volume.homeNodeId(),
-                        volume.usable(),
-                        volume.moving(),
-                        holders.get(volume.id())))
+                .map(volume -> new VolumeView(
+                        volume.id(), volume.homeNodeId(), volume.usable(), volume.moving(), holders.get(volume.id())))
                 .toList();
     }
 

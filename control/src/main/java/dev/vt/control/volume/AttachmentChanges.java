@@ -89,7 +89,6 @@ final class AttachmentChanges {
         List<AttachmentDecider.Neighbour> others = now.neighbours().stream()
                 .filter(each -> !each.volumeId().equals(was.volumeId()))
                 .toList();
-        return attach(
-                draft, writer, env, was.to(next.id()), next, new ProcessFacts(true, now.replicas(), others));
+        return attach(draft, writer, env, was.to(next.id()), next, new ProcessFacts(true, now.replicas(), others));
     }
 }

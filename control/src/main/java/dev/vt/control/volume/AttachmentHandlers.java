@@ -44,8 +44,7 @@ final class AttachmentHandlers {
     private final Volumes volumes;
     private final AttachmentChanges changes;
 
-    AttachmentHandlers(
-            Mutations mutations, StateReader state, Envs envs, Volumes volumes, AttachmentChanges changes) {
+    AttachmentHandlers(Mutations mutations, StateReader state, Envs envs, Volumes volumes, AttachmentChanges changes) {
         this.mutations = mutations;
         this.state = state;
         this.envs = envs;

@@ -5,11 +5,16 @@ import dev.vt.control.env.Envs;
 import dev.vt.control.feature.Draft;
 import dev.vt.control.http.OrgScope;
 import dev.vt.control.http.Refusals;
+import dev.vt.control.quota.Dimension;
+import dev.vt.control.quota.Quotas;
 import dev.vt.control.volume.HomeNodePlanner.Wanted;
+import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -36,12 +41,17 @@ public final class Handover {
     public Optional<Problem> problem(Volume volume, String nodeId) {
         Attachment attachment = volume.attachment();
         long size = volume.definition().sizeBytes();
+        if (attachment == null && isUsed(volume)) {
+            return Optional.of(
+                    Problem.of(ErrorCode.VOLUME_IN_USE, "the instance that had the volume may still write to it")
+                            .withHint("wait until it has stopped: vt instances list"));
+        }
         if (attachment == null) {
             return volume.definition().manifestName() == null
                     ? noRoom(new Wanted(size, nodeId, List.of(), 0, List.of()))
-                    : Optional.of(Problem.of(
-                                    ErrorCode.INVALID_STATE, "a manifest's volume moves while its process has it")
-                            .withHint("vt deploy, with the volume in the manifest"));
+                    : Optional.of(
+                            Problem.of(ErrorCode.INVALID_STATE, "a manifest's volume moves while its process has it")
+                                    .withHint("vt deploy, with the volume in the manifest"));
         }
         String process = attachment.definition().processType();
         String envId = Objects.requireNonNull(attachment.row().envId());
@@ -55,6 +65,26 @@ public final class Handover {
                     .withHint("stop it and restore each to the other node: vt restores create --node"));
         }
         return noRoom(wanted.of(env(volume, envId), process, size, nodeId));
+    }
+
+    /**
+     * Asks for what the end will need, before a process is stopped for it: quota for the copy. And a volume without an attachment gets none
+     * until {@code by} gives up its claims, for what was written then would not be in the copy.
+     */
+    public void begin(Draft draft, Volume volume, AggregateKey by) {
+        draft.require(Quotas.more(
+                Objects.requireNonNull(volume.row().orgId()),
+                Map.of(
+                        Dimension.MAX_VOLUMES,
+                        1L,
+                        Dimension.MAX_TOTAL_VOLUME_BYTES,
+                        volume.definition().sizeBytes())));
+        if (volume.attachment() == null) {
+            draft.require(
+                    new Precondition.Claim(VolumeWriter.VOLUME_SCOPE, volume.id(), by),
+                    ErrorCode.VOLUME_IN_USE,
+                    VolumeWriter.TAKEN);
+        }
     }
 
     private Optional<Problem> noRoom(Wanted place) {

@@ -66,10 +66,11 @@ final class VolumeDecider {
                 && (NODE_DELETED.equals(live.reasonCode()) || NOT_ON_NODE.equals(live.reasonCode()));
         return away
                 ? Decision.accept(new VolumeEvent.Adopted(nodeId, pool))
-                : Decision.refuse(
-                        Problem.of(ErrorCode.INVALID_STATE, "the volume's node " + volume.homeNodeId() + " may still use it")
-                                .withHint("if that node is gone for good: vt nodes delete " + volume.homeNodeId()
-                                        + " --force; to move a volume: vt volumes move"));
+                : Decision.refuse(Problem.of(
+                                ErrorCode.INVALID_STATE,
+                                "the volume's node " + volume.homeNodeId() + " may still use it")
+                        .withHint("if that node is gone for good: vt nodes delete " + volume.homeNodeId()
+                                + " --force; to move a volume: vt volumes move"));
     }
 
     /** What somebody has stays attached: a restored volume can take its place. */

@@ -35,7 +35,16 @@ public record VolumeDefinition(
 
     VolumeDefinition at(String nodeId, String newPool) {
         return new VolumeDefinition(
-                name, sizeBytes, filesystem, fsUuid, newPool, backupEnabled, nodeId, restoreId, managedBy, manifestName);
+                name,
+                sizeBytes,
+                filesystem,
+                fsUuid,
+                newPool,
+                backupEnabled,
+                nodeId,
+                restoreId,
+                managedBy,
+                manifestName);
     }
 
     VolumeDefinition with(String newName, boolean backup, long size) {

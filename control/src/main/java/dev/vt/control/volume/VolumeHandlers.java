@@ -268,7 +268,10 @@ final class VolumeHandlers {
     /** Storage.md §8: its disk was brought to another node, whose agent looks whether it is the right one. */
     private Reply adopt(Call call) {
         Place body = call.body(Place.class);
-        new Checks().id("/node_id", body.nodeId(), "node").text("/pool", body.pool(), 64).done();
+        new Checks()
+                .id("/node_id", body.nodeId(), "node")
+                .text("/pool", body.pool(), 64)
+                .done();
         String nodeId = Objects.requireNonNull(body.nodeId());
         return mutations.run(
                 call,

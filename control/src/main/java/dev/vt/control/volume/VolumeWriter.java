@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class VolumeWriter {
     private static final String NAME_SCOPE = "volume_name:";
     private static final String PATH_SCOPE = "attachment_path";
-    private static final String VOLUME_SCOPE = "attachment_volume";
+    static final String VOLUME_SCOPE = "attachment_volume";
     private static final String HOME_SCOPE = "process_volume_home";
+    static final String TAKEN = "the volume moves to another node, or was attached meanwhile";
 
     private final Volumes volumes;
     private final Draft draft;
@@ -157,7 +158,7 @@ final class VolumeWriter {
             claims.add(() -> draft.require(
                             new Precondition.Claim(VOLUME_SCOPE, volume.id(), volume.key()),
                             ErrorCode.VOLUME_IN_USE,
-                            "the volume was attached meanwhile")
+                            TAKEN)
                     .require(new Precondition.Release(VOLUME_SCOPE, volume.id(), volume.key())));
         }
         return changed;
@@ -213,7 +214,7 @@ final class VolumeWriter {
             claims.add(() -> draft.require(
                             new Precondition.Claim(VOLUME_SCOPE, wanted.volumeId(), key),
                             ErrorCode.VOLUME_IN_USE,
-                            "the volume was attached meanwhile")
+                            TAKEN)
                     .require(
                             new Precondition.Claim(PATH_SCOPE, process + wanted.mountPath(), key),
                             ErrorCode.CONCURRENT_UPDATE,

@@ -283,14 +283,15 @@ public final class Volumes {
                 .flatMap(node -> node.pools().stream())
                 .filter(pool -> pool.name().equals(volume.definition().pool()))
                 .anyMatch(pool -> HomeNodePlanner.isLow(pool, limits()));
-        return new Condition(home.map(HomeNodePlanner.Candidate::acceptsWork).orElse(false), low);
+        return new Condition(onlineHomes().contains(volume.definition().homeNodeId()), low);
     }
 
-    /** Nodes that can be asked for work on their volumes. */
+    /** Nodes that can be asked for work on the volumes that they have. One that drains or is degraded takes no new ones, and needs backups most. */
     public Set<String> onlineHomes() {
-        return candidates().stream()
-                .filter(HomeNodePlanner.Candidate::acceptsWork)
-                .map(HomeNodePlanner.Candidate::nodeId)
+        return state.read(Nodes::all).stream()
+                .filter(node ->
+                        node.state() != NodeState.Admission.REVOKED && node.health() != NodeState.Health.OFFLINE)
+                .map(Node::id)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
@@ -363,6 +364,10 @@ public final class Volumes {
     }
 
     private void free(Draft draft, Volume volume, String restoreId) {
+        if (volume.attachment() != null) {
+            // Who took it deletes it: a refusal here would keep the restore from ending.
+            return;
+        }
         VolumeWriter writer = new VolumeWriter(
                 this, draft, Objects.requireNonNull(volume.row().orgId()), restoreId);
         writer.delete(volume, true);

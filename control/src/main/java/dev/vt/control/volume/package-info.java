@@ -8,7 +8,8 @@
  *                                      └──Undelete──┘
  * </pre>
  *
- * <p>Its home is chosen once ({@link HomeNodePlanner}) and kept for life; the row of {@code pool_usage} by which it was chosen is a
+ * <p>Its home is chosen once ({@link HomeNodePlanner}) and kept, unless that node is lost and another adopts its disk;
+ * the row of {@code pool_usage} by which it was chosen is a
  * precondition, so two creations cannot overfill a pool (ST3). A deleted volume keeps its bytes, its pool's room and its org's
  * quota until the hold is over and the node has freed it (ST8, K17).
  *

@@ -26,8 +26,7 @@ sealed interface MoveEvent {
             MoveStep step,
             @Nullable String backupId,
             @Nullable String restoreId,
-            @Nullable String newVolumeId)
-            implements MoveEvent {
+            @Nullable String newVolumeId) implements MoveEvent {
         static Advanced to(MoveStep step) {
             return new Advanced(step, null, null, null);
         }

@@ -104,9 +104,9 @@ final class MoveHandlers {
                         return;
                     }
                     if (move.step() == MoveStep.STARTING) {
-                        draft.refuse(Problem.of(
-                                        ErrorCode.INVALID_STATE, "the new volume is in the old one's place already")
-                                .withHint("to go back, move it again"));
+                        draft.refuse(
+                                Problem.of(ErrorCode.INVALID_STATE, "the new volume is in the old one's place already")
+                                        .withHint("to go back, move it again"));
                         return;
                     }
                     moves.end(draft, move, MoveStatus.CANCELLED, "cancelled", null);

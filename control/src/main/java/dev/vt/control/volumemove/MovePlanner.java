@@ -18,7 +18,14 @@ final class MovePlanner {
      * @param job the backup or restore of this step
      * @param ready the process runs with the new volume, or is not to run
      */
-    record Facts(boolean asItWas, boolean used, VolumeJobs.Outcome job, boolean ready, Duration inStep) {}
+    record Facts(
+            boolean asItWas,
+            boolean used,
+            VolumeJobs.Outcome job,
+            boolean ready,
+            Duration inStep,
+            boolean sourceOnline,
+            boolean targetOnline) {}
 
     sealed interface Next {
         enum Act implements Next {
@@ -41,6 +48,12 @@ final class MovePlanner {
     static Next next(MoveStep step, boolean attached, Facts facts) {
         if (step != MoveStep.STARTING && !facts.asItWas()) {
             return new Next.Fail("volume_changed", "the volume was deleted, attached or detached meanwhile");
+        }
+        if (step != MoveStep.STARTING && !facts.targetOnline()) {
+            return new Next.Fail("node_offline", "the node that the volume was to go to is offline");
+        }
+        if (step.compareTo(MoveStep.RESTORING) < 0 && !facts.sourceOnline()) {
+            return new Next.Fail("node_offline", "the node that has the volume is offline");
         }
         return switch (step) {
             // What nobody writes to needs no second backup.

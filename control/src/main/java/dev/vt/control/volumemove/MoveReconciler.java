@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Takes each move a step further when it may. What is refused now is tried again. Runs on its reconciler thread only. */
+/** Takes each move a step further when it may. Runs on its reconciler thread only. */
 final class MoveReconciler implements Reconciler {
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final Set<String> NEWS =
-            Set.of("backup.status_changed", "restore.status_changed", "instance.status_changed");
+            Set.of("backup.status_changed", "restore.status_changed", "instance.status_changed", "node.state_changed");
 
     private final Moves moves;
     private final SystemMutations system;
@@ -44,7 +44,7 @@ final class MoveReconciler implements Reconciler {
         List<String> problems = new ArrayList<>();
         int changed = 0;
         for (String id : running) {
-            switch (system.asSystem("storage", draft -> moves.advance(draft, id))) {
+            switch (advance(id)) {
                 case SystemMutations.Outcome.Applied applied -> changed++;
                 case SystemMutations.Outcome.Unchanged unchanged -> {}
                 case SystemMutations.Outcome.Refused(Problem problem) ->
@@ -52,5 +52,14 @@ final class MoveReconciler implements Reconciler {
             }
         }
         return new ReconcileReport(running.size(), changed, problems);
+    }
+
+    /** A refusal that does not pass by itself ends the move: its process is down for as long as it waits. */
+    private SystemMutations.Outcome advance(String id) {
+        SystemMutations.Outcome outcome = system.asSystem("storage", draft -> moves.advance(draft, id));
+        return outcome instanceof SystemMutations.Outcome.Refused(Problem problem)
+                        && !problem.code().retryable()
+                ? system.asSystem("storage", draft -> moves.fail(draft, id, problem))
+                : outcome;
     }
 }

@@ -16,11 +16,13 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Moves, and each of their steps as one draft. Thread-safe. */
@@ -67,7 +69,7 @@ final class Moves {
 
     /** Begins with a backup, while the process runs on; false if the draft is refused. */
     boolean begin(Draft draft, Volume volume, String id, String targetNodeId) {
-        Optional<dev.vt.kernel.Problem> problem = handover.problem(volume, targetNodeId);
+        Optional<Problem> problem = handover.problem(volume, targetNodeId);
         if (problem.isPresent()) {
             draft.refuse(problem.get());
             return false;
@@ -82,6 +84,7 @@ final class Moves {
                         new Precondition.Claim(MOVING, volume.id(), key),
                         ErrorCode.INVALID_STATE,
                         "the volume moves already: vt moves list");
+        handover.begin(draft, volume, key);
         Attachment attachment = volume.attachment();
         append(
                 draft,
@@ -114,16 +117,25 @@ final class Moves {
         }
     }
 
+    /** Ends one whose next step was refused. */
+    void fail(Draft draft, String id, Problem why) {
+        find(id).filter(Move::running)
+                .ifPresent(
+                        move -> end(draft, move, MoveStatus.FAILED, why.code().code(), why.detail()));
+    }
+
     private Facts facts(Move move, Optional<Volume> volume) {
         String restoreId = move.restoreId();
-        VolumeJobs.Outcome job =
-                jobs.outcome(restoreId == null ? move.created().backupId() : restoreId);
+        VolumeJobs.Outcome job = jobs.outcome(restoreId == null ? move.created().backupId() : restoreId);
+        Set<String> online = volumes.onlineHomes();
         return new Facts(
                 volume.filter(found -> isAsItWas(move, found)).isPresent(),
                 volume.map(handover::isUsed).orElse(false),
                 job,
                 move.step() == MoveStep.STARTING && isReady(move),
-                Duration.between(move.stepSince(), clock.instant()));
+                Duration.between(move.stepSince(), clock.instant()),
+                online.contains(move.created().sourceNodeId()),
+                online.contains(move.created().targetNodeId()));
     }
 
     private static boolean isAsItWas(Move move, Volume volume) {
@@ -180,8 +192,9 @@ final class Moves {
                 append(draft, move, MoveEvent.Advanced.to(MoveStep.STARTING));
             }
             case FINISH -> {
-                handover.retire(draft, volume);
+                // In this order: deleting takes a claim that the move may have.
                 ended(draft, move, new MoveEvent.Ended(MoveStatus.SUCCEEDED, null, null));
+                handover.retire(draft, volume);
             }
         }
     }
@@ -189,7 +202,8 @@ final class Moves {
     /** Of the volume that is not in its place yet, or no more. */
     private static String name(Volume volume, String what, Move move) {
         String id = move.id();
-        return volume.name().replaceFirst("^(.{1,50}).*$", "$1") + "-" + what + "-" + id.substring(id.length() - 4);
+        return volume.name().substring(0, Math.min(50, volume.name().length())) + "-" + what + "-"
+                + id.substring(id.length() - 4);
     }
 
     /** Before the new volume is in place the old one goes on as if nothing had been. */

@@ -338,8 +338,18 @@ class RightsMatrixTest {
         out.put("network_policy_id", policy);
         append(owner, "instance", instance, "instance.allocated", allocated(out.get("release_id")));
         for (Map.Entry<String, String> each : Map.of(
-                        "volume", "vol", "attachment", "att", "snapshot", "snap", "backup", "bak", "restore", "rst",
-                        "volume_move", "mov")
+                        "volume",
+                        "vol",
+                        "attachment",
+                        "att",
+                        "snapshot",
+                        "snap",
+                        "backup",
+                        "bak",
+                        "restore",
+                        "rst",
+                        "volume_move",
+                        "mov")
                 .entrySet()) {
             String id = each.getValue() + "_" + "1".repeat(26);
             append(owner, each.getKey(), id, each.getKey() + ".created", created(each.getKey()));

@@ -2,9 +2,6 @@ package dev.vt.control.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.eventlog.Owner;
-import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.Catalogue;
 import dev.vt.control.ControlPlane;
@@ -17,6 +14,9 @@ import dev.vt.control.feature.SystemMutations;
 import dev.vt.control.http.OrgScope;
 import dev.vt.control.key.MasterKeyFile;
 import dev.vt.control.registry.PullTokens;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.ProjectionSet;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Ids;
@@ -345,8 +345,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
     public void nodeIsOffline(String nodeId) {
         ObjectNode offline = Json.object().put("state", "active").put("health", "offline");
         offline.putObject("signals");
-        NewEvent event =
-                new NewEvent(new AggregateKey("node", nodeId), "node.state_changed", Owner.NONE, offline);
+        NewEvent event = new NewEvent(new AggregateKey("node", nodeId), "node.state_changed", Owner.NONE, offline);
         assertThat(control().system().asSystem("test", draft -> draft.append(event)))
                 .isInstanceOf(SystemMutations.Outcome.Applied.class);
     }

@@ -13,7 +13,9 @@ import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
+import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +50,10 @@ class MoveHandlersTest {
         from = active("one");
         ObjectNode document = Json.object();
         document.putObject("document").putObject("backup").putArray("stores").add("main=dir:/srv/vt-backups");
-        assertThat(server.operator().ifMatch(0).put("/v1/cluster/config", document).status())
+        assertThat(server.operator()
+                        .ifMatch(0)
+                        .put("/v1/cluster/config", document)
+                        .status())
                 .isEqualTo(200);
         shop.deployed("one", MANIFEST);
         await("running", () -> from.running().size() == 1);
@@ -82,6 +87,45 @@ class MoveHandlersTest {
         return get("/volumes?name=shop-prod-data").at("/items/0");
     }
 
+    private JsonNode process() {
+        return shop.client().get(shop.env() + "/processes").json().at("/items/0");
+    }
+
+    private String blank(String name) {
+        ObjectNode body =
+                Json.object().put("name", name).put("size_bytes", 2L << 30).put("backup_enabled", false);
+        admit(to, "disable");
+        String id = shop.client().post(shop.org() + "/volumes", body).id();
+        admit(to, "activate");
+        await("made", () -> get("/volumes/" + id).path("status").asText().equals("available"));
+        return id;
+    }
+
+    private TestReply attach(String volumeId) {
+        ObjectNode body = Json.object()
+                .put("volume_id", volumeId)
+                .put("process_type", "db")
+                .put("mount_path", "/more");
+        return shop.client().post(shop.env() + "/attachments", body);
+    }
+
+    private void admit(TestNode node, String verb) {
+        assertThat(server.operator()
+                        .post("/v1/nodes/" + node.id() + "/" + verb, Json.object())
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private void allowOneVolume() {
+        ObjectNode body = Json.object();
+        body.putObject("limits").put("max_volumes", 1);
+        assertThat(server.operator()
+                        .ifMatch(0)
+                        .put(shop.org() + "/quotas", body)
+                        .status())
+                .isEqualTo(200);
+    }
+
     private TestReply move(String volumeId) {
         return shop.client()
                 .post(
@@ -111,7 +155,7 @@ class MoveHandlersTest {
         await("ended", () -> !Objects.equals(job(node, kind), job));
     }
 
-    private static VolumeJob job(TestNode node, VolumeJob.Kind kind) {
+    private static @Nullable VolumeJob job(TestNode node, VolumeJob.Kind kind) {
         return Objects.requireNonNull(node.plan()).jobs().stream()
                 .filter(each -> each.kind() == kind)
                 .findFirst()
@@ -132,12 +176,11 @@ class MoveHandlersTest {
         assertThat(from.running()).as("it runs during the first backup").hasSize(1);
         backUp(from);
         await("stopped", () -> from.running().isEmpty());
-        JsonNode process = shop.client().get(shop.env() + "/processes").json().at("/items/0");
-        assertThat(process.path("wanted").asInt()).isEqualTo(1);
-        assertThat(process.path("reason_code").asText()).isEqualTo("volume_moving");
+        await("said why", () -> process().path("reason_code").asText().equals("volume_moving"));
+        assertThat(process().path("wanted").asInt()).isEqualTo(1);
         assertThat(move(old).code()).as("once at a time").isIn("invalid_state", "snapshot_in_progress");
         backUp(from);
-        assertThat(step(begun.id())).isEqualTo("restoring");
+        await("restoring", () -> step(begun.id()).equals("restoring"));
         assertThat(from.running()).isEmpty();
         finish(to, VolumeJob.Kind.RESTORE, "succeeded");
 
@@ -153,7 +196,9 @@ class MoveHandlersTest {
                 .isEqualTo("deleting");
         assertThat(Objects.requireNonNull(from.plan()).volumes().getFirst().desired())
                 .isNotEqualTo(PlannedVolume.Desired.DELETED);
-        assertThat(move(now.path("id").asText()).receiptStatus()).as("it is there").isEqualTo("unchanged");
+        assertThat(move(now.path("id").asText()).receiptStatus())
+                .as("it is there")
+                .isEqualTo("unchanged");
         assertThat(shop.deployed("two", MANIFEST)).isNotEmpty();
         assertThat(get("/volumes").path("items")).as("the manifest knows it").hasSize(1);
     }
@@ -186,6 +231,96 @@ class MoveHandlersTest {
         await("no restore", () -> job(to, VolumeJob.Kind.RESTORE) == null);
         assertThat(get("/volumes").path("items")).hasSize(1);
         assertThat(shop.client().post(cancel, Json.object()).receiptStatus()).isEqualTo("unchanged");
+    }
+
+    /** That is what moves are for. */
+    @Test
+    void aVolumeLeavesANodeThatDrains() {
+        admit(from, "drain");
+        TestReply begun = move(volume().path("id").asText());
+        assertThat(begun.status()).as(begun.toString()).isEqualTo(202);
+        backUp(from);
+        backUp(from);
+        finish(to, VolumeJob.Kind.RESTORE, "succeeded");
+        await("succeeded", () -> step(begun.id()).startsWith("succeeded"));
+    }
+
+    @Test
+    void withoutQuotaForTheCopyNothingIsStopped() {
+        allowOneVolume();
+        assertThat(move(volume().path("id").asText()).code()).isEqualTo("quota_exceeded");
+    }
+
+    @Test
+    void aStepThatIsRefusedGivesTheProcessBack() {
+        String move = move(volume().path("id").asText()).id();
+        allowOneVolume();
+        backUp(from);
+        backUp(from);
+        await("failed", () -> step(move).equals("failed quota_exceeded"));
+        await("running again", () -> from.running().size() == 1);
+    }
+
+    @Test
+    void aTargetThatDiesGivesTheProcessBack() {
+        String move = move(volume().path("id").asText()).id();
+        backUp(from);
+        backUp(from);
+        await("restores", () -> job(to, VolumeJob.Kind.RESTORE) != null);
+        to.close();
+        server.nodeIsOffline(to.id());
+        await("failed", () -> step(move).equals("failed node_offline"));
+        await("running again", () -> from.running().size() == 1);
+    }
+
+    /** What a process wrote to it would not be in the copy. */
+    @Test
+    void nobodyAttachesAVolumeThatMoves() {
+        String id = blank("spare");
+        String move = move(id).id();
+        assertThat(attach(id).code()).isEqualTo("volume_in_use");
+        backUp(from);
+        finish(to, VolumeJob.Kind.RESTORE, "succeeded");
+        await("succeeded", () -> step(move).startsWith("succeeded"));
+        assertThat(get("/volumes?name=spare").at("/items/0/home_node_id").asText())
+                .isEqualTo(to.id());
+    }
+
+    @Test
+    void aCopyThatSomebodyTookIsLeftToThem() {
+        String attachment = volume().at("/attachment/id").asText();
+        assertThat(shop.client()
+                        .delete(shop.org() + "/attachments/" + attachment + "?drain=true")
+                        .status())
+                .isLessThan(300);
+        String move = move(blank("spare")).id();
+        backUp(from);
+        await("restoring", () -> step(move).equals("restoring"));
+        String copy = get("/moves/" + move).path("new_volume_id").asText();
+        assertThat(attach(copy).status()).isLessThan(300);
+        assertThat(shop.client()
+                        .post(shop.org() + "/moves/" + move + "/cancel", Json.object())
+                        .status())
+                .isEqualTo(200);
+        assertThat(get("/volumes/" + copy).path("attachment").isObject()).isTrue();
+    }
+
+    @Test
+    void allVolumesOfAProcessAreAdoptedOneAfterTheOther() {
+        List<String> ids = List.of(volume().path("id").asText(), blank("second"));
+        assertThat(attach(ids.getLast()).status()).isLessThan(300);
+        from.close();
+        server.nodeIsOffline(from.id());
+        server.operator().delete("/v1/nodes/" + from.id() + "?force=true");
+        for (String id : ids) {
+            TestReply adopted = shop.client()
+                    .post(
+                            shop.org() + "/volumes/" + id + "/adopt",
+                            Json.object().put("node_id", to.id()));
+            assertThat(adopted.status()).as(adopted.toString()).isEqualTo(200);
+            to.reportVolume(id, "available", "");
+        }
+        await("running there", () -> to.running().size() == 1);
     }
 
     /** Storage.md §8, disks intact: the disk is in another node now. */

@@ -7,6 +7,7 @@ import dev.vt.control.volumemove.MovePlanner.Facts;
 import dev.vt.control.volumemove.MovePlanner.Next;
 import dev.vt.control.volumemove.MovePlanner.Next.Act;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MovePlannerTest {
@@ -15,7 +16,7 @@ class MovePlannerTest {
     private static final Outcome FAILED = new Outcome(true, "store_unreachable");
 
     private static Next next(MoveStep step, Outcome job, boolean used, boolean ready) {
-        return MovePlanner.next(step, true, new Facts(true, used, job, ready, Duration.ofMinutes(1)));
+        return MovePlanner.next(step, true, new Facts(true, used, job, ready, Duration.ofMinutes(1), true, true));
     }
 
     @Test
@@ -32,7 +33,7 @@ class MovePlannerTest {
 
     @Test
     void whatNobodyUsesNeedsOneBackup() {
-        Facts facts = new Facts(true, false, DONE, false, Duration.ZERO);
+        Facts facts = new Facts(true, false, DONE, false, Duration.ZERO, true, true);
         assertThat(MovePlanner.next(MoveStep.COPYING, false, facts)).isEqualTo(Act.RESTORE);
     }
 
@@ -47,7 +48,7 @@ class MovePlannerTest {
     /** What was written between the last backup and the exchange would be lost. */
     @Test
     void aVolumeThatSomebodyElseChangedDoesNotMoveOn() {
-        Facts changed = new Facts(false, false, DONE, false, Duration.ZERO);
+        Facts changed = new Facts(false, false, DONE, false, Duration.ZERO, true, true);
         for (MoveStep step : MoveStep.values()) {
             boolean replaced = step == MoveStep.STARTING;
             assertThat(MovePlanner.next(step, true, changed) instanceof Next.Fail)
@@ -58,11 +59,25 @@ class MovePlannerTest {
 
     @Test
     void nothingWaitsForEver() {
-        Facts silent = new Facts(true, true, DONE, false, MovePlanner.STOPS_WITHIN);
+        Facts silent = new Facts(true, true, DONE, false, MovePlanner.STOPS_WITHIN, true, true);
         assertThat(MovePlanner.next(MoveStep.STOPPING, true, silent))
-                .isInstanceOfSatisfying(Next.Fail.class, fail -> assertThat(fail.reasonCode()).isEqualTo("stop_timeout"));
-        Facts broken = new Facts(true, true, DONE, false, MovePlanner.STARTS_WITHIN);
+                .isInstanceOfSatisfying(
+                        Next.Fail.class, fail -> assertThat(fail.reasonCode()).isEqualTo("stop_timeout"));
+        Facts broken = new Facts(true, true, DONE, false, MovePlanner.STARTS_WITHIN, true, true);
         assertThat(MovePlanner.next(MoveStep.STARTING, true, broken))
-                .isInstanceOfSatisfying(Next.Fail.class, fail -> assertThat(fail.reasonCode()).isEqualTo("not_ready"));
+                .isInstanceOfSatisfying(
+                        Next.Fail.class, fail -> assertThat(fail.reasonCode()).isEqualTo("not_ready"));
+    }
+
+    @Test
+    void aNodeIsNeededUntilItsPartIsDone() {
+        assertThat(failing(new Facts(true, false, RUNS, false, Duration.ZERO, false, true)))
+                .containsExactly(MoveStep.COPYING, MoveStep.STOPPING, MoveStep.SAVING);
+        assertThat(failing(new Facts(true, false, RUNS, false, Duration.ZERO, true, false)))
+                .containsExactly(MoveStep.COPYING, MoveStep.STOPPING, MoveStep.SAVING, MoveStep.RESTORING);
+    }
+
+    private static Stream<MoveStep> failing(Facts facts) {
+        return Stream.of(MoveStep.values()).filter(step -> MovePlanner.next(step, true, facts) instanceof Next.Fail);
     }
 }
