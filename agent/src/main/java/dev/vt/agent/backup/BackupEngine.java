@@ -2,6 +2,7 @@ package dev.vt.agent.backup;
 
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Set;
 
 /**
  * Keeps streams of bytes, encrypted, in repositories. Calls block for as long as that takes, on a platform thread that is the engine's until
@@ -23,6 +24,13 @@ public interface BackupEngine {
      * @throws BackupException {@code BACKUP_NOT_USABLE} if there is nothing
      */
     void restore(Repository repository, String tag, OutputStream bytes, Cancellation cancellation);
+
+    /**
+     * Frees what is stored under these tags, if anything is. Backups and restores of the repository wait meanwhile.
+     *
+     * @throws BackupException {@code STORE_CREDENTIALS} if the store lets nothing be deleted, {@code STORE_BUSY} if somebody reads
+     */
+    void forget(Repository repository, Set<String> tags, Cancellation cancellation);
 
     /** @param addedBytes what the repository became larger by */
     record Stored(long addedBytes) {}

@@ -12,6 +12,8 @@ public final class BackupException extends RuntimeException {
         STORE_UNREACHABLE,
         STORE_CREDENTIALS,
         STORE_FULL,
+        /** Somebody else has locked the repository. */
+        STORE_BUSY,
         /** What was to be stored could not be read. */
         READ_FAILED,
         ENGINE_FAILED,

@@ -1,7 +1,10 @@
 package dev.vt.agent.backup;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** Tells a thread that works, and what it works with, to end. Safe for any thread. */
 public final class Cancellation {
@@ -23,6 +26,17 @@ public final class Cancellation {
 
     public synchronized boolean isCancelled() {
         return cancelled;
+    }
+
+    /** Waits at most so long; whether it is cancelled then. An interrupt counts as that. */
+    boolean await(Duration limit) {
+        CountDownLatch told = new CountDownLatch(1);
+        try (Registration _ = onCancel(told::countDown)) {
+            return told.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
     }
 
     /** Something to end on {@link #cancel}; at once if that was before. */

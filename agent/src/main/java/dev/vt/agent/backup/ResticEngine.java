@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +26,14 @@ public final class ResticEngine implements BackupEngine {
     private static final int BUFFER = 1 << 20;
     /** For calls that move no volume. Restic itself tries a store that does not answer, or refuses, for a quarter of an hour. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** What is not freed by then is freed with the next backup. */
+    private static final Duration PRUNES_WITHIN = Duration.ofMinutes(30);
+
+    /** Longer than that, and than the 30 minutes after which restic takes the lock of another host for stale. */
+    private static final Duration UNLOCKED_WITHIN = Duration.ofMinutes(35);
+
+    private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
 
     private final Path memory;
     private final String binary;
@@ -58,9 +67,7 @@ public final class ResticEngine implements BackupEngine {
     @Override
     public Stored backup(Repository repository, String tag, InputStream bytes, long length, Cancellation cancellation) {
         try (ResticSession session = ResticSession.open(binary, patience, memory, repository, cancellation)) {
-            makeRepository(session);
-            // Of an agent that died: restic removes only locks whose owner is gone.
-            session.run(List.of("unlock"));
+            inTurn(session, cancellation, () -> makeRepository(session));
             JsonNode summary = feed(session, tag, bytes, length);
             verify(session, tag, summary.path("snapshot_id").asText(), length);
             JsonNode packed = summary.path("data_added_packed");
@@ -68,13 +75,40 @@ public final class ResticEngine implements BackupEngine {
         }
     }
 
-    private static void makeRepository(ResticSession session) {
-        ResticSession.Ended config = session.run(List.of("cat", "config"));
-        if (config.status() == 0) {
-            return;
+    /** Repeats what finds the repository locked, which restic says before it has moved a byte. */
+    private static void inTurn(ResticSession session, Cancellation cancellation, Runnable work) {
+        long begin = System.nanoTime();
+        while (true) {
+            try {
+                work.run();
+                return;
+            } catch (BackupException e) {
+                if (e.problem() != Problem.STORE_BUSY
+                        || System.nanoTime() - begin > UNLOCKED_WITHIN.toNanos()
+                        || cancellation.await(ASK_AGAIN)) {
+                    throw e;
+                }
+                removeStaleLocks(session);
+            }
         }
-        if (!ResticErrors.saysThereIsNone(config.errors())) {
+    }
+
+    /** Of an agent that died: restic removes only locks whose owner is gone. What stays shows in the next call. */
+    private static void removeStaleLocks(ResticSession session) {
+        session.run(List.of("unlock"));
+    }
+
+    private static boolean exists(ResticSession session) {
+        ResticSession.Ended config = session.run(List.of("cat", "config"));
+        if (config.status() != 0 && !ResticErrors.saysThereIsNone(config.errors())) {
             throw session.failure("open the repository", config);
+        }
+        return config.status() == 0;
+    }
+
+    private static void makeRepository(ResticSession session) {
+        if (exists(session)) {
+            return;
         }
         ResticSession.Ended made = session.run(List.of("init"));
         if (made.status() != 0) {
@@ -139,7 +173,13 @@ public final class ResticEngine implements BackupEngine {
 
     /** Oldest first. */
     private static List<JsonNode> find(ResticSession session, String tag) {
-        ResticSession.Ended found = session.run(List.of("snapshots", "--json", "--tag", tag));
+        return snapshots(session, List.of("--tag", tag));
+    }
+
+    private static List<JsonNode> snapshots(ResticSession session, List<String> filter) {
+        List<String> command = new ArrayList<>(List.of("snapshots", "--json"));
+        command.addAll(filter);
+        ResticSession.Ended found = session.run(command);
         if (found.status() != 0) {
             throw session.failure("list snapshots", found);
         }
@@ -151,18 +191,45 @@ public final class ResticEngine implements BackupEngine {
     @Override
     public void restore(Repository repository, String tag, OutputStream bytes, Cancellation cancellation) {
         try (ResticSession session = ResticSession.open(binary, patience, memory, repository, cancellation)) {
-            ResticSession.Ended config = session.run(List.of("cat", "config"));
-            if (config.status() != 0) {
-                throw ResticErrors.saysThereIsNone(config.errors())
-                        ? new BackupException(Problem.BACKUP_NOT_USABLE, "there is no repository")
-                        : session.failure("open the repository", config);
+            inTurn(session, cancellation, () -> dump(session, snapshotId(session, tag), bytes));
+        }
+    }
+
+    private static String snapshotId(ResticSession session, String tag) {
+        if (!exists(session)) {
+            throw new BackupException(Problem.BACKUP_NOT_USABLE, "there is no repository");
+        }
+        List<JsonNode> snapshots = find(session, tag);
+        if (snapshots.isEmpty()) {
+            throw new BackupException(Problem.BACKUP_NOT_USABLE, "the repository has no such backup");
+        }
+        return snapshots.getLast().path("id").asText();
+    }
+
+    @Override
+    public void forget(Repository repository, Set<String> tags, Cancellation cancellation) {
+        try (ResticSession session = ResticSession.open(binary, patience, memory, repository, cancellation)) {
+            removeStaleLocks(session);
+            if (!exists(session)) {
+                return;
             }
-            session.run(List.of("unlock"));
-            List<JsonNode> snapshots = find(session, tag);
-            if (snapshots.isEmpty()) {
-                throw new BackupException(Problem.BACKUP_NOT_USABLE, "the repository has no such backup");
+            List<String> ids = snapshots(session, List.of()).stream()
+                    .filter(snapshot ->
+                            snapshot.path("tags").valueStream().anyMatch(tag -> tags.contains(tag.asText())))
+                    .map(snapshot -> snapshot.path("id").asText())
+                    .toList();
+            if (ids.isEmpty()) {
+                return;
             }
-            dump(session, snapshots.getLast().path("id").asText(), bytes);
+            // Packs that are still mostly in use are not worth being written again each day.
+            List<String> command = new ArrayList<>(List.of("forget", "--prune", "--max-unused", "20%"));
+            command.addAll(ids);
+            try (ResticProcess restic = session.start(command)) {
+                ResticSession.Ended ended = restic.finishWithin(PRUNES_WITHIN);
+                if (ended.status() != 0) {
+                    throw session.failure("free what was pruned", ended);
+                }
+            }
         }
     }
 

@@ -13,6 +13,7 @@ final class ResticErrors {
 
     /** The first that fits. */
     private static final List<Sign> SIGNS = List.of(
+            new Sign(Problem.STORE_BUSY, List.of("repository is already locked")),
             new Sign(Problem.KEY_UNAVAILABLE, List.of("wrong password or no key found", "no key could be found")),
             new Sign(
                     Problem.STORE_FULL,

@@ -15,9 +15,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Sends a snapshot's bytes to its repository, holes as zeros, and says what they were (storage.md §5). */
 final class BackupJob implements JobThread.Body {
+    private static final Logger log = LoggerFactory.getLogger(BackupJob.class);
+
     private final Pool pool;
     private final VolumeServices node;
     private final VolumeJob job;
@@ -42,6 +47,7 @@ final class BackupJob implements JobThread.Body {
         MessageDigest digest = sha256();
         try (InputStream bytes = new DigestInputStream(Files.newInputStream(snapshot.get()), digest)) {
             long length = Files.size(snapshot.get());
+            free(repository.get(), cancellation);
             BackupEngine.Stored stored =
                     node.backups().backup(repository.get(), job.jobId(), bytes, length, cancellation);
             return new JobEnd(
@@ -50,6 +56,22 @@ final class BackupJob implements JobThread.Body {
             throw new BackupException(BackupException.Problem.READ_FAILED, "the snapshot could not be opened", e);
         } finally {
             repository.get().wipe();
+        }
+    }
+
+    /** First, for the store may need the room; the backup is made whatever becomes of this. */
+    private void free(Repository repository, Cancellation cancellation) {
+        if (job.obsolete().isEmpty()) {
+            return;
+        }
+        try {
+            node.backups().forget(repository, Set.copyOf(job.obsolete()), cancellation);
+        } catch (BackupException e) {
+            log.warn(
+                    "pruned backups still take space volume={} reason={}",
+                    job.volumeId(),
+                    e.problem().code(),
+                    e);
         }
     }
 

@@ -68,7 +68,7 @@ final class VolumeJobs {
             case SNAPSHOT -> pool.deleteSnapshot(job.volumeId(), job.jobId());
             case RESTORE -> pool.delete(job.volumeId());
             case BACKUP -> {
-                // The store's garbage is the servers' (ST15).
+                // What it left in the store goes with a later one (ST15, ADR 159).
             }
         }
     }

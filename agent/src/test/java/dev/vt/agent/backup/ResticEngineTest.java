@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -94,6 +95,68 @@ class ResticEngineTest {
         assertThat(restore(KEY, "bak_2")).isEqualTo(device);
     }
 
+    /** ST17: the bytes of what was pruned go, and nothing else does. */
+    @Test
+    void whatIsForgottenIsFreed() throws Exception {
+        engine.forget(repository(KEY), Set.of("bak_0"), new Cancellation());
+        device = new byte[16 << 20];
+        new Random(2).nextBytes(device);
+        backup(TAG, device);
+        byte[] other = new byte[16 << 20];
+        new Random(3).nextBytes(other);
+        backup("bak_2", other);
+        backup("bak_3", device);
+        long all = storedBytes();
+        engine.forget(repository(KEY), Set.of("bak_0", "bak_2"), new Cancellation());
+        assertThat(storedBytes()).isLessThan(all * 2 / 3);
+        assertProblem(Problem.BACKUP_NOT_USABLE, () -> restore(KEY, "bak_2"));
+        assertThat(restore(KEY, TAG)).isEqualTo(device);
+        engine.forget(repository(KEY), Set.of("bak_1", "bak_2"), new Cancellation());
+        assertThat(restore(KEY, "bak_3")).isEqualTo(device);
+    }
+
+    /** §10.4 and §10.9: whoever frees has the repository alone, and may be killed while it does. */
+    @Test
+    void anExclusiveLockIsRespectedWhileItsOwnerLivesAndNoLonger() throws Exception {
+        backup(TAG, device);
+        Process owner = lockExclusively();
+        try {
+            assertProblem(Problem.STORE_BUSY, () -> engine.forget(repository(KEY), Set.of(TAG), new Cancellation()));
+        } finally {
+            owner.destroyForcibly().waitFor();
+        }
+        assertThat(restore(KEY, TAG)).isEqualTo(device);
+        lockExclusively().destroyForcibly().waitFor();
+        backup("bak_2", device);
+    }
+
+    /** By a check that reads 1 KiB a second. */
+    private Process lockExclusively() throws Exception {
+        Path password = Files.write(directory.resolve("password"), KEY);
+        Path repository = store.resolve(PATH);
+        Process check = new ProcessBuilder(
+                        "restic",
+                        "--no-cache",
+                        "--repo=" + repository,
+                        "--password-file=" + password,
+                        "--limit-download=1",
+                        "check",
+                        "--read-data")
+                .start();
+        assertThat(check.inputReader(UTF_8).lines().anyMatch(line -> line.contains("load indexes")))
+                .as("locked")
+                .isTrue();
+        return check;
+    }
+
+    private long storedBytes() throws IOException {
+        long sum = 0;
+        for (Path file : storeFiles()) {
+            sum += Files.size(file);
+        }
+        return sum;
+    }
+
     @Test
     void anotherKeyOpensNothing() {
         backup(TAG, device);
@@ -134,9 +197,7 @@ class ResticEngineTest {
             bad[bad.length / 2] ^= 0x40;
             Files.setPosixFilePermissions(victim, PosixFilePermissions.fromString("rw-------"));
             Files.write(victim, bad);
-            assertThatThrownBy(() -> assertThat(restore(KEY, TAG)).isEqualTo(device))
-                    .as(kind)
-                    .isInstanceOf(Throwable.class);
+            assertThatThrownBy(() -> restore(KEY, TAG)).as(kind).isInstanceOf(BackupException.class);
             Files.write(victim, good);
         }
         // Each of several packs holds something: the last flip is undone, so all is well again.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code <cluster_id>/<org_id>/<source volume id>}; key and store come by {@code NodePlane.JobCredentials}
  * @param backupId for a restore: the backup, found in the repository by its tag
  * @param plaintextSha256 for a restore: what the bytes must be
+ * @param obsolete for a backup: ids of earlier ones whose bytes are freed first, if they are still there
  * @param timeoutS seconds until it has failed with {@code timeout}
  */
 @JsonNaming(SnakeCaseStrategy.class)
@@ -29,7 +31,25 @@ public record VolumeJob(
         @Nullable String repository,
         @Nullable String backupId,
         @Nullable String plaintextSha256,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> obsolete,
         int timeoutS) {
+    public VolumeJob {
+        obsolete = obsolete == null ? List.of() : List.copyOf(obsolete);
+    }
+
+    /** One that frees nothing. */
+    public VolumeJob(
+            String jobId,
+            Kind kind,
+            String volumeId,
+            @Nullable String snapshotId,
+            @Nullable String repository,
+            @Nullable String backupId,
+            @Nullable String plaintextSha256,
+            int timeoutS) {
+        this(jobId, kind, volumeId, snapshotId, repository, backupId, plaintextSha256, List.of(), timeoutS);
+    }
+
     /** What it does. */
     public enum Kind {
         @JsonProperty("snapshot")

@@ -155,8 +155,7 @@ final class BackupHandlers {
     }
 
     /** Preflight of storage.md §6; whether the store is reachable from the node is found out there. */
-    private void restore(
-            Draft draft, Call call, Backup backup, String id, String name, @Nullable String targetNodeId) {
+    private void restore(Draft draft, Call call, Backup backup, String id, String name, @Nullable String targetNodeId) {
         if (!backup.usable()) {
             draft.refuse(Problem.of(
                     ErrorCode.BACKUP_NOT_USABLE,

@@ -391,6 +391,9 @@ public final class VolumeJobs {
                         repository(backup),
                         null,
                         null,
+                        backup.made().cause().equals(JobEvent.BackupCreated.SCHEDULE)
+                                ? obsolete(handle, backup)
+                                : List.of(),
                         TRANSFER_TIMEOUT_S)));
         handle.createQuery("""
                         SELECT r.id AS restore_id, r.new_volume_id, b.* FROM restores r JOIN backups b ON b.id = r.backup_id
@@ -410,6 +413,20 @@ public final class VolumeJobs {
                 })
                 .forEach(out::add);
         return out;
+    }
+
+    /**
+     * The volume's newest backups that were pruned or failed, and that no restore reads. By name, not as "all others": a log that was recovered
+     * from its own backup does not know the best ones (ADR 159).
+     */
+    private static List<String> obsolete(Handle handle, Backup backup) {
+        return handle.createQuery("""
+                        SELECT id FROM backups b WHERE volume_id = :volume AND (status = 'failed' OR deleted_at IS NOT NULL)
+                          AND NOT EXISTS (SELECT 1 FROM restores r WHERE r.backup_id = b.id AND r.status IN ('queued', 'running'))
+                        ORDER BY id DESC LIMIT 1000""")
+                .bind("volume", backup.made().volumeId())
+                .mapTo(String.class)
+                .list();
     }
 
     private String repository(Backup backup) {

@@ -96,6 +96,12 @@ class VolumeJobHandlersTest {
                 .findFirst();
     }
 
+    private Optional<VolumeJob> job(VolumeJob.Kind kind) {
+        return Objects.requireNonNull(node.plan()).jobs().stream()
+                .filter(job -> job.kind() == kind)
+                .findFirst();
+    }
+
     private VolumeJob planned(String id) {
         await("job " + id, () -> job(id).isPresent());
         return job(id).orElseThrow();
@@ -300,8 +306,49 @@ class VolumeJobHandlersTest {
         await(
                 "begun",
                 () -> get("/volumes/" + volume + "/backups").path("items").size() == 1);
-        assertThat(get("/volumes/" + volume + "/backups").at("/items/0/cause").asText())
-                .isEqualTo("schedule");
+        JsonNode begun = get("/volumes/" + volume + "/backups").at("/items/0");
+        assertThat(begun.path("cause").asText()).isEqualTo("schedule");
+        planned(begun.path("snapshot_id").asText());
+        finish(begun.path("snapshot_id").asText(), "succeeded", "");
+        String id = begun.path("id").asText();
+        assertThat(planned(id).obsolete()).isEmpty();
+    }
+
+    @Test
+    void theDailyBackupFreesWhatWasPrunedAndNobodyReads_ST17() {
+        store();
+        String unread = backedUp();
+        String read = backedUp();
+        backedUp();
+        server.advance(Duration.ofHours(2));
+        restore(read);
+        shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
+        ObjectNode document = Json.object();
+        document.putObject("document")
+                .putObject("backup")
+                .put("volume_keep_last", 1)
+                .put("volume_every_hours", 1)
+                .putArray("stores")
+                .add("main=dir:/srv/vt-backups");
+        TestReply set = server.operator().ifMatch(1).put("/v1/cluster/config", document);
+        assertThat(set.status()).as(set.toString()).isEqualTo(200);
+        await("due", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
+        await(
+                "pruned",
+                () -> get("/volumes/" + volume + "/backups").path("items").size() == 2);
+        finish(job(VolumeJob.Kind.SNAPSHOT).orElseThrow().jobId(), "succeeded", "");
+        assertThat(job(VolumeJob.Kind.BACKUP).orElseThrow().obsolete()).containsExactly(unread);
+    }
+
+    @Test
+    void aNodeThatDrainsStillMakesBackups_ST16() {
+        assertThat(server.operator()
+                        .post("/v1/nodes/" + node.id() + "/drain", Json.object())
+                        .status())
+                .isEqualTo(200);
+        shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
+        store();
+        await("begun", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
     }
 
     /** The password goes to the node that runs the job, and nowhere else (ST12). */
