@@ -43,6 +43,7 @@ import dev.vt.control.vm.VmOperations;
 import dev.vt.control.vm.VmReports;
 import dev.vt.control.vm.Vms;
 import dev.vt.control.vm.VmsOfNode;
+import dev.vt.control.volume.PoolGauges;
 import dev.vt.control.volume.VolumeReports;
 import dev.vt.control.volume.Volumes;
 import dev.vt.control.volume.VolumesOfNode;
@@ -97,7 +98,12 @@ final class Fleet {
         this.instances = new Instances(store, core.system);
         this.envs = new Envs(store);
         this.volumes = new Volumes(
-                store, instances, heartbeats, () -> core.config.get().storage(), store::featureLevel, VolumeJobs::recovery);
+                store,
+                instances,
+                heartbeats,
+                () -> core.config.get().storage(),
+                store::featureLevel,
+                VolumeJobs::recovery);
         this.jobs = new VolumeJobs(
                 store,
                 volumes,
@@ -204,7 +210,9 @@ final class Fleet {
         Runnable overlay = new OverlayGauges(core.metrics, core.store, nodes, heartbeats, watch);
         Runnable lines = new LogGauges(core.metrics, nodes, heartbeats);
         Runnable starts = new StartGauges(core.metrics, nodes, heartbeats);
+        Runnable pools = new PoolGauges(core.metrics, volumes);
         return () -> {
+            pools.run();
             overlay.run();
             lines.run();
             starts.run();
@@ -266,6 +274,7 @@ final class Fleet {
                         (call, env) -> envs.find(call.org(), env)
                                 .filter(Env::guarded)
                                 .ifPresent(guarded -> readAudits.record(call, "log.read", env)),
+                        () -> core.config.get().limits(),
                         core.clock));
     }
 }

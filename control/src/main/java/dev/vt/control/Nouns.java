@@ -300,7 +300,12 @@ final class Nouns {
         return List.of(
                 new ProjectFeature(mutations, store, projects),
                 new AppFeature(mutations, store, apps, projects),
-                new EnvFeature(mutations, store, envs, apps),
+                new EnvFeature(
+                        mutations,
+                        store,
+                        envs,
+                        apps,
+                        () -> store.read(ConfigWatch::asOf).retention().workloadLogs()),
                 new ReleaseFeature(mutations, store, releases, apps, images),
                 new DesiredFeature(),
                 new ScaleFeature(mutations, envs, desired, scales, fleet.volumes),

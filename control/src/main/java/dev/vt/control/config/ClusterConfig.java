@@ -417,8 +417,7 @@ public record ClusterConfig(
      * @param backupSnapshotLife of a snapshot made for a backup
      */
     public record Storage(
-            @Key(value = 20, min = 1, max = 90, awaits = "the watch over pools")
-            int poolWarnPercent,
+            @Key(value = 20, min = 1, max = 90) int poolWarnPercent,
 
             @Key(value = 10, min = 1, max = 90) int poolLowPercent,
 
@@ -483,7 +482,7 @@ public record ClusterConfig(
      * Retention: how long things are kept.
      *
      * @param idempotency answers to idempotency keys (api.md A8)
-     * @param workloadLogs (exec-and-logs.md §7)
+     * @param workloadLogs what a new environment begins with (exec-and-logs.md §7)
      * @param deletedBackups backups of a deleted volume (ST8)
      * @param credentials after expiry (state.md §5)
      */
@@ -491,7 +490,7 @@ public record ClusterConfig(
             @Key(value = 24, min = 24, max = 168, unit = Unit.HOURS)
             Duration idempotency,
 
-            @Key(value = 7, min = 1, max = 30, unit = Unit.DAYS, awaits = "log delivery to agents")
+            @Key(value = 7, min = 1, max = 30, unit = Unit.DAYS)
             Duration workloadLogs,
 
             @Key(value = 7, max = 365, unit = Unit.DAYS) Duration deletedBackups,
@@ -564,11 +563,9 @@ public record ClusterConfig(
 
             @Key(value = 30, min = 1, max = 10000) int tokensPerMinute,
 
-            @Key(value = 20, min = 1, max = 10000, awaits = "rate limits")
-            int logStreamsPerOrg,
+            @Key(value = 20, min = 1, max = 10000) int logStreamsPerOrg,
 
-            @Key(value = 10, min = 1, max = 10000, awaits = "rate limits")
-            int logStreamsPerToken) {}
+            @Key(value = 10, min = 1, max = 10000) int logStreamsPerToken) {}
 
     /**
      * Sites: jobs on site hosts (sites.md).

@@ -7,14 +7,17 @@ import dev.vt.control.feature.StateReader;
 import dev.vt.control.http.Endpoint;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Registers the noun. */
 public final class EnvFeature implements Feature {
     private final EnvHandlers handlers;
 
-    public EnvFeature(Mutations mutations, StateReader state, Envs envs, Apps apps) {
-        this.handlers = new EnvHandlers(mutations, state, envs, apps);
+    /** @param logRetention what a new environment begins with */
+    public EnvFeature(Mutations mutations, StateReader state, Envs envs, Apps apps, Supplier<Duration> logRetention) {
+        this.handlers = new EnvHandlers(mutations, state, envs, apps, logRetention);
     }
 
     @Override

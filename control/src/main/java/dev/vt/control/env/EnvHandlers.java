@@ -24,9 +24,11 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP: parse, dispatch, view. */
@@ -43,12 +45,14 @@ final class EnvHandlers {
     private final StateReader state;
     private final Envs envs;
     private final Apps apps;
+    private final Supplier<Duration> logRetention;
 
-    EnvHandlers(Mutations mutations, StateReader state, Envs envs, Apps apps) {
+    EnvHandlers(Mutations mutations, StateReader state, Envs envs, Apps apps, Supplier<Duration> logRetention) {
         this.mutations = mutations;
         this.state = state;
         this.envs = envs;
         this.apps = apps;
+        this.logRetention = logRetention;
     }
 
     List<Endpoint> endpoints() {
@@ -94,6 +98,12 @@ final class EnvHandlers {
                     claim(draft, app.id(), name, Env.key(id));
                     draft.decided(
                             EnvDecider.decide(new EnvState.Absent(), new EnvCommand.Create(name, guarded)),
+                            event -> encode(Env.key(id), owner, event));
+                    draft.decided(
+                            EnvDecider.decide(
+                                    EnvDecider.evolve(new EnvState.Absent(), new EnvEvent.Created(name, guarded)),
+                                    new EnvCommand.Update(
+                                            null, null, (int) logRetention.get().toDays())),
                             event -> encode(Env.key(id), owner, event));
                     draft.created().id("app", app.id()).id("env", id).resource(id);
                     draft.change(Change.create("env", id, name));

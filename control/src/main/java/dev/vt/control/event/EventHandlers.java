@@ -8,6 +8,7 @@ import dev.vt.control.http.Call;
 import dev.vt.control.http.Checks;
 import dev.vt.control.http.Endpoint;
 import dev.vt.control.http.Reply;
+import dev.vt.control.http.StreamSlots;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.EventFilter;
 import dev.vt.eventlog.EventJson;
@@ -41,7 +42,7 @@ final class EventHandlers {
     EventHandlers(EventReader events, Supplier<ClusterConfig.Limits> limits) {
         this.events = events;
         this.limits = limits;
-        this.slots = new StreamSlots(() -> limits.get().eventStreamsPerOrg());
+        this.slots = new StreamSlots("event streams", () -> limits.get().eventStreamsPerOrg());
     }
 
     List<Endpoint> endpoints() {

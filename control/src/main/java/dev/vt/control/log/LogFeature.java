@@ -1,5 +1,6 @@
 package dev.vt.control.log;
 
+import dev.vt.control.config.ClusterConfig;
 import dev.vt.control.feature.Feature;
 import dev.vt.control.http.Call;
 import dev.vt.control.http.Endpoint;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Registers log reading. */
 public final class LogFeature implements Feature {
@@ -26,8 +28,9 @@ public final class LogFeature implements Feature {
             BiPredicate<String, String> envExists,
             Function<String, Optional<String>> vmNodes,
             BiConsumer<Call, String> readAudit,
+            Supplier<ClusterConfig.Limits> limits,
             Clock clock) {
-        this.handlers = new LogHandlers(instances, queries, envExists, vmNodes, readAudit, clock);
+        this.handlers = new LogHandlers(instances, queries, envExists, vmNodes, readAudit, limits, clock);
     }
 
     @Override

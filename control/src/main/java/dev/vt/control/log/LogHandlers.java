@@ -1,12 +1,14 @@
 package dev.vt.control.log;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.config.ClusterConfig;
 import dev.vt.control.http.Access;
 import dev.vt.control.http.Call;
 import dev.vt.control.http.Endpoint;
 import dev.vt.control.http.Refusals;
 import dev.vt.control.http.Reply;
 import dev.vt.control.http.StreamSink;
+import dev.vt.control.http.StreamSlots;
 import dev.vt.control.plane.InstanceDirectory;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** HTTP: the newest lines, history by cursor, and following. */
 final class LogHandlers {
@@ -52,6 +55,8 @@ final class LogHandlers {
     private final BiPredicate<String, String> envExists;
     private final Function<String, Optional<String>> vmNodes;
     private final BiConsumer<Call, String> readAudit;
+    private final StreamSlots ofOrgs;
+    private final StreamSlots ofTokens;
     private final Clock clock;
 
     /**
@@ -65,12 +70,17 @@ final class LogHandlers {
             BiPredicate<String, String> envExists,
             Function<String, Optional<String>> vmNodes,
             BiConsumer<Call, String> readAudit,
+            Supplier<ClusterConfig.Limits> limits,
             Clock clock) {
         this.instances = instances;
         this.queries = queries;
         this.envExists = envExists;
         this.vmNodes = vmNodes;
         this.readAudit = readAudit;
+        this.ofOrgs =
+                new StreamSlots("log streams of this org", () -> limits.get().logStreamsPerOrg());
+        this.ofTokens =
+                new StreamSlots("log streams of this token", () -> limits.get().logStreamsPerToken());
         this.clock = clock;
     }
 
@@ -80,11 +90,15 @@ final class LogHandlers {
         return List.of(
                 Endpoint.get("logs.list", PATH, read, call -> list(call, env(call)))
                         .withParameters(LogFilter.PARAMETERS),
-                Endpoint.get("logs.stream", PATH + "/stream", read, call -> stream(call, env(call)))
+                Endpoint.get(
+                                "logs.stream",
+                                PATH + "/stream",
+                                read,
+                                call -> stream(call, env(call), call.org().orgId()))
                         .withParameters(LogFilter.PARAMETERS),
                 Endpoint.get("vm_logs.list", VM, operator, call -> list(call, vm(call)))
                         .withParameters(VM_PARAMETERS),
-                Endpoint.get("vm_logs.stream", VM + "/stream", operator, call -> stream(call, vm(call)))
+                Endpoint.get("vm_logs.stream", VM + "/stream", operator, call -> stream(call, vm(call), "cluster"))
                         .withParameters(VM_PARAMETERS));
     }
 
@@ -182,7 +196,7 @@ final class LogHandlers {
         }
     }
 
-    private Reply stream(Call call, Source source) {
+    private Reply stream(Call call, Source source, String owner) {
         LogFilter filter = LogFilter.of(call);
         LogCursor cursor = cursor(call, filter, source.id());
         if (!queries.hasRoom()) {
@@ -190,13 +204,30 @@ final class LogHandlers {
                     Problem.of(ErrorCode.TOO_MANY_STREAMS, "this server follows logs for too many already"));
         }
         source.audit().run();
-        return Reply.stream(sink -> {
-            try (Following following = new Following(source, filter, cursor)) {
-                following.run(sink);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        return new Reply.Stream(
+                sink -> {
+                    try (Following following = new Following(source, filter, cursor)) {
+                        following.run(sink);
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                },
+                takeSlots(owner, call.caller().tokenId()));
+    }
+
+    /** So that nobody has all that a server follows (api.md §8). Returns what gives them back. */
+    private Runnable takeSlots(String owner, String tokenId) {
+        StreamSlots.Slot token = ofTokens.take(tokenId);
+        try {
+            StreamSlots.Slot org = ofOrgs.take(owner);
+            return () -> {
+                org.close();
+                token.close();
+            };
+        } catch (ProblemException e) {
+            token.close();
+            throw e;
+        }
     }
 
     private static LogCursor cursor(Call call, LogFilter filter, String of) {

@@ -92,6 +92,13 @@ public final class Families {
     public static final Family STREAMS_OPEN = gauge("vt_streams_open", "Open streams", "kind");
     public static final Family NODES = gauge("vt_nodes", "Nodes by health", "state");
     public static final Family INSTANCES = gauge("vt_instances", "Instances not stopped", "state", "driver");
+    public static final Family POOLS = gauge(
+            "vt_pools", "Storage pools: ok, filling (a warning), low and degraded (nothing new is made)", "state");
+    public static final Family POOL_BYTES = gauge(
+            "vt_pool_bytes",
+            "Capacity, allocated and free bytes of the pools of one name on all nodes",
+            "pool",
+            "what");
     public static final Family BACKUPS = gauge("vt_backups", "Backups of volumes that ended", "result", "reason");
     public static final Family RESTORES =
             gauge("vt_restores", "Restores of volumes that ended, drills among them", "result", "reason");
@@ -161,6 +168,8 @@ public final class Families {
                 STREAMS_OPEN,
                 NODES,
                 INSTANCES,
+                POOLS,
+                POOL_BYTES,
                 BACKUPS,
                 RESTORES,
                 BACKUP_STALE_VOLUMES,

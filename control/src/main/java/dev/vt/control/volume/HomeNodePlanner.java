@@ -142,8 +142,13 @@ final class HomeNodePlanner {
 
     /** Whether its disk is so full that nothing new is made there, as far as its node has said. */
     static boolean isLow(Pool pool, Limits limits) {
+        return hasLessFree(pool, limits.lowPercent());
+    }
+
+    /** @param percent of its capacity */
+    static boolean hasLessFree(Pool pool, int percent) {
         Long free = pool.freeBytes();
-        return free != null && free / Math.max(1, limits.lowPercent()) < pool.capacityBytes() / 100;
+        return free != null && free / Math.max(1, percent) < pool.capacityBytes() / 100;
     }
 
     private static long room(Pool pool, Limits limits) {

@@ -4,6 +4,7 @@ import static dev.vt.control.testing.TestNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.vt.api.node.LogQuery;
 import dev.vt.api.proto.LogsFromNode;
@@ -18,6 +19,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -248,5 +251,41 @@ class LogReadTest {
             }
             assertThat(seen).containsExactly(1, 2, 3);
         }
+    }
+
+    /** Api.md §8. */
+    @Test
+    void aTokenFollowsTenStreamsAtOnce() throws IOException {
+        List<CompletableFuture<HttpResponse<InputStream>>> asked = Stream.generate(() -> CompletableFuture.supplyAsync(
+                        () -> shop.client().stream(shop.env() + "/logs/stream", "application/x-ndjson"),
+                        Thread::startVirtualThread))
+                .limit(11)
+                .toList();
+        List<HttpResponse<InputStream>> answers =
+                asked.stream().map(CompletableFuture::join).toList();
+        for (HttpResponse<InputStream> answer : answers) {
+            answer.body().close();
+        }
+        assertThat(answers.stream().map(HttpResponse::statusCode).filter(status -> status != 200))
+                .containsExactly(429);
+    }
+
+    @Test
+    void aNewEnvironmentKeepsLinesAsLongAsTheClusterSays() {
+        ObjectNode config = Json.object();
+        config.putObject("document").putObject("retention").put("workload_logs_days", 3);
+        assertThat(server.operator()
+                        .ifMatch(0)
+                        .put("/v1/cluster/config", config)
+                        .status())
+                .isEqualTo(200);
+        JsonNode old = shop.client().get(shop.env()).json();
+        JsonNode made = shop.client()
+                .post(
+                        shop.org() + "/apps/" + old.path("app_id").asText() + "/envs",
+                        Json.object().put("name", "later"))
+                .resource();
+        assertThat(old.path("log_days").asInt()).isEqualTo(7);
+        assertThat(made.path("log_days").asInt()).isEqualTo(3);
     }
 }

@@ -174,6 +174,23 @@ class VolumeHandlersTest {
     }
 
     @Test
+    void aPoolWarnsBeforeItRefuses_ST3() {
+        awaitPool(21, "ok");
+        awaitPool(19, "filling");
+        assertThat(create("last", 1).status()).isEqualTo(201);
+        awaitPool(9, "low");
+        assertThat(create("more", 1).code()).isEqualTo("pool_low_space");
+    }
+
+    /** Of 100 GiB. */
+    private void awaitPool(long freeGib, String state) {
+        node.observes("{\"pools\":{\"default\":{\"free_bytes\":" + (freeGib << 30) + "}}}");
+        await(
+                state,
+                () -> server.operator().get("/metrics").toString().contains("vt_pools{state=\"" + state + "\"} 1"));
+    }
+
+    @Test
     void bytesOfADeletedVolumeAreHeldAndThenFreed_ST8() {
         String id = create("data", 2).id();
         awaitStatus(id, "available");

@@ -1,4 +1,4 @@
-package dev.vt.control.event;
+package dev.vt.control.http;
 
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -7,29 +7,34 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
-/** Bounds how many streams an org has open at once (api.md §8). Thread-safe. */
-final class StreamSlots {
+/** Bounds how many streams an org or a token has open at this server (api.md §8). Thread-safe. */
+public final class StreamSlots {
     /** One open stream; closing gives it back. */
-    interface Slot extends AutoCloseable {
+    public interface Slot extends AutoCloseable {
         @Override
         void close();
     }
 
+    private final String what;
     private final IntSupplier most;
     private final Map<String, Integer> open = new HashMap<>();
 
-    /** @param most asked anew for each stream */
-    StreamSlots(IntSupplier most) {
+    /**
+     * @param what they are called in a refusal
+     * @param most asked anew for each stream
+     */
+    public StreamSlots(String what, IntSupplier most) {
+        this.what = what;
         this.most = most;
     }
 
     /** @throws ProblemException {@code too_many_streams} */
-    synchronized Slot take(String subject) {
+    public synchronized Slot take(String subject) {
         int limit = most.getAsInt();
         int now = open.getOrDefault(subject, 0);
         if (now >= limit) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "there are " + limit + " event streams open already")
+                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "there are " + limit + " " + what + " open already")
                             .withDetails(Map.of("limit", limit)));
         }
         open.put(subject, now + 1);
