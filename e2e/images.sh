@@ -13,14 +13,15 @@ source e2e/lib/nodes.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-img}
 hosts_count=3
 nodes=(2 3)
-edges=(2)
+edges=(2 3)
 nodes_begin images
 
 project=(--org dev --project images)
 db=("${project[@]}" --app postgres --env prod)
 password='correct horse battery staple'
 export PGPASSWORD=$password PGCONNECT_TIMEOUT=10
-sql() { on 1 psql -h fd99::2 -U postgres -d postgres -X -q -At -v ON_ERROR_STOP=1 -c "$1"; }
+edge=fd99::2
+sql() { on 1 psql -h "$edge" -U postgres -d postgres -X -q -At -v ON_ERROR_STOP=1 -c "$1"; }
 
 all_steps() { printf '%s\n' up push serve database agent_killed backup restore move disk adopt; }
 
@@ -178,7 +179,7 @@ step_move() {
   load 20 600 &
   running=$!
   expect_exit 0 operator nodes drain "node-$from" --yes
-  expect_exit 0 operator volumes move postgres-prod-data --to "node-$to" --org dev --yes
+  expect_exit 0 operator volumes move postgres-restored --to "node-$to" --org dev --yes
   move=$(sed -nE 's/^ +move +(mov_[0-9a-z]+)$/\1/p' "$work/out")
   expect_within 300 prints '"step": "(saving|restoring)"' operator moves describe "$move" --org dev --json
   stop_role KILL server
@@ -192,7 +193,7 @@ step_move() {
   none_lost 20
   expect_exit 0 operator nodes activate "node-$from" --yes
 }
-volume_of_db() { operator volumes list --org dev --json | jq -er ".items[] | select(.name == \"postgres-prod-data\") | $1"; }
+volume_of_db() { operator volumes list --org dev --json | jq -er ".items[] | select(.name == \"postgres-restored\") | $1"; }
 
 # Storage.md §8, disks intact: a node is gone, and its disk is in the other one.
 step_adopt() {
@@ -204,10 +205,12 @@ step_adopt() {
   stop_role KILL "agent-$from"
   stop_vms "$from"
   cp --sparse=always "$home/agent-$from/volumes/devices/$volume.raw" "$home/agent-$to/volumes/devices/"
-  expect_exit 5 operator volumes adopt postgres-prod-data --node "node-$to" --org dev
+  expect_exit 5 operator volumes adopt postgres-restored --node "node-$to" --org dev
   expect_text "$work/err" 'may still use it'
-  expect_within 180 operator nodes delete "node-$from" --force --yes
-  expect_exit 0 operator volumes adopt postgres-prod-data --node "node-$to" --org dev
+  expect_within 180 prints '"health": "offline"' operator nodes list --json
+  expect_exit 0 operator nodes delete "node-$from" --force --yes
+  edge=fd99::$to
+  expect_exit 0 operator volumes adopt postgres-restored --node "node-$to" --org dev
   expect_within 180 sql 'SELECT 1'
   [ "$(node_of_db)" = "$to" ] || fail "the database is not on node $to"
   none_lost 30
