@@ -14,7 +14,7 @@ nodes=(2 3)
 edges=()
 nodes_begin vms
 
-all_steps() { printf '%s\n' up create disks migrate live killed; }
+all_steps() { printf '%s\n' up create disks migrate live killed kernel; }
 
 vm() { operator vms describe machine --events 0 --json | jq -er ".item.$1"; }
 node_id() { operator nodes list --json | jq -er ".items[] | select(.name == \"node-$1\") | .id"; }
@@ -27,7 +27,15 @@ operated() {
 }
 serves_from() { prints 'hello from vt' on "$1" curl -sf -g --max-time 2 "http://[$(vm overlay_ipv6)]:8080/"; }
 
-step_up() { cluster_up; }
+# A copy, for other bundles are put beside it.
+built_bundle=$bundle_link
+bundle_link=$home/kernels/vtk-first
+
+step_up() {
+  mkdir "$home/kernels"
+  cp -rL "$built_bundle" "$bundle_link"
+  cluster_up
+}
 
 step_create() {
   samples/hello/build.sh 1 >&2
@@ -152,6 +160,49 @@ vmms() { # NODE VM: how many processes of the VMM are there
     tr '\0' ' ' 2>/dev/null <"/proc/$pid/cmdline" || true
     echo
   done | grep -c "^qemu-system[^ ]* -name vt-$2 " || true
+}
+
+# RT15, RT18, as docs/guides/kernels.md has it: a signed bundle becomes the default, and one that does not boot is set back.
+step_kernel() {
+  local n
+  openssl genpkey -algorithm ed25519 -out "$home/kernel.key"
+  bundle vtk-good vt_bundle=good
+  bundle vtk-bad rdinit=/none
+  expect_within 30 all_say vtk-good '.state == "signature_rejected"'
+  expect_exit 2 operator kernel set-default vtk-good
+  for n in "${nodes[@]}"; do
+    mkdir "$home/agent-$n/kernel-keys"
+    openssl pkey -in "$home/kernel.key" -pubout -out "$home/agent-$n/kernel-keys/ours.pub"
+  done
+  expect_within 30 all_say vtk-bad '.state == "ready"'
+  expect_exit 0 operator kernel set-default vtk-good
+  expect_within 30 all_say vtk-good .in_use
+  step_live # what runs keeps its kernel, also on another node
+  ! is_good || fail "a VM that runs has another kernel"
+  start_again
+  expect_within 120 is_good
+
+  expect_exit 0 operator config set kernel.rollback_boots=2
+  expect_exit 0 operator kernel set-default vtk-bad
+  expect_within 30 all_say vtk-bad .in_use
+  start_again
+  expect_within 240 prints 'boots of vtk-bad failed' operator config versions --json
+  expect_within 240 is_good
+  operator kernel list >&2
+  operator config versions >&2
+}
+bundle() { # NAME PARAMETER: the first one with one more parameter of the kernel, signed
+  local to=$home/kernels/$1
+  cp -r "$bundle_link" "$to"
+  jq --arg name "$1" --arg more " $2" '.name = $name | .command_line.common += $more' "$bundle_link/bundle.json" >"$to/bundle.json"
+  openssl pkeyutl -sign -rawin -inkey "$home/kernel.key" -in "$to/bundle.json" -out "$to/bundle.sig"
+}
+all_say() { [ "$(operator kernel list --json | jq "[.items[] | select(.name == \"$1\" and $2)] | length")" = ${#nodes[@]} ]; }
+is_good() { prints vt_bundle=good operator vms console machine --no-tty -- cat /proc/cmdline; }
+start_again() {
+  expect_exit 0 operator vms stop machine --yes
+  expect_exit 0 operator wait vm machine --for stopped --wait-timeout 1m
+  expect_exit 0 operator vms start machine --yes
 }
 
 run_steps vms "$@"

@@ -4,6 +4,7 @@ import dev.vt.cli.cluster.AuthorityCommands;
 import dev.vt.cli.cluster.BackupCommands;
 import dev.vt.cli.cluster.ClusterCommands;
 import dev.vt.cli.cluster.ConfigCommands;
+import dev.vt.cli.cluster.KernelCommands;
 import dev.vt.cli.cluster.MemberAction;
 import dev.vt.cli.cluster.NodeDeleteCommand;
 import dev.vt.cli.cluster.NodeImpactCommand;
@@ -433,6 +434,11 @@ final class CommandTree {
             group.addSubcommand("diff", make(new ConfigCommands.Diff()));
             group.addSubcommand("rollback", make(new ConfigCommands.Rollback()));
             group.addSubcommand("status", make(new ConfigCommands.Status()));
+        });
+        group(root, "kernel", "The kernel bundle that new guests boot", group -> {
+            group.addSubcommand("list", make(new KernelCommands.ListBundles()));
+            group.addSubcommand("set-default", make(new KernelCommands.SetDefault()));
+            group.addSubcommand("rollback", make(new KernelCommands.Rollback()));
         });
     }
 

@@ -1914,6 +1914,20 @@ final class GoldenCases {
                         problem(409, "server_lagging", "the server lacks more than 1000 entries", "wait for it"))));
     }
 
+    private void kernel(String path, String id, String config) {
+        String node = Things.node("active").replace("\"flapping\"", """
+                "observed":{"kernel":{"wanted":"vtk-6.1.2","in_use":"vtk-6.1.2","boots":31,"failed_boots":1,
+                "bundles":{"vtk-6.1.1":"ready","vtk-6.1.2":"ready","vtk-6.1.3":"unsigned"}}},"flapping\"""");
+        Consumer<StubApi> cluster = api -> api.on("GET " + path, config)
+                .on("GET /v1/nodes", page(node))
+                .on("PUT " + path, mutation("config.set", "applied", config, NONE, "config=" + id));
+        both("kernel-list", "kernel list", cluster);
+        both("kernel-set-default", "kernel set-default vtk-6.1.1", cluster);
+        both("kernel-set-default-lacking", "kernel set-default vtk-6.1.3", cluster);
+        text("kernel-set-default-forced", "kernel set-default vtk-6.1.3 --force", cluster);
+        both("kernel-rollback", "kernel rollback", cluster);
+    }
+
     private void config() {
         String id = "cls_01k9ejze95es8r65rzyjka792h";
         String author = "usr_01k9ejze95es8r65rzyjka7901";
@@ -1923,6 +1937,10 @@ final class GoldenCases {
                 + "\",\"document\":{\"raft\":{\"desired_voters\":5}},\"advice\":[]}";
         String path = "/v1/cluster/config";
         String set = "config set --file config.json --if-revision 6";
+        kernel(
+                path,
+                id,
+                config.replace("{\"raft\"", "{\"kernel\":{\"bundle\":\"vtk-6.1.2\",\"fallback\":\"own\"},\"raft\""));
         both("config-get", "config get", api -> api.on("GET " + path, config));
         both(
                 "config-set",

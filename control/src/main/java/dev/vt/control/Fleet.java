@@ -4,6 +4,7 @@ import dev.vt.control.audit.ReadAudits;
 import dev.vt.control.auth.TokenAuthenticator;
 import dev.vt.control.authority.AuthorityFeature;
 import dev.vt.control.authority.AuthorityFollowers;
+import dev.vt.control.config.ConfigEdits;
 import dev.vt.control.config.ConfigWatch;
 import dev.vt.control.edge.EdgeFeature;
 import dev.vt.control.edge.EdgePresence;
@@ -28,6 +29,7 @@ import dev.vt.control.network.NodeNetworks;
 import dev.vt.control.network.OverlayFeature;
 import dev.vt.control.network.OverlayGauges;
 import dev.vt.control.node.Heartbeats;
+import dev.vt.control.node.KernelRollback;
 import dev.vt.control.node.NodeConditions;
 import dev.vt.control.node.NodeFeature;
 import dev.vt.control.node.Nodes;
@@ -165,7 +167,7 @@ final class Fleet {
                 heartbeats,
                 edges,
                 presence,
-                new Planes.Assignments(placement.nodePlans(), envs, forwarding),
+                new Planes.Assignments(placement.nodePlans(), envs, forwarding, store),
                 networks,
                 new StatusReports(instances, this::appends, core.clock),
                 new Planes.Storage(store, jobs),
@@ -266,6 +268,7 @@ final class Fleet {
                 new EnrollmentFeature(core.mutations, store, group.isRaft(), core.clock, core.random),
                 placement,
                 exec,
+                new KernelRollback(new ConfigEdits(store, core.clusters), heartbeats, core.system),
                 new LogFeature(
                         instances,
                         logs,

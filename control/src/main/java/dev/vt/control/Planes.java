@@ -57,7 +57,8 @@ final class Planes {
     private Planes() {}
 
     /** Plans out of placement. */
-    record Assignments(NodePlans plans, Envs envs, LogForwarding forwarding) implements Sources.Assignments {
+    record Assignments(NodePlans plans, Envs envs, LogForwarding forwarding, StateReader state)
+            implements Sources.Assignments {
         @Override
         public List<NodePlan.Assignment> of(String nodeId) {
             return plans.of(nodeId);
@@ -76,6 +77,12 @@ final class Planes {
         @Override
         public List<NodePlan.LogForwarder> logForwarders() {
             return forwarding.plan();
+        }
+
+        @Override
+        public Optional<String> kernelBundle() {
+            return Optional.of(state.read(ConfigWatch::asOf).kernel().bundle())
+                    .filter(name -> !name.equals(ClusterConfig.Kernel.OWN));
         }
     }
 

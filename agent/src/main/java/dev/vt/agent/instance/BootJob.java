@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -46,6 +47,11 @@ final class BootJob {
     private static final Duration REOPEN_DEADLINE = Duration.ofSeconds(10);
     private static final Duration LET_GO = Duration.ofSeconds(5);
 
+    /** Details of {@code driver_start_failed} that a bad kernel bundle causes. */
+    private static final Set<String> OF_THE_BUNDLE = Set.of("kernel_bundle", "api", "handshake", "init_protocol");
+    /** A smaller guest may be too small for any kernel, and no tenant shall be able to set a cluster's back. */
+    private static final long BOOTS_ANY_BUNDLE = 128L << 20;
+
     private final NodeServices node;
     private final WorkloadSpec spec;
     private final VmDriver driver;
@@ -55,6 +61,7 @@ final class BootJob {
     private final AtomicBoolean cancelled = new AtomicBoolean();
     private volatile boolean channelLost;
     private @Nullable Thread thread;
+    private @Nullable Path bundle;
 
     /** Told on the job's thread. */
     interface Listener {
@@ -143,7 +150,9 @@ final class BootJob {
 
     private void run() {
         try {
-            listener.booted(this, reopen ? reopen() : boot());
+            GuestChannel channel = reopen ? reopen() : boot();
+            count(false);
+            listener.booted(this, channel);
         } catch (BootException e) {
             fail(e.outcome(), e);
         } catch (VmDriverException e) {
@@ -176,8 +185,17 @@ final class BootJob {
                     outcome.reason(),
                     outcome.detail(),
                     cause);
+            if (OF_THE_BUNDLE.contains(outcome.detail())) {
+                count(true);
+            }
         }
         listener.failed(this, outcome);
+    }
+
+    private void count(boolean failed) {
+        if (bundle != null && !reopen && spec.resources().memoryBytes() >= BOOTS_ANY_BUNDLE) {
+            node.kernels().booted(bundle, failed);
+        }
     }
 
     private GuestChannel boot() throws IOException, InterruptedException, SecretsUnavailableException {
@@ -491,8 +509,12 @@ final class BootJob {
                 labels());
     }
 
+    /** One for the whole boot, though the default may change meanwhile. */
     private Path bundle() {
-        return node.kernels().bundle(Optional.ofNullable(spec.boot()).map(WorkloadSpec.Boot::kernelBundle));
+        if (bundle == null) {
+            bundle = node.kernels().bundle(Optional.ofNullable(spec.boot()).map(WorkloadSpec.Boot::kernelBundle));
+        }
+        return bundle;
     }
 
     private Map<String, String> labels() {

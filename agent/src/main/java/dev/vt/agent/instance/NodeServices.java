@@ -202,6 +202,9 @@ public record NodeServices(
     public interface Kernels {
         /** @param name absent: the node's default */
         Path bundle(Optional<String> name);
+
+        /** A guest took its configuration, or {@code failed} before that in a way that may be the bundle's fault (RT18). */
+        default void booted(Path bundle, boolean failed) {}
     }
 
     /** One health probe; blocks for at most the check's timeout. */

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -204,6 +205,9 @@ public final class StandbyVms {
             return false;
         }
         removeEnded();
+        // Of a kernel that is the default no more.
+        remove(each -> shapes.stream().noneMatch(shape -> hasShape(each, shape)))
+                .forEach(this::end);
         Optional<StandbyShape> missing;
         lock.lock();
         try {
@@ -231,18 +235,19 @@ public final class StandbyVms {
         return true;
     }
 
-    private void removeEnded() {
-        List<Standby> ended;
+    private List<Standby> remove(Predicate<Standby> which) {
         lock.lock();
         try {
-            ended = waiting.stream()
-                    .filter(each -> each.driver().state(each.id()).phase() != VmState.Phase.PAUSED)
-                    .toList();
-            waiting.removeAll(ended);
+            List<Standby> found = waiting.stream().filter(which).toList();
+            waiting.removeAll(found);
+            return found;
         } finally {
             lock.unlock();
         }
-        for (Standby each : ended) {
+    }
+
+    private void removeEnded() {
+        for (Standby each : remove(vm -> vm.driver().state(vm.id()).phase() != VmState.Phase.PAUSED)) {
             failures.incrementAndGet();
             log.warn("standby vm has ended standby={}", each.id());
             end(each);
@@ -250,15 +255,16 @@ public final class StandbyVms {
     }
 
     private long count(StandbyShape shape) {
+        return driver(shape).isEmpty()
+                ? shape.count()
+                : waiting.stream().filter(each -> hasShape(each, shape)).count();
+    }
+
+    private boolean hasShape(Standby vm, StandbyShape shape) {
         return driver(shape)
-                .map(driver -> waiting.stream()
-                        .filter(each -> each.fits(
-                                driver,
-                                node.kernels().bundle(shape.kernelBundle()),
-                                shape.vcpus(),
-                                shape.memoryBytes()))
-                        .count())
-                .orElse((long) shape.count());
+                .filter(driver -> vm.fits(
+                        driver, node.kernels().bundle(shape.kernelBundle()), shape.vcpus(), shape.memoryBytes()))
+                .isPresent();
     }
 
     private boolean make(StandbyShape shape) throws InterruptedException {

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.vt.agent.actor.Supervisor;
 import dev.vt.agent.actor.Timeline;
 import dev.vt.agent.backup.ResticEngine;
+import dev.vt.agent.bundle.NodeBundles;
 import dev.vt.agent.disk.ScratchDisks;
 import dev.vt.agent.exec.ExecRelay;
 import dev.vt.agent.forward.LogForwarders;
@@ -62,7 +63,6 @@ import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.host.ProcessIdentity;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -97,6 +97,7 @@ public final class Agent implements AutoCloseable {
     private final SnapshotStarts snapshots;
     private final StandbyVms standbys;
     private final Planner planner;
+    private final NodeBundles bundles;
     private final Conditions conditions = new Conditions();
     private final ExecRelay execs;
     private final LogQueries logQueries;
@@ -179,6 +180,7 @@ public final class Agent implements AutoCloseable {
                         ObjectFiles.below(options.objects()),
                         timeline),
                 supervisor);
+        this.bundles = new NodeBundles(options.kernelBundle(), options.dataDir().resolve("kernel-keys"), timeline);
         MemoryBudget memory = new MemoryBudget(Inventories.memoryBytes());
         this.snapshots = new SnapshotStarts(memory);
         IdSource ids = Ids.uuidV7(Clock.systemUTC(), random);
@@ -187,7 +189,7 @@ public final class Agent implements AutoCloseable {
                 new StandbyVms.Parts(
                         drivers,
                         network,
-                        this::bundle,
+                        bundles,
                         memory,
                         snapshots,
                         Inventories::availableMemoryBytes,
@@ -203,7 +205,7 @@ public final class Agent implements AutoCloseable {
                 memory,
                 snapshots,
                 standbys,
-                this::bundle,
+                bundles,
                 new NetworkProbe(options.hasNetwork()),
                 logs,
                 outbox,
@@ -227,6 +229,7 @@ public final class Agent implements AutoCloseable {
                 instances,
                 vms::desire,
                 logForwarders::desire,
+                bundles::desire,
                 conditions,
                 timeline);
         this.execs = new ExecRelay(this::execChannel, timeline);
@@ -242,6 +245,7 @@ public final class Agent implements AutoCloseable {
         List<VmState> adopted = drivers.adopt();
         backups.removeKeys();
         volumes.load();
+        planner.loadSavedKernel();
         Set<String> unknown = new TreeSet<>(instances.load());
         unknown.addAll(vms.load());
         planner.loadSaved();
@@ -342,12 +346,6 @@ public final class Agent implements AutoCloseable {
         return planner.cursor();
     }
 
-    private Path bundle(Optional<String> name) {
-        return name.map(wanted -> options.kernelBundle().resolveSibling(wanted))
-                .filter(Files::isDirectory)
-                .orElse(options.kernelBundle());
-    }
-
     /** Rises with each agent start, so guests and servers can tell one from the next. */
     private long nextEpoch() {
         Path file = options.dataDir().resolve("epoch.json");
@@ -393,6 +391,8 @@ public final class Agent implements AutoCloseable {
             problems.put(
                     "logs_not_forwarded", "lines for " + String.join(", ", waiting) + " wait as long as they are kept");
         }
+        bundles.problem().ifPresent(why -> problems.put("kernel_bundle", why));
+        json.set("kernel", bundles.observed());
         json.set("log_forwarders", logForwarders.observed());
         json.set("log_losses", logs.losses().observed());
         instances.unreadable().forEach(id -> problems.put("state_unreadable", id));

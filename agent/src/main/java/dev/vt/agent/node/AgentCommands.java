@@ -79,7 +79,8 @@ public final class AgentCommands {
               --address A           an address that other nodes reach this one by; repeat for more; default: the one
                                     that the server is reached from
               --run-dir R           sockets and secret files, on a tmpfs such as /run/vt
-              --kernel-bundle DIR   kernel and init of the guests
+              --kernel-bundle DIR   kernel and init of the guests, unless the cluster names a bundle beside it that a key
+                                    in D/kernel-keys has signed: vt kernel list
               --driver NAME         what new VMs run on: firecracker, qemu, container; repeat for more;
                                     or sim for none at all; default: all that are allowed
               --allow-emulation     run guests without KVM, slowly

@@ -66,7 +66,8 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
                 network(root.path("network")),
                 logDays(root.path("log_days")),
                 elements(root.path("unredacted_logs"), String.class),
-                elements(root.path("log_forwarders"), NodePlan.LogForwarder.class));
+                elements(root.path("log_forwarders"), NodePlan.LogForwarder.class),
+                root.path("kernel_bundle").textValue());
         return new PlanDocument(bytes.clone(), plan.specVersion(), plan, List.copyOf(invalid));
     }
 

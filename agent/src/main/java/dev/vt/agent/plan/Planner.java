@@ -39,6 +39,7 @@ public final class Planner {
     private final Instances instances;
     private final Machines machines;
     private final Consumer<List<NodePlan.LogForwarder>> forwarders;
+    private final Consumer<Optional<String>> kernel;
     private final Conditions conditions;
     private final Mailbox<Received> mailbox;
     /** Only the actor's. */
@@ -75,7 +76,10 @@ public final class Planner {
         void done(String planId, long cursor, String refusedReason);
     }
 
-    /** @param forwarders takes the destinations of logs of a plan */
+    /**
+     * @param forwarders takes the destinations of logs of a plan
+     * @param kernel takes its kernel bundle, before its instances are told
+     */
     public Planner(
             Path file,
             String clusterId,
@@ -85,6 +89,7 @@ public final class Planner {
             Instances instances,
             Machines machines,
             Consumer<List<NodePlan.LogForwarder>> forwarders,
+            Consumer<Optional<String>> kernel,
             Conditions conditions,
             Timeline timeline) {
         this.file = file;
@@ -95,8 +100,15 @@ public final class Planner {
         this.instances = instances;
         this.machines = machines;
         this.forwarders = forwarders;
+        this.kernel = kernel;
         this.conditions = conditions;
         this.mailbox = new Mailbox<>(1, timeline);
+    }
+
+    /** Called before instances are loaded: after a reboot of the host they boot at once (RT11). */
+    public void loadSavedKernel() {
+        kernel.accept(StateFiles.read(file, PlanDocument::parse)
+                .map(document -> document.plan().kernelBundle()));
     }
 
     /** Applies the saved plan, if there is one. Called once, before {@link #run}. */
@@ -188,6 +200,7 @@ public final class Planner {
     }
 
     private void tell(PlanDocument document) {
+        kernel.accept(Optional.ofNullable(document.plan().kernelBundle()));
         unredactedLogs = Set.copyOf(document.plan().unredactedLogs());
         logDays = document.plan().logDays();
         NodeNetwork network = document.plan().network();

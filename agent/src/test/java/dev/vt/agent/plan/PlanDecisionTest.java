@@ -48,7 +48,8 @@ class PlanDecisionTest {
                 null,
                 Map.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                null);
         assertThat(decide(newer, 0, Set.of())).isInstanceOf(PlanDecision.Refuse.class);
     }
 

@@ -255,7 +255,8 @@ public record Workloads(
                 plan.network(),
                 plan.logDays(),
                 unredacted,
-                forwarders);
+                forwarders,
+                plan.kernelBundle());
     }
 
     /** VMs of people, and no instances. */
@@ -286,6 +287,7 @@ public record Workloads(
                 NETWORK,
                 Map.of(),
                 List.of(),
-                List.of());
+                List.of(),
+                null);
     }
 }

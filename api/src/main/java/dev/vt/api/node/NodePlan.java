@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param logDays how long lines of these environments are kept; of all others for the usual time
  * @param unredactedLogs environments whose lines keep the values of their secrets (LG16)
  * @param logForwarders where lines of all instances go besides the node's own store
+ * @param kernelBundle that new guests boot (RT18); absent: the node's own
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -44,7 +45,11 @@ public record NodePlan(
         @Nullable NodeNetwork network,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> logDays,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unredactedLogs,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LogForwarder> logForwarders) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LogForwarder> logForwarders,
+        @Nullable String kernelBundle) {
+    /** What a kernel bundle is called, as a regular expression: one component of a path. */
+    public static final String KERNEL_BUNDLE_NAME = "vtk-[A-Za-z0-9._+-]{1,96}";
+
     /** Plans of earlier servers lack what there was not. */
     @SuppressWarnings("NullAway")
     public NodePlan {

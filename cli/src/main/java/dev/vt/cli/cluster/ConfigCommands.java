@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** {@code vt config …}: one document for the whole cluster (cluster.md §4). What {@code get} prints, {@code set} takes. */
 @SuppressWarnings("NullAway.Init")
 public final class ConfigCommands {
-    private static final String CONFIG = "/v1/cluster/config";
+    static final String CONFIG = "/v1/cluster/config";
     private static final int MAX_FILE = 1 << 20;
 
     private ConfigCommands() {}
@@ -94,7 +94,7 @@ public final class ConfigCommands {
     }
 
     /** @param keys {@code section.key=value}; whether there are such keys the server knows */
-    private static Map<String, Object> changed(Doc document, List<String> keys) {
+    static Map<String, Object> changed(Doc document, List<String> keys) {
         Map<String, Object> out = new LinkedHashMap<>(document.members());
         for (String each : keys) {
             int equals = each.indexOf('=');

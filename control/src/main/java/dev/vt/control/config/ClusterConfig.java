@@ -1,5 +1,6 @@
 package dev.vt.control.config;
 
+import dev.vt.api.node.NodePlan;
 import dev.vt.control.config.Key.Unit;
 import dev.vt.kernel.ByteSize;
 import java.time.Duration;
@@ -20,6 +21,7 @@ public record ClusterConfig(
         Backup backup,
         Retention retention,
         Logs logs,
+        Kernel kernel,
         Certificates certificates,
         Limits limits,
         Sites sites) {
@@ -497,6 +499,25 @@ public record ClusterConfig(
 
             @Key(value = 30, min = 1, max = 365, unit = Unit.DAYS, awaits = "the side records' owners")
             Duration credentials) {}
+
+    /**
+     * Kernel and init of new guests (runtime.md RT18).
+     *
+     * @param bundle the default
+     * @param fallback takes its place when it fails; if both are the same, nothing does
+     * @param rollbackBoots it is judged once there were so many in ten minutes
+     * @param rollbackPercent of them that failed, from which on it is set back
+     */
+    public record Kernel(
+            @Key(words = OWN, form = NAME) String bundle,
+            @Key(words = OWN, form = NAME) String fallback,
+            @Key(value = 20, min = 1, max = 10000) int rollbackBoots,
+            @Key(value = 10, min = 1, max = 100) int rollbackPercent) {
+        /** On each node the bundle that its agent was started with. */
+        public static final String OWN = "own";
+
+        static final String NAME = OWN + "|" + NodePlan.KERNEL_BUNDLE_NAME;
+    }
 
     /**
      * Logs of workloads (exec-and-logs.md §7).

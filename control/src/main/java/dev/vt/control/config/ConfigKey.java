@@ -75,6 +75,11 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         if (type() == boolean.class) {
             return value.isBoolean() ? Optional.empty() : wrongType("true or false");
         }
+        if (type() == String.class && !rules.form().isEmpty()) {
+            return value.isTextual() && value.asText().matches(rules.form())
+                    ? Optional.empty()
+                    : Optional.of(new Wrong("not_allowed", "must be a text like " + rules.form()));
+        }
         if (type() == String.class) {
             return value.isTextual() ? word(value) : wrongType("one of " + words());
         }

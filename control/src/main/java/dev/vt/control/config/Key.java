@@ -53,7 +53,7 @@ import java.lang.annotation.Target;
     /** The words there are. */
     String[] oneOf() default {};
 
-    /** What each of a list's texts looks like, as a regular expression; at most eight of them. Empty: they are words. */
+    /** What a text looks like, or each of a list's at most eight, as a regular expression. Empty: they are words. */
     String form() default "";
 
     /** Takes effect when a server starts, not at once. */

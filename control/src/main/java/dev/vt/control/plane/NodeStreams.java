@@ -282,7 +282,8 @@ final class NodeStreams implements NodeLinks {
                 @Nullable NodeNetwork network,
                 Map<String, Integer> logDays,
                 List<String> unredactedLogs,
-                List<NodePlan.LogForwarder> logForwarders) {}
+                List<NodePlan.LogForwarder> logForwarders,
+                @Nullable String kernelBundle) {}
 
         PlanSnapshots(String nodeId) {
             this.nodeId = nodeId;
@@ -299,7 +300,8 @@ final class NodeStreams implements NodeLinks {
                     networks.of(nodeId).orElse(null),
                     assignments.logDays(),
                     assignments.unredactedLogs(),
-                    assignments.logForwarders());
+                    assignments.logForwarders(),
+                    assignments.kernelBundle().orElse(null));
             if (now.equals(sent)) {
                 return Optional.empty();
             }
@@ -318,7 +320,8 @@ final class NodeStreams implements NodeLinks {
                     now.network(),
                     now.logDays(),
                     now.unredactedLogs(),
-                    now.logForwarders());
+                    now.logForwarders(),
+                    now.kernelBundle());
             sent = now;
             log.debug(
                     "plan sent node={} plan={} cursor={} instances={}",

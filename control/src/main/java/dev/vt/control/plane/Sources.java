@@ -38,6 +38,11 @@ public final class Sources {
             return List.of();
         }
 
+        /** What new guests boot; empty: what each node has as its own. */
+        default Optional<String> kernelBundle() {
+            return Optional.empty();
+        }
+
         /** Where lines of workloads go besides the nodes. */
         default List<NodePlan.LogForwarder> logForwarders() {
             return List.of();

@@ -48,6 +48,7 @@ class ConfigSchemaTest {
                         "backup",
                         "retention",
                         "logs",
+                        "kernel",
                         "certificates",
                         "limits",
                         "sites");

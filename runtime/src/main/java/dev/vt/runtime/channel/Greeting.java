@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param restoredFrom whose names HELLO may bear too, until the restored guest has its own; null otherwise
  */
 record Greeting(String instanceId, String bootId, @Nullable SavedGuest restoredFrom) {
-    private static final int PROTOCOL = 1;
+    private static final int PROTOCOL = GuestChannel.PROTOCOL;
 
     /** From now on only its own names are taken. */
     Greeting named() {

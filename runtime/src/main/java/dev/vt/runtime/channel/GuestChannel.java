@@ -10,6 +10,9 @@ import java.time.Instant;
  * of its own read and write (see the package description).
  */
 public interface GuestChannel extends AutoCloseable {
+    /** The version that this side speaks (RT22). */
+    int PROTOCOL = 1;
+
     /** Names the disk on which a VM keeps what it writes over its image: a copy of one has the UUID of the first. */
     String KEPT_DISK = "00000000-0000-0000-0000-000000000000";
 

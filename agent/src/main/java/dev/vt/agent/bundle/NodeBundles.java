@@ -1,0 +1,128 @@
+package dev.vt.agent.bundle;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.agent.bundle.BundleCheck.State;
+import dev.vt.agent.instance.NodeServices;
+import dev.vt.api.node.NodePlan;
+import dev.vt.kernel.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The kernel bundles of this node, and how the cluster's default has booted lately (RT18). Thread-safe. */
+public final class NodeBundles implements NodeServices.Kernels {
+    private static final Logger log = LoggerFactory.getLogger(NodeBundles.class);
+    private static final Pattern NAME = Pattern.compile(NodePlan.KERNEL_BUNDLE_NAME);
+    private static final Duration WINDOW = Duration.ofMinutes(10);
+    private static final int MOST_BOOTS = 10_000;
+    private static final int MOST_LISTED = 16;
+
+    private record Boot(Instant at, boolean failed) {}
+
+    private final Path own;
+    private final BundleCheck check;
+    private final InstantSource clock;
+    /** Of the cluster's default, oldest first; guarded by this. */
+    private final Deque<Boot> boots = new ArrayDeque<>();
+
+    private volatile Optional<String> wanted = Optional.empty();
+
+    /**
+     * @param own absolute; trusted as the agent's program is. Others are directories beside it
+     * @param keys the directory of those that may sign others
+     */
+    public NodeBundles(Path own, Path keys, InstantSource clock) {
+        this.own = own;
+        this.check = new BundleCheck(keys);
+        this.clock = clock;
+    }
+
+    /** @param name of the cluster's default; absent: each node boots its own */
+    public synchronized void desire(Optional<String> name) {
+        if (!name.equals(wanted)) {
+            log.info("default kernel bundle changed bundle={}", name.orElse("own"));
+            wanted = name;
+            boots.clear();
+        }
+    }
+
+    /** The node's own where the named one may not be booted: a node that lacks the newest kernel goes on working. */
+    @Override
+    public Path bundle(Optional<String> name) {
+        return name.or(() -> wanted)
+                .filter(each -> state(each) == State.READY)
+                .map(own::resolveSibling)
+                .orElse(own);
+    }
+
+    private State state(String name) {
+        if (name.equals(name(own))) {
+            return State.READY;
+        }
+        return NAME.matcher(name).matches() ? check.of(own.resolveSibling(name)) : State.MISSING;
+    }
+
+    private static String name(Path bundle) {
+        return String.valueOf(bundle.getFileName());
+    }
+
+    @Override
+    public synchronized void booted(Path bundle, boolean failed) {
+        if (wanted.equals(Optional.of(name(bundle)))) {
+            boots.addLast(new Boot(clock.instant(), failed));
+            if (boots.size() > MOST_BOOTS) {
+                boots.removeFirst();
+            }
+        }
+    }
+
+    /** Why the cluster's default is not booted here, for people; empty if it is, or there is none. */
+    public Optional<String> problem() {
+        return wanted.filter(name -> state(name) != State.READY)
+                .map(name -> name + ": " + state(name).word() + "; guests boot " + name(own));
+    }
+
+    /** For a heartbeat. */
+    public ObjectNode observed() {
+        ObjectNode out = recentBoots().put("in_use", name(bundle(Optional.empty())));
+        ObjectNode states = out.putObject("bundles");
+        Stream.concat(Stream.concat(Stream.of(name(own)), wanted.stream()), beside().stream())
+                .distinct()
+                .forEach(name -> states.put(name, state(name).word()));
+        return out;
+    }
+
+    private synchronized ObjectNode recentBoots() {
+        Instant since = clock.instant().minus(WINDOW);
+        boots.removeIf(boot -> boot.at().isBefore(since));
+        return Json.object()
+                .put("wanted", wanted.orElse(""))
+                .put("boots", boots.size())
+                .put("failed_boots", boots.stream().filter(Boot::failed).count());
+    }
+
+    private List<String> beside() {
+        try (Stream<Path> all = Files.list(own.resolveSibling("."))) {
+            return all.map(NodeBundles::name)
+                    .filter(NAME.asMatchPredicate())
+                    .sorted(Comparator.reverseOrder())
+                    .limit(MOST_LISTED)
+                    .toList();
+        } catch (IOException e) {
+            log.warn("kernel bundles not listed", e);
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.agent.bundle;
+
+import org.jspecify.annotations.NullMarked;
