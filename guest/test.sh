@@ -12,6 +12,16 @@ make -s tests fuzzers
 size=$(stat -c %s build/vt-init)
 [ "$size" -le $((512 << 10)) ] || { echo "init has $size bytes, more than 512 KiB (RT17)" >&2; exit 1; }
 
+# RT17, runtime.md §16.23: at another place and time the same bytes.
+bundle=$(./bundle.sh)
+again=$(mktemp -d)
+trap 'rm -rf "$again"' EXIT
+mkdir "$again/build"
+cp -r Makefile build.sh bundle.sh container src "$again"
+cp -r build/cache "$again/build"
+diff -r "$bundle" "$("$again/bundle.sh")" >&2 || { echo "FAILED: two builds of the kernel bundle differ" >&2; exit 1; }
+echo "ok the kernel bundle is reproducible"
+
 for test in build/test/*_test; do
   timeout 120 "$test" || { echo "FAILED $(basename "$test")" >&2; exit 1; }
   echo "ok $(basename "$test")"

@@ -12,14 +12,15 @@
 #   recovery what is left of a cluster goes on, from one server of three and from a backup, with an agent that saw more; not in all
 #   raft     the log and the servers of a Raft group in one process, killed at every step; not in all, because it takes minutes
 #   kvm      VM boots under Firecracker, where KVM and pinned programs are (docs/guides/firecracker.md)
+#   soak     a thousand instances come and go, as VMs and as containers, and the node does not grow; not in all, because it takes minutes
 #   faults   [SEED [SECONDS [KIND,...]]] three servers in network namespaces under random faults, and checkers of what their clients saw
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 case "${1:-all}" in
   all) stages=(fast slow e2e servers) ;;
-  fast | slow | e2e | servers | network | images | cluster | recovery | raft | kvm | s3 | faults) stages=("$1") ;;
-  *) die "./dev test takes all, fast, slow, e2e, servers, network, images, cluster, recovery, raft, kvm, s3 or faults, not '$1'" ;;
+  fast | slow | e2e | servers | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
+  *) die "./dev test takes all, fast, slow, e2e, servers, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
 esac
 if [ "$(id -u)" != 0 ] && [ "${stages[*]}" != fast ]; then
   say "some tests make VMs and network devices: going on with sudo"
@@ -86,6 +87,11 @@ stage_raft() { maven test -Dvt.excludedGroups= -Dvt.groups=cluster; }
 stage_kvm() {
   build_guest
   maven test -pl runtime -am -Dvt.excludedGroups= -Dvt.groups=kvm -Dsurefire.failIfNoSpecifiedTests=false
+}
+
+stage_soak() {
+  build_guest
+  maven test -pl agent -am -Dvt.excludedGroups= -Dvt.cycles=1000 -Dtest='AgentOn*Test#instancesComeAndGo*' -Dsurefire.failIfNoSpecifiedTests=false
 }
 
 stage_faults() {

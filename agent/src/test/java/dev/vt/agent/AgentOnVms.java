@@ -13,11 +13,14 @@ import dev.vt.agent.testing.KernelBundles;
 import dev.vt.agent.testing.TestImages;
 import dev.vt.agent.testing.Workloads;
 import dev.vt.api.node.LogQuery;
+import dev.vt.api.node.NodePlan.Assignment;
+import dev.vt.api.node.NodePlan.DesiredState;
 import dev.vt.api.proto.InstanceStatus;
 import dev.vt.api.proto.OpenExec;
 import dev.vt.api.proto.OpenLogs;
 import dev.vt.api.proto.ToNode;
 import dev.vt.kernel.Json;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +34,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,6 +49,7 @@ abstract class AgentOnVms {
     static final Duration BOOT = Duration.ofSeconds(90);
     static final long PID = ProcessHandle.current().pid();
     static final String NODE = "node_test" + PID;
+    private static final int AT_ONCE = 4;
 
     @TempDir
     Path directory;
@@ -169,6 +174,69 @@ abstract class AgentOnVms {
                 .build());
         Await.until("log query answered", () -> server.logs.containsKey(queryId) && server.logs.get(queryId).ended);
         return server.logs.get(queryId).lines();
+    }
+
+    /** Runtime.md §16.25; {@code ./dev test soak} asks for a thousand. Logs are meant to outlive their instance, and are not counted. */
+    @Test
+    void instancesComeAndGoAndTheNodeDoesNotGrow() throws Exception {
+        int cycles = Integer.getInteger("vt.cycles", 8);
+        cycle(0, AT_ONCE);
+        int descriptors = agent.descriptors();
+        long heap = agent.liveBytes();
+        long files = files();
+        cycle(AT_ONCE, cycles);
+        long heapAfter = agent.liveBytes();
+        System.out.printf(
+                "%d cycles on %s: descriptors %d -> %d, files %d -> %d, heap %d -> %d KiB%n",
+                cycles, driver(), descriptors, agent.descriptors(), files, files(), heap >> 10, heapAfter >> 10);
+        Await.until("descriptors as before", BOOT, () -> agent.descriptors() <= descriptors + 4);
+        Await.until("files as before", BOOT, () -> files() <= files);
+        assertThat(heapAfter).isLessThan(heap + (3 << 20));
+    }
+
+    private void cycle(int first, int count) throws Exception {
+        for (int n = first; n < first + count; n += AT_ONCE) {
+            List<Workloads> webs = IntStream.range(n, n + AT_ONCE)
+                    .mapToObj(i -> images.workload("inst_%020d%06d".formatted(PID, i))
+                            .tcpHealth(8080)
+                            .start("snapshot"))
+                    .toList();
+            server.send(Workloads.plan(
+                    NODE, n + 1, true, webs.stream().map(web -> web.running(1)).toArray(Assignment[]::new)));
+            webs.forEach(web -> server.awaitStatus(web.id(), "ready", BOOT));
+            server.send(Workloads.plan(
+                    NODE,
+                    n + 2,
+                    true,
+                    webs.stream()
+                            .map(web -> web.desired(2, DesiredState.STOPPED))
+                            .toArray(Assignment[]::new)));
+            webs.forEach(web -> server.awaitStatus(web.id(), "stopped", BOOT));
+            server.send(Workloads.plan(NODE, n + 3, true));
+            Await.until(
+                    "forgotten",
+                    BOOT,
+                    () -> list(directory.resolve("data/objects/instance")).isEmpty());
+            for (Workloads web : webs) {
+                assertThat(leftovers(web.id())).isEmpty();
+            }
+        }
+    }
+
+    private long files() {
+        return files(directory.resolve("data").toFile()) + files(runDir.toFile());
+    }
+
+    /** Nor is the one base snapshot, which is made whenever the node is quiet. */
+    private static long files(File file) {
+        if (file.getName().equals("logs") || file.getName().contains("template")) {
+            return 0;
+        }
+        return 1
+                + Stream.ofNullable(file.listFiles())
+                        .flatMap(Stream::of)
+                        .mapToLong(AgentOnVms::files)
+                        .sum();
     }
 
     static String get(Workloads web) throws IOException {

@@ -127,9 +127,7 @@ final class LogWriter {
      */
     synchronized void rest(long oldestMs, long nowMs) throws IOException {
         if (open != null && lastTs < nowMs - IDLE_MS) {
-            close();
-            // The next line looks for the end of the file again.
-            boot = "";
+            letGo();
         }
         retired |= open == null && lastTs < oldestMs && !Files.exists(directory);
     }
@@ -147,6 +145,14 @@ final class LogWriter {
         lastSeq++;
         Segment.frame(new LogEntry.Line(ts, lastSeq, "system", text, false, false).toBytes(), batch);
         write(origin, batch, ts, before);
+        // The boot is over, and its instance may be.
+        letGo();
+    }
+
+    /** The next line looks for the end of the file again. */
+    private void letGo() throws IOException {
+        boot = "";
+        close();
     }
 
     synchronized long storedUpTo(String bootId) throws IOException {

@@ -2,6 +2,7 @@ package dev.vt.agent.health;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vt.agent.testing.Workloads;
 import dev.vt.api.node.WorkloadSpec;
@@ -18,6 +19,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class NetworkProbeTest {
@@ -33,6 +35,21 @@ class NetworkProbeTest {
         for (String other :
                 new String[] {"HTTP/1.1 404 Not Found", "HTTP/1.1 500 No", "SSH-2.0-x", "HTTP/1.1 abc", ""}) {
             assertThat(answered(other)).as(other).contains("status");
+        }
+    }
+
+    /** §16.17. */
+    @Test
+    void anAnswerWithoutEndIsNotReadToItsEnd() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {
+            Health patient = new Health("http", server.getLocalPort(), "/", 60, 60, 1, 1, 3);
+            FutureTask<Optional<String>> found = new FutureTask<>(() -> probe.check(spec(), patient, Optional.empty()));
+            Thread.startVirtualThread(found);
+            try (Socket socket = server.accept()) {
+                assertThatThrownBy(() -> socket.getOutputStream().write(new byte[32 << 20]))
+                        .isInstanceOf(IOException.class);
+            }
+            assertThat(found.get()).contains("status");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.vt.runtime.qemu;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vt.runtime.DriverFacts;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverContract;
 import dev.vt.runtime.VmDriverException;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +90,81 @@ class QemuDriverTest extends VmDriverContract {
         next.create(second);
         next.destroy(second.id());
         next.close();
+    }
+
+    /** RT32, §16.20: what somebody has who broke out of a guest. */
+    @Test
+    void aVmmHasAUserOfItsOwnNoRightsAndOnlyItsOwnFiles() throws Exception {
+        try (VmDriver driver = newDriver()) {
+            List<Object> users = new ArrayList<>();
+            for (String id : List.of(PREFIX + "one", PREFIX + "two")) {
+                driver.create(withDisk(id, Files.write(directory.resolve(id + ".raw"), new byte[4096]), false));
+                Path process = Path.of(
+                        "/proc",
+                        Files.readString(directory.resolve("run/" + id + "/process"))
+                                .split(" ")[0]);
+                users.add(Files.getAttribute(process, "unix:uid"));
+                assertThat(Files.readAllLines(process.resolve("status")))
+                        .contains(
+                                "CapPrm:\t0000000000000000",
+                                "CapBnd:\t0000000000000000",
+                                "NoNewPrivs:\t1",
+                                "Seccomp:\t2");
+                assertThat(process.resolve("root/dev").toFile().list())
+                        .isSubsetOf("kvm", "net", "null", "zero", "random", "urandom");
+                String bundle = BUNDLE.toRealPath().toString();
+                assertThat(openFiles(process))
+                        .isNotEmpty()
+                        .allMatch(file -> file.contains(id) || file.startsWith(bundle) || file.startsWith("/dev/"));
+            }
+            assertThat(users).doesNotHaveDuplicates().doesNotContain(0);
+            driver.list().forEach(vm -> driver.destroy(vm.id()));
+        }
+    }
+
+    private static List<String> openFiles(Path process) throws IOException {
+        List<String> files = new ArrayList<>();
+        try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
+            for (Path descriptor : descriptors.filter(Files::isRegularFile).toList()) {
+                files.add(Files.readSymbolicLink(descriptor).toString());
+            }
+        }
+        return files;
+    }
+
+    /** RT13, §16.21, with a QEMU whose guests on "KVM" print and die, for they have no init. */
+    @Test
+    void aKvmOnWhichNoGuestAnswersIsEmulationWhereThatIsAllowed(@TempDir Path own) throws Exception {
+        Path qemu = Files.writeString(own.resolve("qemu"), """
+                #!/bin/bash
+                if [[ " $* " == *" -accel kvm "* ]]; then
+                  set -- "${@/#kvm/tcg}"
+                  set -- "${@/#host/max}"
+                  set -- "${@/quiet/rdinit=/none}"
+                fi
+                exec qemu-system-x86_64 "$@"
+                """);
+        for (Path path : List.of(own, qemu)) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        DriverFacts allowed = selfTest(own, qemu, true);
+        assertThat(allowed.accelerator()).isEqualTo("tcg");
+        assertThat(allowed.acceleratorReason()).contains("kvm");
+        assertThat(selfTest(own, qemu, false).unusableReason()).contains("emulation is not allowed");
+    }
+
+    private static DriverFacts selfTest(Path own, Path qemu, boolean allowEmulation) {
+        try (VmDriver driver = new QemuDriver(new QemuConfig(
+                own.resolve("state"),
+                own.resolve("templates"),
+                own.resolve("run"),
+                BUNDLE,
+                allowEmulation,
+                64_100,
+                CGROUPS,
+                qemu.toString()))) {
+            return driver.selfTest();
+        }
     }
 
     /** A disk image brings its own kernel: here sixteen-bit code that greets over the serial line. */
