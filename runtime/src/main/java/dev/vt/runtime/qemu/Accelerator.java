@@ -33,6 +33,14 @@ enum Accelerator {
         return this == KVM ? "host" : "max";
     }
 
+    /**
+     * The memory of a machine whose guest shall have so many bytes. Under emulation it is never a multiple of 256 KiB: of such memory QEMU 7.2
+     * loses writes while the guest moves (ADR 161). QEMU counts in steps of 8 KiB.
+     */
+    long memoryBytes(long guestBytes) {
+        return this == TCG && guestBytes % (256 << 10) == 0 ? guestBytes + (8 << 10) : guestBytes;
+    }
+
     /** How long a boot may take until the guest says HELLO (RT13, RT21). */
     Duration helloDeadline() {
         return helloDeadline;

@@ -152,7 +152,7 @@ final class QemuCommand {
                 "-smp",
                 Integer.toString(spec.vcpus()),
                 "-m",
-                (spec.memoryBytes() >> 10) + "k",
+                (accelerator.memoryBytes(spec.memoryBytes()) >> 10) + "k",
                 "-nodefaults",
                 "-no-user-config",
                 "-action",

@@ -72,7 +72,7 @@ record TemplateShape(
                 .put("cpu", accelerator == Accelerator.KVM ? CpuModel.id() : accelerator.cpu())
                 .put("bundle", bundleHash)
                 .put("vcpus", vcpus)
-                .put("memory_bytes", memoryBytes)
+                .put("memory_bytes", accelerator.memoryBytes(memoryBytes))
                 .put("nics", nics)
                 .put("tsc_khz", accelerator == Accelerator.TCG ? tscKhz.orElse(0) : 0);
         disks.forEach(disk -> json.withArray("disks")

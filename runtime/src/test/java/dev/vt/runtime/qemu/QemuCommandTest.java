@@ -73,4 +73,13 @@ class QemuCommandTest {
                         "virtio-blk-pci,drive=disk0,serial=boot,bootindex=0")
                 .anyMatch(word -> word.contains("\"driver\":\"qcow2\"") && word.contains("\"backing\":null"));
     }
+
+    /** ADR 161; {@code e2e/vms.sh} moves a guest that writes. */
+    @Test
+    void emulatedMemoryHasASizeWhoseWritesQemuTracks() {
+        VmSpec spec =
+                new VmSpec("vm_1", "boot_1", BUNDLE.directory(), 1, 128L << 20, 100, List.of(), List.of(), Map.of());
+        assertThat(QemuCommand.incoming("qemu", spec, Accelerator.TCG)).containsSequence("-m", "131080k");
+        assertThat(QemuCommand.incoming("qemu", spec, Accelerator.KVM)).containsSequence("-m", "131072k");
+    }
 }
