@@ -49,7 +49,7 @@ class QemuCommandTest {
                 QemuCommand.boot("qemu-system-x86_64", SPEC, BUNDLE, Accelerator.TCG, OptionalLong.of(2_600_000));
         assertThat(argv).noneMatch(word -> word.contains("secret"));
         assertThat(argv)
-                .contains("-S", "-nodefaults", "-no-user-config", "-no-reboot", "196608k")
+                .contains("-S", "-nodefaults", "-no-user-config", "-no-reboot", "196616k")
                 .contains("on,obsolete=deny,elevateprivileges=deny,spawn=deny,resourcecontrol=deny")
                 .contains("fd=5,set=1", "fd=6,set=2")
                 .contains("{\"driver\":\"raw\",\"node-name\":\"disk0\",\"read-only\":true,\"discard\":\"unmap\","
