@@ -273,6 +273,7 @@ final class NodeStreams implements NodeLinks {
     private final class PlanSnapshots implements Supplier<Optional<ToNode>> {
         private final String nodeId;
         private @Nullable Content sent;
+        private long sentCursor = -1;
 
         /** All of a plan but its name and time. */
         private record Content(
@@ -322,7 +323,9 @@ final class NodeStreams implements NodeLinks {
                     now.unredactedLogs(),
                     now.logForwarders(),
                     now.kernelBundle());
-            sent = now;
+            // A node ignores a second plan of one cursor: what this one holds beyond it has to come again.
+            sent = cursor > sentCursor ? now : null;
+            sentCursor = cursor;
             log.debug(
                     "plan sent node={} plan={} cursor={} instances={}",
                     nodeId,

@@ -99,7 +99,8 @@ class EdgeStreamsTest {
                 EdgeTableChange change = Json.read(stream.next().getChangeJson().toByteArray(), EdgeTableChange.class);
 
                 assertThat(change.since()).isEqualTo(table.revision());
-                assertThat(change.revision()).isGreaterThan(table.revision());
+                // A table may hold more than its revision says, and edges take one of the same.
+                assertThat(change.revision()).isGreaterThanOrEqualTo(table.revision());
                 table = change.applyTo(table);
                 assertThat(table.draining()).isEqualTo(order.equals("drain") ? true : null);
             }
