@@ -77,6 +77,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,6 +87,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Agent implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Agent.class);
+    private static final Duration LET_GO = Duration.ofSeconds(5);
     private static final Duration SWEEP = Duration.ofHours(1);
 
     private final AgentOptions options;
@@ -118,6 +120,7 @@ public final class Agent implements AutoCloseable {
     private final Dialer dialer;
     private final Runnable collectImages;
     private final MemberCredentials credentials;
+    private @Nullable Thread planning;
 
     /** Opens a channel to a server, as this node. */
     @FunctionalInterface
@@ -250,8 +253,9 @@ public final class Agent implements AutoCloseable {
         unknown.addAll(vms.load());
         planner.loadSaved();
         removeOrphans(adopted, unknown);
-        threads.add(supervisor.start(
-                "planner", planner::run, () -> conditions.set("agent_internal", "the planner failed")));
+        planning =
+                supervisor.start("planner", planner::run, () -> conditions.set("agent_internal", "the planner failed"));
+        threads.add(planning);
         threads.add(
                 supervisor.start("sweeper", this::sweep, () -> conditions.set("agent_internal", "the sweeper failed")));
         threads.add(supervisor.start(
@@ -312,6 +316,10 @@ public final class Agent implements AutoCloseable {
         planner.close();
         logForwarders.close();
         try {
+            // A plan that it is saving would else be written, and begin actors, after the close.
+            if (planning != null && !planning.join(LET_GO)) {
+                log.warn("the planner did not end in time");
+            }
             snapshots.close();
             standbys.close();
             volumes.close();
