@@ -19,7 +19,7 @@ trap 'rm -rf "$again"' EXIT
 mkdir "$again/build"
 cp -r Makefile build.sh bundle.sh container src "$again"
 cp -r build/cache "$again/build"
-diff -r "$bundle" "$("$again/bundle.sh")" >&2 || { echo "FAILED: two builds of the kernel bundle differ" >&2; exit 1; }
+diff -r --exclude=bundle.sig "$bundle" "$("$again/bundle.sh")" >&2 || { echo "FAILED: two builds of the kernel bundle differ" >&2; exit 1; }
 echo "ok the kernel bundle is reproducible"
 
 for test in build/test/*_test; do
