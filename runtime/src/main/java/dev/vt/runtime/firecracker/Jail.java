@@ -4,6 +4,7 @@ import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.host.FileTrees;
+import dev.vt.runtime.host.Fstab;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,17 +92,7 @@ final class Jail {
     }
 
     private String line(Path file, String name, boolean readOnly) {
-        return escape(file) + " " + escape(root().resolve(name.substring(1))) + " none bind" + (readOnly ? ",ro" : "")
-                + " 0 0\n";
-    }
-
-    private static String escape(Path path) {
-        return path.toAbsolutePath()
-                .toString()
-                .replace("\\", "\\134")
-                .replace(" ", "\\040")
-                .replace("\t", "\\011")
-                .replace("\n", "\\012");
+        return Fstab.line(file, root().resolve(name.substring(1)), readOnly ? "bind,ro" : "bind");
     }
 
     /** The VM's process must have ended. Fine if it is not there. */

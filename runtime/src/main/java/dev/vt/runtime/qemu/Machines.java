@@ -77,6 +77,14 @@ final class Machines {
 
     /** Starts QEMU and connects to its monitor. */
     QemuVm launch(VmSpec spec, Accelerator accelerator, Machine machine) throws IOException, InterruptedException {
+        QemuVm vm = launchUnsealed(spec, accelerator, machine);
+        vm.seal();
+        return vm;
+    }
+
+    /** As {@link #launch}, for a QEMU that will be told to bind more sockets; {@link QemuVm#seal} is the caller's to do. */
+    QemuVm launchUnsealed(VmSpec spec, Accelerator accelerator, Machine machine)
+            throws IOException, InterruptedException {
         SavedVm saved = new SavedVm(spec, processes.uid(spec.id()));
         ProcessIdentity process = processes.start(saved, accelerator, machine);
         QemuVm vm = new QemuVm(saved, files.run(spec.id()), Optional.of(process));
@@ -135,6 +143,7 @@ final class Machines {
         }
         try {
             vm.adopt(MONITOR_TIMEOUT);
+            vm.seal(); // its agent may have died before it did
             endAbandonedMigration(vm);
             log.info("vm adopted vm={} boot={} phase={}", id, saved.spec().bootId(), vm.phase());
         } catch (IOException e) {

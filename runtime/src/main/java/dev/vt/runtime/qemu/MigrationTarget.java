@@ -55,6 +55,7 @@ final class MigrationTarget {
             }
         }
         vm.execute("migrate-incoming", Json.object().put("uri", "unix:" + Tunnel.Service.MEMORY.socket()));
+        vm.seal();
         tunnel.tell(Json.object().put("state", "ready"));
         while (vm.execute("query-status", Json.object()).path("status").asText().equals("inmigrate")) {
             tunnel.check();

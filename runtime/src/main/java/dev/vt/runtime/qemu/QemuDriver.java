@@ -467,7 +467,7 @@ public final class QemuDriver implements VmDriver {
         List<String> argv = QemuCommand.incoming(config.binary(), spec, accelerator);
         try (Tunnel tunnel = new Tunnel(source, machines.run(spec.id()), machines.uid(spec.id()))) {
             MigrationTarget.expect(tunnel, machine);
-            QemuVm vm = machines.launch(spec, accelerator, new Machine(argv, NOTHING, firmware(spec)));
+            QemuVm vm = machines.launchUnsealed(spec, accelerator, new Machine(argv, NOTHING, firmware(spec)));
             new MigrationTarget(vm, tunnel).receive();
         } catch (IOException | HostException e) {
             String output = machines.output(spec.id());

@@ -107,6 +107,11 @@ final class QemuVm {
         return process;
     }
 
+    /** As {@link Jail#seal}. */
+    void seal() throws IOException {
+        Jail.seal(runDir);
+    }
+
     /** Connects to the monitor and takes the phase from QEMU; a guest that has already ended is brought to its end. */
     void connect(Duration timeout) throws IOException {
         QmpClient client = QmpClient.connect(

@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
@@ -24,7 +25,7 @@ final class StateFiles {
         try {
             socket.bind(UnixDomainSocketAddress.of(path), 16);
             if (uid >= 0) {
-                Files.setAttribute(path, "unix:uid", uid);
+                Files.setAttribute(path, "unix:uid", uid, LinkOption.NOFOLLOW_LINKS);
             }
             return socket;
         } catch (IOException e) {

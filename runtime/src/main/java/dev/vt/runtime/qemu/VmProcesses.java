@@ -20,18 +20,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What VMs are on the host: a process each, with its directories, uid and control group. Any thread may call, one call per VM at a time.
  */
 final class VmProcesses {
     private static final int MAX_PIDS = 512;
+    private static final int LAUNCH_SECONDS = 30;
 
     private final Cgroups cgroups;
     private final boolean root;
     private final Path launcher;
-    /** Absent if this process is not root: VMs then see the host's. */
-    private final Optional<DeviceNodes> devices;
+    /** Absent if this process is not root: VMs then see what it sees. */
+    private final Optional<Jail> jail;
 
     private final VmFiles files;
     private final UidRange uids;
@@ -61,7 +63,7 @@ final class VmProcesses {
         this.uids = new UidRange(config.firstUid(), QemuConfig.UIDS, 1);
         installLauncher();
         try {
-            this.devices = root ? Optional.of(new DeviceNodes(config.runDir())) : Optional.empty();
+            this.jail = root ? Optional.of(new Jail(config)) : Optional.empty();
         } catch (HostCommand.CommandException e) {
             throw new IOException("device nodes could not be made", e);
         }
@@ -99,26 +101,23 @@ final class VmProcesses {
         Path run = files.run(spec.id());
         FileTrees.delete(run);
         FileTrees.makeDirectory(run, "rwx------");
-        if (root) {
-            Files.setAttribute(run, "unix:uid", saved.uid());
-            Files.setAttribute(run, "unix:gid", saved.uid());
+        if (jail.isPresent()) {
+            jail.get().prepare(run, saved.uid(), accelerator, !spec.nics().isEmpty());
         }
         files.save(saved);
         List<Path> procs = cgroups.create(spec.id(), limits(spec));
 
         List<String> argv = new ArrayList<>(List.of("setsid"));
-        if (root) {
-            argv.addAll(List.of("unshare", "--mount", "--propagation", "private"));
-        }
         if (machine.ownTaps() && !spec.nics().isEmpty()) {
-            argv.addAll(List.of("--net", "sh", "-euc", OWN_TAPS, "sh", Integer.toString(saved.uid())));
+            argv.addAll(List.of("unshare", "--net", "sh", "-euc", OWN_TAPS, "sh", Integer.toString(saved.uid())));
             spec.nics().forEach(nic -> argv.add(nic.tap()));
             argv.add("--");
         }
+        if (root) {
+            argv.addAll(List.of("unshare", "--pid", "--ipc", "--mount", "--propagation", "private"));
+        }
         argv.addAll(List.of("sh", launcher.toString(), run.toString(), root ? Integer.toString(saved.uid()) : "-"));
-        argv.add(devices.map(
-                        nodes -> nodes.of(accelerator, !spec.nics().isEmpty()).toString())
-                .orElse("-"));
+        argv.add(jail.map(it -> it.root().toString()).orElse("-"));
         procs.forEach(file -> argv.add(file.toString()));
         argv.addAll(List.of("--", machine.third().toString(), machine.fourth().toString()));
         for (VmSpec.Disk disk : spec.disks()) {
@@ -138,7 +137,12 @@ final class VmProcesses {
         builder.redirectOutput(run.resolve("qemu.log").toFile());
         Process child = builder.start();
         child.getOutputStream().close();
-        return ProcessIdentity.of(child.pid()).orElseThrow(() -> new IOException("QEMU ended at once"));
+        // Not to be interrupted: until the launcher has ended, nobody could tell which process to kill.
+        child.onExit()
+                .completeOnTimeout(child, LAUNCH_SECONDS, TimeUnit.SECONDS)
+                .join()
+                .destroyForcibly();
+        return files.process(spec.id()).orElseThrow(() -> new IOException("QEMU ended at once"));
     }
 
     private static Cgroups.Limits limits(VmSpec spec) {

@@ -30,7 +30,7 @@
  * </pre>
  *
  * <p>QEMU pauses instead of leaving when the guest ends, so the last console bytes can still be read; the driver, or the
- * next one that adopts the VM, ends it. Every QEMU has its own session, mount namespace, uid and control group and gets
+ * next one that adopts the VM, ends it. Every QEMU has its own session, jail (docs/adr/0162), uid and control group and gets
  * kernel and disks as open descriptors. Sockets are bound relative to the VM's run directory.
  *
  * <p><b>Architecture Invariant:</b> no disk, kernel or socket path reaches QEMU's command line, and nothing secret does.

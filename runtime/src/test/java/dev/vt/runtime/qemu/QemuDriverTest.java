@@ -9,6 +9,7 @@ import dev.vt.runtime.VmDriverContract;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState;
+import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.testing.KernelBundles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -99,10 +100,7 @@ class QemuDriverTest extends VmDriverContract {
             List<Object> users = new ArrayList<>();
             for (String id : List.of(PREFIX + "one", PREFIX + "two")) {
                 driver.create(withDisk(id, Files.write(directory.resolve(id + ".raw"), new byte[4096]), false));
-                Path process = Path.of(
-                        "/proc",
-                        Files.readString(directory.resolve("run/" + id + "/process"))
-                                .split(" ")[0]);
+                Path process = Path.of("/proc", pid(id));
                 users.add(Files.getAttribute(process, "unix:uid"));
                 assertThat(Files.readAllLines(process.resolve("status")))
                         .contains(
@@ -120,6 +118,40 @@ class QemuDriverTest extends VmDriverContract {
             assertThat(users).doesNotHaveDuplicates().doesNotContain(0);
             driver.list().forEach(vm -> driver.destroy(vm.id()));
         }
+    }
+
+    /** RT32: a shell with all that QEMU has tries its luck, and prints what worked. */
+    @Test
+    void whoBrokeOutOfAGuestFindsNoHostAndMisleadsNoAgent() throws Exception {
+        String id = PREFIX + "broken";
+        try (VmDriver driver = newDriver()) {
+            driver.create(withDisk(id, Files.write(directory.resolve(id + ".raw"), new byte[4096]), false));
+            String user =
+                    Files.getAttribute(Path.of("/proc", pid(id)), "unix:uid").toString();
+            String attempts = """
+                    try() { if eval "$1" > /dev/null 2>&1; then echo "$1"; fi; }
+                    try 'test -S qmp'
+                    try 'grep qemu /proc/1/cmdline'
+                    try 'grep java /proc/*/comm'
+                    try 'cat /etc/passwd'
+                    try 'cat ../../../../../../../etc/passwd'
+                    try 'ls /run || ls /tmp || ls /var'
+                    try 'touch /x || touch /usr/x || touch /dev/x || touch x'
+                    try 'rm -f process'
+                    try 'ln -sf /etc/shadow qemu.log'
+                    try 'ln -sf ../other/ctl ctl'
+                    try 'chmod 777 .'
+                    try 'unshare --user true'
+                    """;
+            String enter = "nsenter --mount --pid --ipc --root --wd -t $1 -S $2 -G $2 sh -c \"$3\"";
+            String worked = HostCommand.run(List.of("sh", "-c", enter, "sh", pid(id), user, attempts));
+            driver.destroy(id);
+            assertThat(worked.lines()).containsExactly("test -S qmp", "grep qemu /proc/1/cmdline");
+        }
+    }
+
+    private static String pid(String id) throws IOException {
+        return Files.readString(directory.resolve("run/" + id + "/process")).split(" ")[0];
     }
 
     private static List<String> openFiles(Path process) throws IOException {
@@ -234,7 +266,8 @@ class QemuDriverTest extends VmDriverContract {
             Path parent = directory.resolve(child);
             if (Files.isDirectory(parent)) {
                 try (Stream<Path> entries = Files.list(parent)) {
-                    entries.filter(entry -> Files.isDirectory(entry) && !entry.endsWith(".dev"))
+                    entries.filter(entry ->
+                                    Files.isDirectory(entry) && !entry.toFile().isHidden())
                             .map(Path::toString)
                             .forEach(found::add);
                 }

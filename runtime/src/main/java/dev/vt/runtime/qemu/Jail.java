@@ -1,0 +1,90 @@
+package dev.vt.runtime.qemu;
+
+import dev.vt.runtime.host.FileTrees;
+import dev.vt.runtime.host.Fstab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What QEMU sees as {@code /} (RT32, ADR 162): the host's programs, read-only, its own devices and process, and its run directory. All VMs
+ * share one tree of empty mount points; what is on them, each has in its own mount namespace. Thread-safe.
+ */
+final class Jail {
+    /** The last is where the C library asks for the size of large pages. */
+    private static final List<String> OF_HOST = List.of(
+            "/usr", "/bin", "/lib", "/lib64", "/nix/store", "/etc/ld.so.cache", "/sys/kernel/mm/transparent_hugepage");
+
+    /** Root's, and sticky: QEMU's group may add sockets, and replace nothing that the agent believes. */
+    private static final int OPEN = 01730;
+
+    private static final int SEALED = 0710;
+
+    private final Path root;
+    private final DeviceNodes devices;
+    private final List<Path> shared;
+
+    Jail(QemuConfig config) throws IOException {
+        this.root = config.runDir().resolve(".jail");
+        this.devices = new DeviceNodes(config.runDir());
+        this.shared = Stream.concat(OF_HOST.stream(), Stream.of(config.binary()))
+                .map(Path::of)
+                .filter(path -> path.isAbsolute() && Files.exists(path))
+                .toList();
+        for (String name : List.of("dev", "proc", "vm")) {
+            makeDirectory(root.resolve(name));
+        }
+        for (Path path : shared) {
+            Path point = inside(path);
+            if (Files.isDirectory(path)) {
+                makeDirectory(point);
+            } else {
+                makeDirectory(point.resolveSibling(""));
+                Files.write(point, new byte[0]);
+            }
+        }
+    }
+
+    /** Whatever the agent's umask is, QEMU has to pass through. */
+    private void makeDirectory(Path directory) throws IOException {
+        for (Path each = directory; each != null && each.startsWith(root); each = each.getParent()) {
+            FileTrees.makeDirectory(each, "rwxr-xr-x");
+        }
+    }
+
+    private Path inside(Path ofHost) {
+        return Path.of(root.toString(), ofHost.toString());
+    }
+
+    Path root() {
+        return root;
+    }
+
+    /** Lets this user bind sockets in a new run directory, and leaves there what {@code launch.sh} mounts. */
+    void prepare(Path run, int uid, Accelerator accelerator, boolean network) throws IOException {
+        StringBuilder mounts = new StringBuilder();
+        shared.forEach(path -> mounts.append(Fstab.line(path, inside(path), "bind,ro,nosuid,nodev")));
+        mounts.append(Fstab.line(devices.of(accelerator, network), root.resolve("dev"), "bind,dev,nosuid,noexec"))
+                .append(Fstab.line(run, root.resolve("vm"), "bind,nosuid,nodev,noexec"))
+                .append(Fstab.proc(root.resolve("proc")));
+        Files.writeString(run.resolve("mounts"), mounts);
+        Files.setAttribute(run, "unix:gid", uid);
+        Files.setAttribute(run, "unix:mode", OPEN);
+    }
+
+    /**
+     * QEMU has bound its sockets, and changes nothing in its run directory from now on: a link there would lead the agent to another VM.
+     *
+     * @throws IOException if it has made one already
+     */
+    static void seal(Path run) throws IOException {
+        Files.setAttribute(run, "unix:mode", SEALED);
+        try (Stream<Path> entries = Files.list(run)) {
+            if (entries.anyMatch(Files::isSymbolicLink)) {
+                throw new IOException("the VMM has made a link among its sockets");
+            }
+        }
+    }
+}
