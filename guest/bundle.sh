@@ -120,7 +120,8 @@ if [ ! -e "$out/bundle.json" ]; then
     files=$(jq -c --arg f "$file" --arg s "$(sha "$result/$file")" --argjson n "$(stat -c %s "$result/$file")" \
       '. + {($f): {sha256: $s, size_bytes: $n}}' <<< "$files")
   done
-  # "tcg": without tsc_early_khz a guest under emulation hangs; the driver puts the host's frequency for {tsc_khz}.
+  # "tcg": without tsc_early_khz a guest under emulation hangs; the driver puts the host's frequency for {tsc_khz}. The kernel's tracer costs such a
+  # guest a tenth of its boot and 9 MiB, which every start from a snapshot would read back; with "erms" it copies byte by byte (ADR 163).
   jq -n --arg name "$name" --arg release "$kernel_release" --arg version "$kernel_version" --arg init "$init_version" \
     --arg config "$(sha "$work/deb/boot/config-$kernel_release")" --argjson files "$files" '{
       format: 1, name: $name, arch: "amd64",
@@ -131,7 +132,7 @@ if [ ! -e "$out/bundle.json" ]; then
         common: "quiet panic=-1 8250.nr_uarts=1 random.trust_cpu=on cryptomgr.notests nokaslr mitigations=off lsm=landlock,yama rcupdate.rcu_expedited=1",
         qemu: "console=ttyS0 reboot=t",
         firecracker: "console=ttyS0 reboot=k pci=off i8042.noaux i8042.nomux i8042.dumbkbd",
-        tcg: "psi=0 tsc=reliable tsc_early_khz={tsc_khz} no_timer_check"
+        tcg: "psi=0 tsc=reliable tsc_early_khz={tsc_khz} no_timer_check clearcpuid=erms initcall_blacklist=tracer_init_tracefs,trace_eval_init,ftrace_check_for_weak_functions,init_kprobe_trace"
       },
       files: $files
     }' > "$result/bundle.json"
