@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
@@ -96,6 +97,8 @@ final class FirecrackerVm {
 
     /** Takes the phase from the VMM, listens for its guest, and notices its end from now on. */
     void attach() throws IOException {
+        // Ours before a guest runs, or the VMM could put a link to another VM's in its place.
+        Files.setAttribute(runDir.resolve(API_SOCKET), "unix:uid", 0, LinkOption.NOFOLLOW_LINKS);
         observePhase();
         VmmOutput said = new VmmOutput(runDir);
         CallingGuest calls;

@@ -10,6 +10,7 @@ import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState.Phase;
 import dev.vt.runtime.firecracker.fake.FakeInstallation;
+import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.host.NetworkNamespace;
 import dev.vt.runtime.testing.KernelBundles;
 import java.io.IOException;
@@ -110,6 +111,12 @@ class FirecrackerDriverTest extends VmDriverContract {
             Path jail = directory.resolve("jail/firecracker/inst-contract-fc/root");
             assertThat(jail.resolve("disk0")).as("mounted only for the VM").isEmptyFile();
             assertThat(Files.getAttribute(disk, "unix:uid")).isEqualTo(uid);
+            String swap =
+                    "cd $1 && setpriv --reuid $2 --regid $2 --clear-groups ln -sf ../../other/v/api api || echo refused";
+            Path sockets = directory.resolve("run/" + ID + "/v");
+            assertThat(sockets.resolve("api")).exists();
+            assertThat(HostCommand.run(List.of("sh", "-c", swap, "sh", sockets.toString(), Integer.toString(uid))))
+                    .contains("refused");
             driver.destroy(ID);
             assertThat(jail).doesNotExist();
         }
