@@ -186,7 +186,7 @@ final class NodeStreams implements NodeLinks {
                     machineReports,
                     notices,
                     clock);
-            link.use(new Outlet<>("link-" + nodeId, stream, plans(nodeId)));
+            link.use(new Outlet<>("link-" + nodeId, stream, new PlanSnapshots(nodeId, hello.getCursorEventId())));
             if (!takePlace(link)) {
                 stream.fail(Status.ALREADY_EXISTS.withDescription(
                         "node_duplicate: another machine is connected with this certificate"));
@@ -260,10 +260,6 @@ final class NodeStreams implements NodeLinks {
         return true;
     }
 
-    private PlanSnapshots plans(String nodeId) {
-        return new PlanSnapshots(nodeId);
-    }
-
     /** Ends all streams, for a stop: agents dial again. */
     void closeAll() {
         streams.values().forEach(stream -> stream.end(Status.UNAVAILABLE.withDescription("the server is stopping")));
@@ -272,8 +268,7 @@ final class NodeStreams implements NodeLinks {
     /** Builds the plans of one stream; used by its outlet's thread. */
     private final class PlanSnapshots implements Supplier<Optional<ToNode>> {
         private final String nodeId;
-        private @Nullable Content sent;
-        private long sentCursor = -1;
+        private final SentPlans<Content> sent;
 
         /** All of a plan but its name and time. */
         private record Content(
@@ -286,8 +281,9 @@ final class NodeStreams implements NodeLinks {
                 List<NodePlan.LogForwarder> logForwarders,
                 @Nullable String kernelBundle) {}
 
-        PlanSnapshots(String nodeId) {
+        PlanSnapshots(String nodeId, long nodeCursor) {
             this.nodeId = nodeId;
+            this.sent = new SentPlans<>(nodeCursor);
         }
 
         @Override
@@ -303,7 +299,7 @@ final class NodeStreams implements NodeLinks {
                     assignments.unredactedLogs(),
                     assignments.logForwarders(),
                     assignments.kernelBundle().orElse(null));
-            if (now.equals(sent)) {
+            if (!sent.offer(now, cursor, state.head())) {
                 return Optional.empty();
             }
             NodePlan plan = new NodePlan(
@@ -323,9 +319,6 @@ final class NodeStreams implements NodeLinks {
                     now.unredactedLogs(),
                     now.logForwarders(),
                     now.kernelBundle());
-            // A node ignores a second plan of one cursor: what this one holds beyond it has to come again.
-            sent = cursor > sentCursor ? now : null;
-            sentCursor = cursor;
             log.debug(
                     "plan sent node={} plan={} cursor={} instances={}",
                     nodeId,
