@@ -178,6 +178,20 @@ paths:
       responses:
         "201": { $ref: "#/components/responses/AttachmentMutation" }
         "200": { $ref: "#/components/responses/AttachmentMutation" }
+  /v1/pools:
+    get:
+      operationId: pools.list
+      summary: The storage pools of all nodes, and how full they are
+      responses:
+        "200":
+          description: All of them, by node
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items]
+                properties:
+                  items: { type: array, items: { $ref: "#/components/schemas/StoragePool" } }
 components:
   responses:
     VolumeMutation:
@@ -203,6 +217,20 @@ components:
                 oneOf: [{ $ref: "#/components/schemas/Attachment" }, { type: "null" }]
               receipt: { $ref: "#/components/schemas/Receipt" }
   schemas:
+    StoragePool:
+      type: object
+      required: [node_id, node_name, name, kind, method, state, detail, capacity_bytes, allocated_bytes, free_bytes]
+      properties:
+        node_id: { $ref: "#/components/schemas/Id" }
+        node_name: { type: string }
+        name: { type: string }
+        kind: { type: string }
+        method: { type: string, description: "How snapshots are made: `reflink` or `copy`." }
+        state: { type: string, description: "`ok`, `filling` (a warning), `low` or `degraded` (nothing new is made there)." }
+        detail: { type: [string, "null"], description: Why it is degraded. }
+        capacity_bytes: { type: integer }
+        allocated_bytes: { type: integer, description: "The sizes of its volumes, deleted ones among them while they are held." }
+        free_bytes: { type: [integer, "null"], description: "Of its disk, as the node said last; null if it did not." }
     Volume:
       type: object
       required: [id, org_id, name, size_bytes, filesystem, fs_uuid, pool, backup_enabled, home_node_id, managed_by,

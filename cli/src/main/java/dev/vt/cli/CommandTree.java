@@ -10,6 +10,7 @@ import dev.vt.cli.cluster.NodeDeleteCommand;
 import dev.vt.cli.cluster.NodeImpactCommand;
 import dev.vt.cli.cluster.NodeLabelCommand;
 import dev.vt.cli.cluster.NodeRotateKeyCommand;
+import dev.vt.cli.cluster.PoolListCommand;
 import dev.vt.cli.cluster.ServerCommands;
 import dev.vt.cli.cluster.TokenCreateCommand;
 import dev.vt.cli.cluster.VmCommands;
@@ -435,6 +436,11 @@ final class CommandTree {
             group.addSubcommand("rollback", make(new ConfigCommands.Rollback()));
             group.addSubcommand("status", make(new ConfigCommands.Status()));
         });
+        group(
+                root,
+                "pools",
+                "Where nodes keep volumes",
+                group -> group.addSubcommand("list", make(new PoolListCommand())));
         group(root, "kernel", "The kernel bundle that new guests boot", group -> {
             group.addSubcommand("list", make(new KernelCommands.ListBundles()));
             group.addSubcommand("set-default", make(new KernelCommands.SetDefault()));

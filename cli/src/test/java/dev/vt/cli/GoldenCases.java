@@ -869,6 +869,12 @@ final class GoldenCases {
     }
 
     private void volumeJobs() {
+        both("pools-list", "pools list", api -> api.on("GET /v1/pools", """
+                {"items":[
+                {"node_id":"%1$s","node_name":"worker","name":"default","kind":"dir","method":"reflink","state":"filling","detail":null,
+                 "capacity_bytes":500107862016,"allocated_bytes":429496729600,"free_bytes":81604378112},
+                {"node_id":"%1$s","node_name":"worker","name":"slow","kind":"dir","method":"copy","state":"degraded","detail":"io_error",
+                 "capacity_bytes":0,"allocated_bytes":0,"free_bytes":null}]}""".formatted(NODE)));
         both(
                 "nodes-impact",
                 "nodes impact " + NODE,

@@ -42,7 +42,7 @@ public final class PoolGauges implements Runnable {
         metrics.set(Families.POOL_BYTES, bytes);
     }
 
-    private static String state(Pool pool, ClusterConfig.Storage settings) {
+    static String state(Pool pool, ClusterConfig.Storage settings) {
         if (pool.degraded()) {
             return "degraded";
         }

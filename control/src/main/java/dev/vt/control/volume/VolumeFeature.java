@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class VolumeFeature implements Feature {
     private final VolumeHandlers handlers;
     private final AttachmentHandlers attachments;
+    private final PoolHandlers pools;
     private final HoldReconciler hold;
     private final Handover handover;
 
@@ -41,6 +42,7 @@ public final class VolumeFeature implements Feature {
         AttachmentChanges changes = new AttachmentChanges(volumes, instances, handlers::facts);
         this.attachments = new AttachmentHandlers(mutations, state, envs, volumes, changes);
         this.handover = new Handover(volumes, envs, changes, handlers::wanted);
+        this.pools = new PoolHandlers(state, volumes);
         this.hold = new HoldReconciler(volumes, state, system, config, clock);
     }
 
@@ -56,7 +58,8 @@ public final class VolumeFeature implements Feature {
 
     @Override
     public List<Endpoint> endpoints() {
-        return Stream.concat(handlers.endpoints().stream(), attachments.endpoints().stream())
+        return Stream.of(handlers.endpoints(), attachments.endpoints(), pools.endpoints())
+                .flatMap(List::stream)
                 .toList();
     }
 

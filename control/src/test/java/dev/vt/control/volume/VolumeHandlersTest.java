@@ -179,6 +179,10 @@ class VolumeHandlersTest {
         awaitPool(19, "filling");
         assertThat(create("last", 1).status()).isEqualTo(201);
         awaitPool(9, "low");
+        JsonNode pool = server.operator().get("/v1/pools").json().at("/items/0");
+        assertThat(pool.path("state").asText()).isEqualTo("low");
+        assertThat(pool.path("allocated_bytes").asLong()).isEqualTo(1L << 30);
+        assertThat(pool.path("free_bytes").asLong()).isEqualTo(9L << 30);
         assertThat(create("more", 1).code()).isEqualTo("pool_low_space");
     }
 
