@@ -4,8 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.agent.actor.Timeline;
+import dev.vt.agent.testing.Await;
+import dev.vt.agent.testing.FakeServer;
+import dev.vt.agent.testing.SimNode;
+import dev.vt.agent.testing.Workloads;
 import dev.vt.kernel.Json;
 import dev.vt.runtime.KernelBundle;
+import dev.vt.runtime.VmDriver;
+import dev.vt.runtime.VmSpec;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -14,7 +23,9 @@ import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,5 +142,42 @@ class NodeBundlesTest {
     private String failures() {
         return bundles.observed().path("failed_boots") + " of "
                 + bundles.observed().path("boots");
+    }
+
+    /** RT11: instances boot again before a server has said anything. */
+    @Test
+    void theDefaultHoldsAfterARebootOfTheHost() throws Exception {
+        String id = "inst_00000000000000000000000001";
+        signed("vtk-2", trusted, 1);
+        try (FakeServer server = new FakeServer();
+                SimNode node = new SimNode(directory, server, Timeline.system())) {
+            Files.move(
+                    directory.resolve("keys"),
+                    Files.createDirectories(node.dataDir).resolve("kernel-keys"));
+            node.bundle = own;
+            List<Path> booted = new CopyOnWriteArrayList<>();
+            node.driver = driver -> (VmDriver) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {VmDriver.class}, (proxy, method, arguments) -> {
+                        if (method.getName().equals("create")) {
+                            booted.add(((VmSpec) arguments[0]).kernel());
+                        }
+                        try {
+                            return method.invoke(driver, arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getCause();
+                        }
+                    });
+            node.start();
+            ObjectNode plan = (ObjectNode) Json.parse(Json.bytes(
+                    Workloads.plan(1, Workloads.of(id).tcpHealth(8080).running(1))));
+            server.sendPlan(Json.bytes(plan.put("kernel_bundle", "vtk-2")));
+            server.awaitStatus(id, "ready");
+            node.killAgent();
+            server.stop();
+            node.host.reboot();
+            node.start();
+            Await.until("boots again", () -> booted.size() == 2);
+            assertThat(booted).containsOnly(own.resolveSibling("vtk-2"));
+        }
     }
 }

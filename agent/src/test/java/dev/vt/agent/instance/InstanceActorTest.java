@@ -72,6 +72,7 @@ class InstanceActorTest {
     private volatile String hostBoot = "host-boot-1";
     private Instances instances;
     private SnapshotStarts snapshots;
+    private volatile Path kernel = Path.of("sim");
     private StandbyVms standbys;
     private List<StandbyShape> standbyShapes = List.of();
     private long hostMemory = 1L << 40;
@@ -145,6 +146,22 @@ class InstanceActorTest {
         Await.until("given back", () -> standbys.counts().waiting() == 0 && host.vmCount() == 0);
         freeMemory.set(1L << 40);
         awaitStandbys(2);
+    }
+
+    /** RT18. */
+    @Test
+    void standbyVmsAreReplacedWhenAnotherKernelIsTheDefault() throws Exception {
+        beginWithStandbys(1);
+        String old = standbyId();
+        kernel = Path.of("newer");
+        Await.until("ended", () -> {
+            timeline.advance(Duration.ofSeconds(10));
+            return new SimDriver(host).list().stream().noneMatch(vm -> vm.id().equals(old));
+        });
+        awaitStandbys(1);
+        startFromSnapshot(ID);
+        assertThat(marks(ID)).containsKey("standby");
+        assertThat(standbys.counts().failures()).isZero();
     }
 
     private void beginWithStandbys(int count) throws Exception {
@@ -681,7 +698,7 @@ class InstanceActorTest {
                 new StandbyVms.Parts(
                         VmDrivers.only(driver),
                         network,
-                        name -> Path.of("sim"),
+                        name -> kernel,
                         memory,
                         snapshots,
                         freeMemory::get,
@@ -743,7 +760,7 @@ class InstanceActorTest {
                 memory,
                 snapshots,
                 standbys,
-                name -> Path.of("sim"),
+                name -> kernel,
                 (spec, health, channel) -> {
                     probes.incrementAndGet();
                     return probeAnswers.getOrDefault(spec.instanceId(), Optional.empty());

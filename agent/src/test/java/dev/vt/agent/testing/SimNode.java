@@ -31,6 +31,8 @@ public final class SimNode implements AutoCloseable {
     /** What the agent has of the driver. */
     public UnaryOperator<VmDriver> driver = UnaryOperator.identity();
 
+    public Path bundle = Path.of("sim");
+
     private Agent agent;
 
     public SimNode(Path directory, FakeServer server, Timeline timeline) {
@@ -47,7 +49,7 @@ public final class SimNode implements AutoCloseable {
                 dataDir,
                 runDir,
                 List.of(server.address()),
-                Path.of("sim"),
+                bundle,
                 List.of("sim"),
                 false,
                 false,

@@ -256,10 +256,30 @@ class LogReadTest {
     /** Api.md §8. */
     @Test
     void aTokenFollowsTenStreamsAtOnce() throws IOException {
+        assertFollowsAtOnce(10);
+    }
+
+    @Test
+    void anOrgFollowsAsManyStreamsAsTheClusterSays() throws IOException {
+        configure("limits", "log_streams_per_org", 3);
+        assertFollowsAtOnce(3);
+    }
+
+    private void configure(String section, String key, int value) {
+        ObjectNode config = Json.object();
+        config.putObject("document").putObject(section).put(key, value);
+        assertThat(server.operator()
+                        .ifMatch(0)
+                        .put("/v1/cluster/config", config)
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private void assertFollowsAtOnce(int streams) throws IOException {
         List<CompletableFuture<HttpResponse<InputStream>>> asked = Stream.generate(() -> CompletableFuture.supplyAsync(
                         () -> shop.client().stream(shop.env() + "/logs/stream", "application/x-ndjson"),
                         Thread::startVirtualThread))
-                .limit(11)
+                .limit(streams + 1L)
                 .toList();
         List<HttpResponse<InputStream>> answers =
                 asked.stream().map(CompletableFuture::join).toList();
@@ -272,13 +292,7 @@ class LogReadTest {
 
     @Test
     void aNewEnvironmentKeepsLinesAsLongAsTheClusterSays() {
-        ObjectNode config = Json.object();
-        config.putObject("document").putObject("retention").put("workload_logs_days", 3);
-        assertThat(server.operator()
-                        .ifMatch(0)
-                        .put("/v1/cluster/config", config)
-                        .status())
-                .isEqualTo(200);
+        configure("retention", "workload_logs_days", 3);
         JsonNode old = shop.client().get(shop.env()).json();
         JsonNode made = shop.client()
                 .post(
