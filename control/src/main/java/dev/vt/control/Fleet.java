@@ -169,11 +169,11 @@ final class Fleet {
                 presence,
                 new Planes.Assignments(placement.nodePlans(), envs, forwarding, store),
                 networks,
-                new StatusReports(instances, this::appends, core.clock),
+                new StatusReports(instances, this::appends, core.metrics, core.clock),
                 new Planes.Storage(store, jobs),
                 new Planes.StorageReports(
                         new VolumeReports(volumes, core.system, this::appends),
-                        new JobReports(jobs, core.system, this::appends),
+                        new JobReports(jobs, core.system, this::appends, core.metrics),
                         vmReports),
                 machines,
                 vmReports,

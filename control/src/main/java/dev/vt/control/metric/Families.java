@@ -102,6 +102,16 @@ public final class Families {
     public static final Family BACKUPS = gauge("vt_backups", "Backups of volumes that ended", "result", "reason");
     public static final Family RESTORES =
             gauge("vt_restores", "Restores of volumes that ended, drills among them", "result", "reason");
+    public static final Family SNAPSHOT_SECONDS =
+            timer("vt_snapshot", "Snapshots of volumes, from the request to their end", "result");
+    public static final Family BACKUP_SECONDS =
+            timer("vt_backup", "Backups of volumes, from the request to their end", "result");
+    public static final Family RESTORE_SECONDS =
+            timer("vt_restore", "Restores of volumes, from the request to their end", "result");
+    public static final Family BACKUP_BYTES =
+            counter("vt_backup_bytes", "What good backups read, and added to their stores", "what");
+    public static final Family BOOT_PHASE = timer(
+            "vt_boot_phase", "Phases of the boot by which an instance was first ready", "driver", "phase", "start");
     public static final Family BACKUP_STALE_VOLUMES =
             gauge("vt_backup_stale_volumes", "Volumes to be backed up whose last good backup is older than 48 h");
     public static final Family BACKUP_AGE =
@@ -172,6 +182,11 @@ public final class Families {
                 POOL_BYTES,
                 BACKUPS,
                 RESTORES,
+                SNAPSHOT_SECONDS,
+                BACKUP_SECONDS,
+                RESTORE_SECONDS,
+                BACKUP_BYTES,
+                BOOT_PHASE,
                 BACKUP_STALE_VOLUMES,
                 BACKUP_AGE,
                 BACKUP_DRILL_AGE,

@@ -45,7 +45,9 @@ public final class ServerMetrics
         Duration.ofMillis(500),
         Duration.ofSeconds(1),
         Duration.ofSeconds(5),
-        Duration.ofSeconds(30)
+        Duration.ofSeconds(30),
+        Duration.ofMinutes(5),
+        Duration.ofHours(1)
     };
 
     /**
@@ -91,7 +93,11 @@ public final class ServerMetrics
 
     /** Counts one; more than 200 different label sets of a family are one called {@code other}. */
     public void count(Family family, String... labels) {
-        counter(family, bounded(family, labels)).increment();
+        add(family, 1, labels);
+    }
+
+    public void add(Family family, long amount, String... labels) {
+        counter(family, bounded(family, labels)).increment((double) amount);
     }
 
     public void time(Family family, Duration took, String... labels) {

@@ -237,4 +237,14 @@ public final class Instances implements InstanceDirectory {
     private static @Nullable String shortened(@Nullable String detail) {
         return detail == null || detail.length() <= MAX_DETAIL ? detail : detail.substring(0, MAX_DETAIL);
     }
+
+    /** Empty if there is none, or it has been ready. */
+    Optional<Instance> neverReady(String id) {
+        return state.read(handle -> handle.createQuery(
+                                "SELECT id FROM instances_status WHERE id = :id AND first_ready_at IS NULL")
+                        .bind("id", id)
+                        .mapTo(String.class)
+                        .findOne())
+                .flatMap(this::find);
+    }
 }

@@ -1,10 +1,13 @@
 package dev.vt.control.placement;
 
+import dev.vt.control.metric.Families;
+import dev.vt.control.metric.ServerMetrics;
 import dev.vt.control.plane.Sources;
 import dev.vt.scheduler.view.InstanceStatus;
 import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,12 +18,14 @@ public final class StatusReports implements Sources.StatusIntake {
 
     private final Instances instances;
     private final BooleanSupplier leads;
+    private final ServerMetrics metrics;
     private final Clock clock;
 
     /** @param leads whether this server appends by itself; every server hears every node, and one is enough to write it down */
-    public StatusReports(Instances instances, BooleanSupplier leads, Clock clock) {
+    public StatusReports(Instances instances, BooleanSupplier leads, ServerMetrics metrics, Clock clock) {
         this.instances = instances;
         this.leads = leads;
+        this.metrics = metrics;
         this.clock = clock;
     }
 
@@ -54,11 +59,33 @@ public final class StatusReports implements Sources.StatusIntake {
         if (!leader && !again) {
             return instances.isKnown(nodeId, report) ? Taken.YES : Taken.LATER;
         }
+        // Once: what is ready again after failed probes has the same marks.
+        Optional<Instance> booted =
+                word == InstanceStatus.READY ? instances.neverReady(status.getInstanceId()) : Optional.empty();
         return switch (instances.report(nodeId, report)) {
-            case APPENDED, KNOWN -> Taken.YES;
+            case APPENDED -> {
+                booted.ifPresent(
+                        instance -> measure(instance, status.getTimingsJson().toByteArray()));
+                yield Taken.YES;
+            }
+            case KNOWN -> Taken.YES;
             case IGNORED -> leader ? Taken.YES : Taken.LATER;
             case REFUSED -> leader ? Taken.FAILED : Taken.LATER;
         };
+    }
+
+    private void measure(Instance instance, byte[] timings) {
+        if (timings.length == 0) {
+            return;
+        }
+        try {
+            BootPhases phases = BootPhases.parse(timings);
+            phases.took()
+                    .forEach((phase, took) ->
+                            metrics.time(Families.BOOT_PHASE, took, instance.driver(), phase, phases.start()));
+        } catch (IllegalArgumentException e) {
+            log.warn("timings from a node are not readable node={} instance={}", instance.nodeId(), instance.id(), e);
+        }
     }
 
     private Instant reportedAt(String text) {

@@ -1,9 +1,13 @@
 package dev.vt.control.volumejob;
 
+import dev.vt.control.feature.AggregateRow;
 import dev.vt.control.feature.SystemMutations;
+import dev.vt.control.metric.Families;
+import dev.vt.control.metric.ServerMetrics;
 import dev.vt.control.plane.Sources.StatusIntake.Taken;
 import dev.vt.eventlog.Actor;
 import dev.vt.kernel.Problem;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +22,14 @@ public final class JobReports {
     private final VolumeJobs jobs;
     private final SystemMutations mutations;
     private final BooleanSupplier leads;
+    private final ServerMetrics metrics;
 
     /** @param leads whether this server appends by itself */
-    public JobReports(VolumeJobs jobs, SystemMutations mutations, BooleanSupplier leads) {
+    public JobReports(VolumeJobs jobs, SystemMutations mutations, BooleanSupplier leads, ServerMetrics metrics) {
         this.jobs = jobs;
         this.mutations = mutations;
         this.leads = leads;
+        this.metrics = metrics;
     }
 
     /** @param again whether this server was told before, and left it to the leader */
@@ -54,6 +60,9 @@ public final class JobReports {
                         nodeId,
                         said.getStatus(),
                         said.getReasonCode());
+                if (changed.status().ended()) {
+                    measure(said.getJobId(), changed);
+                }
                 yield Taken.YES;
             }
             case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
@@ -66,6 +75,23 @@ public final class JobReports {
                 yield leads.getAsBoolean() ? Taken.FAILED : Taken.LATER;
             }
         };
+    }
+
+    private void measure(String jobId, JobEvent.StatusChanged end) {
+        String result = end.status().word();
+        jobs.snapshot(jobId).ifPresent(job -> metrics.time(Families.SNAPSHOT_SECONDS, took(job.row()), result));
+        jobs.restore(jobId).ifPresent(job -> metrics.time(Families.RESTORE_SECONDS, took(job.row()), result));
+        jobs.backup(jobId).ifPresent(job -> {
+            metrics.time(Families.BACKUP_SECONDS, took(job.row()), result);
+            if (end.status() == JobState.SUCCEEDED) {
+                metrics.add(Families.BACKUP_BYTES, end.sizeBytes(), "read");
+                metrics.add(Families.BACKUP_BYTES, end.storedBytes(), "stored");
+            }
+        });
+    }
+
+    private static Duration took(AggregateRow job) {
+        return Duration.between(job.createdAt(), job.updatedAt());
     }
 
     private static @Nullable String text(String text, int max) {

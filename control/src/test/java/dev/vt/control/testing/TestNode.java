@@ -224,6 +224,7 @@ public final class TestNode implements AutoCloseable {
                         .setInstanceId(instanceId)
                         .setStatus(status)
                         .setBootId("boot_1")
+                        .setTimingsJson(ByteString.copyFromUtf8("{\"image\":250,\"rootfs\":750,\"restored\":900}"))
                         .setReportedAt(Instant.now().toString()))
                 .build());
     }

@@ -206,6 +206,14 @@ class VolumeJobHandlersTest {
         finish(restoring.id(), "succeeded", "");
         await("usable", () -> get("/volumes/" + made).path("status").asText().equals("available"));
         assertThatThrownBy(() -> credentials(node, restoring.id())).isInstanceOf(StatusRuntimeException.class);
+
+        for (String line : List.of(
+                "vt_snapshot_seconds_count{result=\"succeeded\"} 1",
+                "vt_backup_seconds_count{result=\"succeeded\"} 1",
+                "vt_restore_seconds_count{result=\"succeeded\"} 1",
+                "vt_backup_bytes_total{what=\"read\"} 2.147483648E9")) {
+            await(line, () -> server.operator().get("/metrics").toString().contains(line));
+        }
     }
 
     private PlannedVolume plannedVolume(String id) {
