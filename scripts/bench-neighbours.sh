@@ -43,7 +43,7 @@ step_up() {
   done
   deploy quiet '["/hello"]' --wait --wait-timeout 15m
   # Its own log is flooded, so it has to begin to write by itself when it is told to.
-  deploy noisy '["sh", "-c", "while :; do [ ! -f /srv/flood ] || head -c 65536 /srv/flood; sleep 0.01; done"]' --wait --wait-timeout 15m
+  deploy noisy '["sh", "-c", "while :; do if [ -f /srv/flood ]; then head -c 65536 /srv/flood; sleep 0.01; else sleep 0.2; fi; done"]' --wait --wait-timeout 15m
 }
 deploy() { # APP COMMAND [FLAG...]
   cat >"$home/$1.toml" <<TOML
@@ -83,11 +83,13 @@ step_measure() {
     for round in $(seq "$rounds"); do
       on 2 python3 bench/answers.py "$address" 8080 8 >>"$home/$kind.quiet"
       noisy=$(of noisy id)
+      : >"$home/noise.log"
       operator exec "$noisy" --org dev --no-tty -- busybox sh -c "echo began; $(noise $kind)" >"$home/noise.log" 2>&1 </dev/null &
+      # The start of the command line takes both cores for a second, and is no neighbour.
+      await 60 grep -q "^began" "$home/noise.log" || { cat "$home/noise.log" >&2; fail "the noise did not run"; }
       on 2 python3 bench/answers.py "$address" 8080 8 >>"$home/$kind.noisy"
-      # Noise ends as it likes, also with its VM; but it must have begun.
+      # Noise ends as it likes, also with its VM.
       wait $! || true
-      grep -q "^began" "$home/noise.log" || { cat "$home/noise.log" >&2; fail "the noise did not run"; }
       # Its children live on for a while.
       [ "$kind" != forks ] || operator restart --org dev --project bench --app noisy --env prod --wait --yes >"$home/restart.log" 2>&1 ||
         { cat "$home/restart.log" >&2; fail "the noisy instance did not start again"; }
