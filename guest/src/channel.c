@@ -483,7 +483,11 @@ static void on_ready(struct watch *watch, uint32_t events) {
                 return;
             }
         } else if (got == 0 || (errno != EAGAIN && errno != EINTR)) {
-            host_lost();  // a virtio port reads as ended while no host is connected; an edge tells when one is
+            // A virtio port reads as ended while no host is connected; an edge tells when one is. A new host's SYNC may overtake that
+            // edge, so a greeting is kept: to any other host its nonce says that it is old.
+            if (channel.state == CHANNEL_OPEN) {
+                host_lost();
+            }
             channel.handler->hung_up();
             return;
         } else if (errno == EAGAIN) {

@@ -9,6 +9,8 @@ import dev.vt.runtime.VmDriverContract;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState;
+import dev.vt.runtime.channel.GuestChannel;
+import dev.vt.runtime.channel.NoGuestEvents;
 import dev.vt.runtime.host.HostCommand;
 import dev.vt.runtime.testing.KernelBundles;
 import java.io.IOException;
@@ -147,6 +149,28 @@ class QemuDriverTest extends VmDriverContract {
             String worked = HostCommand.run(List.of("sh", "-c", enter, "sh", pid(id), user, attempts));
             driver.destroy(id);
             assertThat(worked.lines()).containsExactly("test -S qmp", "grep qemu /proc/1/cmdline");
+        }
+    }
+
+    /** A guest's kernel may hand over the first bytes of a host before it knows that there is one. A second SYNC would come after 5 s. */
+    @Test
+    void theFirstSyncOfEveryConnectionIsAnswered() throws Exception {
+        String id = PREFIX + "greeted";
+        VmSpec spec = withDisk(id, Files.write(directory.resolve(id + ".raw"), new byte[4096]), false);
+        try (VmDriver driver = newDriver()) {
+            driver.create(spec);
+            try {
+                driver.start(id);
+                for (int i = 0; i < 500; i++) {
+                    Duration deadline = Duration.ofMillis(i < 5 ? 60_000 : 4900);
+                    GuestChannel.open(driver.control(id), id, spec.bootId(), i, deadline, new NoGuestEvents("none"))
+                            .close();
+                    driver.pause(id);
+                    driver.resume(id);
+                }
+            } finally {
+                driver.destroy(id);
+            }
         }
     }
 
