@@ -26,6 +26,7 @@
 #include "mounts.h"
 #include "net.h"
 #include "process.h"
+#include "rehearsal.h"
 #include "secrets.h"
 #include "version.h"
 
@@ -522,6 +523,16 @@ static bool reseed(const char *hex) {
     return done;
 }
 
+static void on_rehearse(const struct json *message) {
+    if (!boot.nameless || !boot.reseeded) {
+        acknowledge(message, false, boot.nameless ? "not_reseeded" : "identity_fixed", "");
+        return;
+    }
+    boot.reseeded = false;  // an identity needs entropy of its own
+    bool done = !boot.options->machine || rehearse();
+    acknowledge(message, done, done ? "" : "rehearsal_failed", "");
+}
+
 static void on_frozen(int64_t message, bool frozen) { acknowledge_id(message, frozen, frozen ? "" : "not_frozen", ""); }
 
 static void on_freeze(const struct json *message, bool begin) {
@@ -558,6 +569,8 @@ static void on_message(const struct json *message) {
         on_config(message);
     } else if (strcmp(type, "identity") == 0) {
         on_identity(message);
+    } else if (strcmp(type, "rehearse") == 0) {
+        on_rehearse(message);
     } else if (strcmp(type, "stop") == 0) {
         int signal = boot.configured ? boot.config.stop_signal : SIGTERM;
         int grace = boot.configured ? boot.config.stop_grace_ms : 0;

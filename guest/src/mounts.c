@@ -276,8 +276,8 @@ static bool scratch_directory(const struct config *config, const char *path) {
     return mkdir(path, 0755) == 0 || (config->scratch_kept && errno == EEXIST);
 }
 
-bool mounts_root(const struct config *config, char *why, size_t why_size) {
-    if (!modules_load("devices", why, why_size) || !mount_image(why, why_size) || !mount_scratch(config, why, why_size)) {
+static bool root_over_image(const struct config *config, char *why, size_t why_size) {
+    if (!mount_scratch(config, why, why_size)) {
         return false;
     }
     // "volatile" (no syncs for what is thrown away) needs a scratch that no boot has used: RT34.
@@ -295,6 +295,17 @@ bool mounts_root(const struct config *config, char *why, size_t why_size) {
         return false;
     }
     return make_directories(config->workdir) || failed("workdir", why, why_size);
+}
+
+bool mounts_root(const struct config *config, char *why, size_t why_size) {
+    return modules_load("devices", why, why_size) && mount_image(why, why_size) && root_over_image(config, why, why_size);
+}
+
+bool mounts_empty_root(const struct config *config, char *why, size_t why_size) {
+    // Both fail, for the disks are zeros, but not before they have read. The kernel forgets a disk's bytes when nobody has it open.
+    mount_at("/dev/vda", "/vt/image", "squashfs", MS_RDONLY | MS_SILENT, NULL, why, why_size);
+    mount_at("/dev/vdb", "/vt/scratch", "ext4", MS_RDONLY | MS_SILENT, NULL, why, why_size);
+    return mount_at("image", "/vt/image", "tmpfs", MS_RDONLY, NULL, why, why_size) && root_over_image(config, why, why_size);
 }
 
 bool mounts_etc(const struct config *config, const char *root, char *why, size_t why_size) {

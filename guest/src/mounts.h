@@ -13,6 +13,8 @@ bool mounts_early(char *why, size_t why_size);
 void mounts_empty_initramfs(void);
 // The image (vda, read-only) under the scratch (vdb or memory) becomes /, with the files of mounts_etc; /run, /tmp and /dev/shm are memory.
 bool mounts_root(const struct config *config, char *why, size_t why_size);
+// As mounts_root with an image that holds nothing, while nothing is behind the disks; for rehearsal.h.
+bool mounts_empty_root(const struct config *config, char *why, size_t why_size);
 // The hostname, and /etc/hostname, hosts, resolv.conf and machine-id below `root`, "" for the guest's own.
 bool mounts_etc(const struct config *config, const char *root, char *why, size_t why_size);
 // vdc, vdd … at their paths. NULL, or the detail of volume_attach_failed.

@@ -76,6 +76,41 @@ class AgentOnQemuTest extends AgentOnVms {
         }
     }
 
+    /** RT37, ADR 165: nothing of its rehearsal is left. */
+    @Test
+    void aVmThatWaitedLooksLikeOneThatBooted() throws Exception {
+        agent.close();
+        agent.start("memory=128Mi");
+        Await.until(
+                "a VM waits",
+                BOOT,
+                () -> server.heartbeats.stream()
+                        .anyMatch(beat -> beat.getObservedJson().toStringUtf8().contains("\"standby_waiting\":1")));
+        assertThat(agent.log()).doesNotContain("did not rehearse");
+        Workloads waited = images.workload("inst_%026d".formatted(PID * 10 + 1))
+                .memory(128L << 20)
+                .tcpHealth(8080)
+                .start("snapshot");
+        Workloads booted = images.workload("inst_%026d".formatted(PID * 10 + 2))
+                .memory(128L << 20)
+                .tcpHealth(8080)
+                .start("cold");
+        server.send(Workloads.plan(NODE, 1, false, waited.running(1), booted.running(1)));
+        assertThat(server.awaitStatus(waited.id(), "ready", BOOT)
+                        .getTimingsJson()
+                        .toStringUtf8())
+                .contains("standby");
+        server.awaitStatus(booted.id(), "ready", BOOT);
+        assertThat(get(waited)).contains("200 OK");
+        String look =
+                "while read from at type rest; do echo $at $type; done < /proc/mounts; echo /* /run/* /sys/class/net/* /sys/fs/cgroup/*/";
+        assertThat(shell(waited.id(), look)).contains("/ overlay").isEqualTo(shell(booted.id(), look));
+        server.send(Workloads.plan(NODE, 2, true));
+        for (Workloads web : List.of(waited, booted)) {
+            server.awaitStatus(web.id(), "stopped", BOOT);
+        }
+    }
+
     /** ADR 75: what a VM of a person wrote is there in its next run, also in one that starts from a snapshot. */
     @Test
     void aVmThatAPersonOwnsKeepsWhatItWrote() throws Exception {

@@ -191,6 +191,11 @@ final class FirmwareGuest implements GuestChannel {
     public void reseed(byte[] entropy) {}
 
     @Override
+    public boolean rehearse(Duration timeout) {
+        return false;
+    }
+
+    @Override
     public byte[] initLog(Duration timeout) {
         return new byte[0];
     }

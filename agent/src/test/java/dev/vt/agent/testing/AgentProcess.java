@@ -1,6 +1,7 @@
 package dev.vt.agent.testing;
 
 import dev.vt.agent.actor.Timeline;
+import dev.vt.agent.instance.StandbyShape;
 import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.node.Agent;
 import dev.vt.agent.node.AgentOptions;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 
 /**
  * An agent with real VMs as a process of its own, so that it can be killed; speaks to a {@link FakeServer} without TLS. What the first one
@@ -67,14 +69,16 @@ public final class AgentProcess implements AutoCloseable {
                 DEVICE);
     }
 
-    public void start() throws IOException {
+    /** @param standbys as {@code --standby} takes them */
+    public void start(String... standbys) throws IOException {
         synchronized (AgentProcess.class) {
             if (selfTest != null && !Files.exists(savedSelfTest)) {
                 Files.createDirectories(savedSelfTest.getParent());
                 Files.write(savedSelfTest, selfTest);
             }
         }
-        process = new ProcessBuilder(command)
+        process = new ProcessBuilder(
+                        Stream.concat(command.stream(), Stream.of(standbys)).toList())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
                 .start();
@@ -157,7 +161,8 @@ public final class AgentProcess implements AutoCloseable {
                 true,
                 false,
                 args[6],
-                AgentOptions.defaultPools(dataDir));
+                AgentOptions.defaultPools(dataDir),
+                Stream.of(args).skip(7).map(StandbyShape::parse).toList());
         LocalImageCache images = new LocalImageCache(
                 dataDir.resolve("images"),
                 new RegistryClient(RegistryOptions.withPlainHttp(Set.of())),

@@ -107,6 +107,13 @@ public interface GuestChannel extends AutoCloseable {
     void reseed(byte[] entropy);
 
     /**
+     * Lets a restored guest that has no identity yet go through a start that leaves nothing behind (ADR 165).
+     *
+     * @return false if it could not, or does not know how; it starts as well then, only slower
+     */
+    boolean rehearse(Duration timeout) throws InterruptedException;
+
+    /**
      * Starts a command in the guest.
      *
      * @throws ChannelException {@code STREAM_RESET} with detail {@code busy} or {@code not_running}. A program that cannot

@@ -101,10 +101,7 @@ final class HostChannel implements GuestChannel {
 
     /** In this order (RT36); init takes no identity before entropy, and no config before an identity. */
     private void identify(RestoredIdentity identity, Duration timeout) throws InterruptedException {
-        byte[] entropy = new byte[RESEED_BYTES];
-        RANDOM.nextBytes(entropy);
-        reseed(entropy);
-        Arrays.fill(entropy, (byte) 0);
+        reseedAnew();
         clock(Instant.now());
         ObjectNode document = Json.object();
         document.put("type", "identity")
@@ -234,6 +231,22 @@ final class HostChannel implements GuestChannel {
                 .say(Json.object()
                         .put("type", "reseed")
                         .put("entropy", HexFormat.of().formatHex(entropy)));
+    }
+
+    private void reseedAnew() {
+        byte[] entropy = new byte[RESEED_BYTES];
+        RANDOM.nextBytes(entropy);
+        reseed(entropy);
+        Arrays.fill(entropy, (byte) 0);
+    }
+
+    @Override
+    public boolean rehearse(Duration timeout) throws InterruptedException {
+        reseedAnew();
+        return link.messages()
+                .ask(Json.object().put("type", "rehearse"), timeout)
+                .path("ok")
+                .asBoolean();
     }
 
     @Override

@@ -241,7 +241,7 @@ public final class QemuDriver implements VmDriver {
             List<String> argv = QemuCommand.standby(config.binary(), empty, accelerator);
             restore(empty, accelerator, new Machine(argv, state, NOTHING));
             resume(spec.id());
-            templates.greet(spec.id(), snapshot, accelerator);
+            templates.warm(spec.id(), snapshot, accelerator);
             pause(spec.id());
         } catch (VmDriverException | ChannelException | IOException e) {
             templates.discard(snapshot.id());

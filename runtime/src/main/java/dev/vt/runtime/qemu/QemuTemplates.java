@@ -8,6 +8,7 @@ import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.channel.NoGuestEvents;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,21 +159,37 @@ final class QemuTemplates {
         try {
             driver.restoreTrial(machine(id, snapshot.guestBootId(), like), shape, store.unproven(snapshot.id()));
             driver.resume(id);
-            greet(id, snapshot, shape.accelerator());
+            greet(id, snapshot, shape.accelerator()).close();
         } finally {
             driver.destroy(id);
         }
     }
 
+    /** Does what can be done for a standby VM that runs, before anybody needs it. */
+    void warm(String id, BaseSnapshot snapshot, Accelerator accelerator) throws IOException, InterruptedException {
+        try (GuestChannel channel = greet(id, snapshot, accelerator)) {
+            if (accelerator == Accelerator.TCG && !channel.rehearse(accelerator.helloDeadline())) {
+                log.warn(
+                        "standby vm did not rehearse its start standby={} init={}",
+                        id,
+                        new String(channel.initLog(SETTLE), StandardCharsets.UTF_8)
+                                .lines()
+                                .toList()
+                                .getLast());
+            }
+        }
+        awaitRest(id);
+    }
+
     /** Waits for the HELLO of a guest that was restored and runs, and leaves it as nameless as it is. */
-    void greet(String id, BaseSnapshot snapshot, Accelerator accelerator) throws IOException, InterruptedException {
-        GuestChannel.open(
-                        driver.control(id),
-                        snapshot.guestId(),
-                        snapshot.guestBootId(),
-                        0,
-                        accelerator.helloDeadline(),
-                        new NoGuestEvents("no_workload"))
-                .close();
+    private GuestChannel greet(String id, BaseSnapshot snapshot, Accelerator accelerator)
+            throws IOException, InterruptedException {
+        return GuestChannel.open(
+                driver.control(id),
+                snapshot.guestId(),
+                snapshot.guestBootId(),
+                0,
+                accelerator.helloDeadline(),
+                new NoGuestEvents("no_workload"));
     }
 }

@@ -18,7 +18,7 @@
  * <p>or has been restored before anybody needed it (docs/adr/0145):
  *
  * <pre>
- * restoreStandby: as restore, with nothing behind its disks ─► HELLO ─► stop      takeStandby: files handed over, put behind the disks
+ * restoreStandby: as restore, with nothing behind its disks ─► HELLO, rehearsal ─► stop      takeStandby: files handed over, put behind the disks
  * </pre>
  *
  * <p>VMs with a disk of their own are {@code q35} machines that boot it by firmware. Any VM can be saved and go on as another, or on another host

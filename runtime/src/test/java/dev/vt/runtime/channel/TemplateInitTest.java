@@ -74,6 +74,22 @@ final class TemplateInitTest {
                 .isInstanceOf(ChannelException.class);
     }
 
+    /** RT36: the keys that a rehearsal makes the kernel draw are this clone's own, and its identity gets other entropy. */
+    @Test
+    void aRehearsalNeedsEntropyAndUsesItUp() throws Exception {
+        try (ByteChannelPair transport = init.connect()) {
+            Raw host = new Raw(transport);
+            host.greet();
+            Map<String, Object> rehearse = Map.of("type", "rehearse", "id", 1);
+            assertThat(host.ask(rehearse).path("detail").asText()).isEqualTo("not_reseeded");
+            host.ask(Map.of("type", "reseed", "id", 2, "entropy", "ab".repeat(32)));
+            assertThat(host.ask(rehearse).path("ok").asBoolean()).isTrue();
+            Map<String, Object> identity =
+                    Map.of("type", "identity", "id", 3, "instance_id", "inst_a", "boot_id", "boot_a");
+            assertThat(host.ask(identity).path("detail").asText()).isEqualTo("not_reseeded");
+        }
+    }
+
     /** Two clones never share random numbers: no identity is taken before entropy, nor half an identity, nor half of the entropy. */
     @Test
     void refusesAnIdentityBeforeEntropy() throws Exception {
