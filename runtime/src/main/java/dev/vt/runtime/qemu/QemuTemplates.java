@@ -174,8 +174,7 @@ final class QemuTemplates {
                         id,
                         new String(channel.initLog(SETTLE), StandardCharsets.UTF_8)
                                 .lines()
-                                .toList()
-                                .getLast());
+                                .reduce("", (earlier, last) -> last));
             }
         }
         awaitRest(id);
