@@ -181,7 +181,7 @@ public final class ApiClient {
                     if (response.headers().get("vt-event-id") instanceof String id) {
                         lastEventId = Math.max(lastEventId, Long.parseLong(id));
                     }
-                    return answer.length == 0 ? Doc.NULL : JsonReader.read(answer);
+                    return answer.length == 0 ? Doc.NULL : document(response, answer, activity);
                 }
                 failure = CliError.fromProblem(response.status(), problem(answer), activity);
                 if (response.status() == 503) {
@@ -299,6 +299,23 @@ public final class ApiClient {
                 "invalid_argument",
                 "'" + server() + "' is not the address of a server",
                 "write for example --server https://vt.example.com"));
+    }
+
+    /** @throws IOException if it is no JSON, and another try or another server may bring some */
+    private Doc document(Http.Response response, byte[] answer, String activity) throws IOException {
+        try {
+            return JsonReader.read(answer);
+        } catch (IOException e) {
+            if (response.headers().getOrDefault("content-type", "").contains("json")
+                    || connection.servers().size() > 1) {
+                throw e;
+            }
+            throw new CliException(CliError.usage(
+                            "invalid_argument",
+                            server() + " answered, but not with JSON",
+                            "check that this is a vt server, and that the path begins with /v1/")
+                    .during(activity));
+        }
     }
 
     private static Doc problem(byte[] answer) {

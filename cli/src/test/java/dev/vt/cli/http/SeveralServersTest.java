@@ -63,6 +63,21 @@ class SeveralServersTest {
                 .hasMessageContaining("cannot reach " + first + ", " + second);
     }
 
+    @Test
+    void oneThatAnswersSomethingElseIsNotCalledUnreachable() throws IOException {
+        String web = server("a", 200, "<html>");
+        assertThatThrownBy(() -> client(web).get("/v1/version", "asking"))
+                .isInstanceOf(CliException.class)
+                .hasMessageContaining(web + " answered, but not with JSON");
+        assertThat(calls).containsExactly("a GET");
+    }
+
+    @Test
+    void oneThatAnswersSomethingElseGivesWayToTheNext() throws IOException {
+        ApiClient api = client(server("a", 200, "<html>") + "," + server("b", 200, "{\"name\": \"b\"}"));
+        assertThat(api.get("/v1/version", "asking").str("name")).isEqualTo("b");
+    }
+
     private static ApiClient client(String servers) {
         return new ApiClient(new ApiClient.Connection(
                 Servers.of(servers), null, Duration.ofSeconds(10), null, null, new Interrupts()));
