@@ -132,7 +132,7 @@ if [ ! -e "$out/bundle.json" ]; then
         common: "quiet panic=-1 8250.nr_uarts=1 random.trust_cpu=on cryptomgr.notests nokaslr mitigations=off lsm=landlock,yama rcupdate.rcu_expedited=1",
         qemu: "console=ttyS0 reboot=t",
         firecracker: "console=ttyS0 reboot=k pci=off i8042.noaux i8042.nomux i8042.dumbkbd",
-        tcg: "psi=0 tsc=reliable tsc_early_khz={tsc_khz} no_timer_check clearcpuid=erms initcall_blacklist=tracer_init_tracefs,trace_eval_init,ftrace_check_for_weak_functions,init_kprobe_trace"
+        tcg: "psi=0 nowatchdog tsc=reliable tsc_early_khz={tsc_khz} no_timer_check clearcpuid=erms initcall_blacklist=tracer_init_tracefs,trace_eval_init,ftrace_check_for_weak_functions,init_kprobe_trace"
       },
       files: $files
     }' > "$result/bundle.json"

@@ -29,6 +29,7 @@
 #include "rehearsal.h"
 #include "secrets.h"
 #include "version.h"
+#include "volumes.h"
 
 enum { DELIVERY_MS = 1000, METRICS_MS = 15000, PROBE_REST_MS = 1000, MARKS = 16, CLOCK_SLACK_MS = 500, ENTROPY_MAX = 256, HOLD_MS_MAX = 600000, NAME_BYTES = 64 };
 
@@ -230,7 +231,7 @@ static void after_secrets(const char *failure) {
     }
     if (boot.options->machine && boot.config.volume_count > 0) {
         char why[256];
-        const char *detail = mounts_volumes(&boot.config, why, sizeof why);
+        const char *detail = volumes_mount(&boot.config, why, sizeof why);
         if (detail != NULL) {
             boot_fail("volume_attach_failed", detail, why);
             return;
@@ -296,7 +297,7 @@ static void release(struct timer *timer) {
     timer_stop(timer);
     if (boot.held) {
         boot.held = false;
-        process_hold(false);
+        family_hold_all(false);
     }
 }
 
@@ -589,7 +590,7 @@ static void on_message(const struct json *message) {
     } else if (strcmp(type, "fs_thaw") == 0) {
         on_freeze(message, false);
     } else if (strcmp(type, "hold") == 0) {
-        bool held = json_integer(json_member(message, "timeout_ms"), 1, HOLD_MS_MAX, &number) && process_hold(true);
+        bool held = json_integer(json_member(message, "timeout_ms"), 1, HOLD_MS_MAX, &number) && family_hold_all(true);
         if (held) {
             boot.held = true;
             timer_set(&boot.hold, (uint64_t)number);

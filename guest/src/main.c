@@ -13,7 +13,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/reboot.h>
 #include <sys/signalfd.h>
@@ -26,6 +25,7 @@
 #include "container.h"
 #include "exec.h"
 #include "files.h"
+#include "heap.h"
 #include "initlog.h"
 #include "log.h"
 #include "loop.h"
@@ -33,6 +33,7 @@
 #include "mounts.h"
 #include "net.h"
 #include "process.h"
+#include "template.h"
 
 enum {
     PORT_WAIT_MS = 10000,
@@ -41,14 +42,13 @@ enum {
     DIAL_FIRST_MS = 10,
     DIAL_LAST_MS = 1000,
     LATE_MODULES_MS = 5,
-    CONTROL_FD = 3,
-    KEPT_FREE = 8 << 20,
-    KEPT_SIZE = 8192
+    CONTROL_FD = 3
 };
 
 static struct options options = {.run = "/run", .instance = "", .boot = ""};
 static const char *transport = "virtio";
 static bool same_devices;  // vt.same_devices=1: to drivers, a template's devices look like those that a restore puts in their place
+static bool with_scratch;  // vt.scratch=1: a template's vdb is saved with it
 static struct watch signals;
 static struct watch listener;
 static struct {
@@ -245,6 +245,8 @@ static void read_command_line(void) {
             options.template = true;
         } else if (strcmp(word, "vt.same_devices=1") == 0) {
             same_devices = true;
+        } else if (strcmp(word, "vt.scratch=1") == 0) {
+            with_scratch = true;
         }
     }
 }
@@ -278,19 +280,6 @@ static void require_timer(void) {
     }
 }
 
-// What the boot has left in free memory would be saved and restored with every start. Memory that a process gets is zeroed, and stays so.
-static void forget_free_memory(void) {
-    char text[4096];
-    const char *line = file_read("/proc/meminfo", text, sizeof text) > 0 ? strstr(text, "MemFree:") : NULL;
-    size_t free = line ? strtoull(line + strlen("MemFree:"), NULL, 10) << 10 : 0;
-    if (free > KEPT_FREE) {
-        void *all = mmap(NULL, free - KEPT_FREE, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0);
-        if (all != MAP_FAILED) {
-            munmap(all, free - KEPT_FREE);
-        }
-    }
-}
-
 static int run_as_pid1(void) {
     char why[256];
     bool mounted = mounts_early(why, sizeof why);
@@ -312,12 +301,9 @@ static int run_as_pid1(void) {
     } else if (options.template) {
         boot_mark("channel");
         // Before the first HELLO, which is what the host takes the snapshot after.
-        if (!modules_load_unprobed(same_devices, why, sizeof why)) {
+        if (!template_prepare(same_devices, with_scratch, why, sizeof why)) {
             boot_fail("driver_start_failed", "handshake", why);
         }
-        process_prepare("workload");
-        mounts_empty_initramfs();
-        forget_free_memory();
     } else {
         boot_mark("channel");
         late_modules.fire = load_late_modules;
@@ -392,17 +378,8 @@ static int run_as_process(int argc, char **argv) {
     return 0;
 }
 
-// The C library gives memory back as soon as nothing of a size is in use, and takes it anew for the next message: one of each size stays.
-static void keep_heap(void) {
-    static void *volatile kept;
-    for (size_t size = 16; size <= KEPT_SIZE; size += size / 4) {
-        kept = malloc(size);
-    }
-    (void)kept;
-}
-
 int main(int argc, char **argv) {
-    keep_heap();
+    heap_keep();
     loop_init();
     if (argc > 1 && strcmp(argv[1], "--no-pid1") == 0) {
         return run_as_process(argc, argv);

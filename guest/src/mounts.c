@@ -4,35 +4,26 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
-#include <linux/fs.h>
 #include <stdio.h>
-#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/random.h>
 #include <sys/stat.h>
-#include <sys/statfs.h>
 #include <unistd.h>
 
 #include "buf.h"
 #include "container.h"
+#include "disk.h"
 #include "files.h"
 #include "freeze.h"
-#include "initlog.h"
 #include "modules.h"
+#include "volumes.h"
 
-// The argument is how many blocks the file system shall have; from the kernel's fs/ext4/ext4.h, which no header exports.
-#define EXT4_IOC_RESIZE_FS _IOW('f', 16, uint64_t)
-
-enum { EXT4_MAGIC_AT = 1024 + 0x38, EXT4_UUID_AT = 1024 + 0x68, EROFS_AT = 1024, SUPERBLOCK_BYTES = 2048 };
 // Mounted before there is a root to mount it in: a restored guest has that behind it.
 #define EARLY_TMP "/vt/tmp"
 
 enum { RUN_DEPTH = 4, RUN_DIRECTORIES = 256 };
-enum { UNMOUNT_TRIES = 50, UNMOUNT_PAUSE_US = 20000 };
 
 static bool failed(const char *what, char *why, size_t why_size) {
     snprintf(why, why_size, "%s: %s", what, strerror(errno));
@@ -65,6 +56,10 @@ bool mounts_early(char *why, size_t why_size) {
         !mount_at("cgroup", "/sys/fs/cgroup", "cgroup2", plain, "nsdelegate", why, why_size)) {
         return false;
     }
+    const char *const layers[] = {"/vt/image", "/vt/scratch", "/vt/root"};
+    for (size_t i = 0; i < sizeof layers / sizeof *layers; i++) {
+        mkdir(layers[i], 0755);  // mount_at tries again, and says why not
+    }
     file_write_existing("/sys/fs/cgroup/cgroup.subtree_control", "+memory");
     // Out of memory means a kill, not a guest that reads its programs from disk again and again: what was used in the last
     // second is not evicted, and if that does not fit the kernel kills. Kernels without this only take longer.
@@ -85,70 +80,22 @@ bool mounts_early(char *why, size_t why_size) {
     return true;
 }
 
-static bool read_superblock(const char *device, unsigned char bytes[SUPERBLOCK_BYTES]) {
-    int fd = open(device, O_RDONLY | O_CLOEXEC);
-    if (fd < 0) {
-        return false;
-    }
-    ssize_t got = pread(fd, bytes, SUPERBLOCK_BYTES, 0);
-    close(fd);
-    if (got != SUPERBLOCK_BYTES) {
-        errno = EIO;
-        return false;
-    }
-    return true;
-}
-
-static bool is_ext4(const unsigned char *block) { return block[EXT4_MAGIC_AT] == 0x53 && block[EXT4_MAGIC_AT + 1] == 0xef; }
-
-static const char *type_of(const unsigned char *block) {
-    static const unsigned char erofs[4] = {0xe2, 0xe1, 0xf5, 0xe0};
-    if (memcmp(block, "hsqs", 4) == 0) {
-        return "squashfs";
-    }
-    if (memcmp(block + EROFS_AT, erofs, 4) == 0) {
-        return "erofs";
-    }
-    return is_ext4(block) ? "ext4" : NULL;
-}
-
 static bool mount_image(char *why, size_t why_size) {
     // Nearly all are: only of others the bytes are looked at.
     if (modules_load("squashfs", why, why_size) && mount_at("/dev/vda", "/vt/image", "squashfs", MS_RDONLY | MS_NODEV, NULL, why, why_size)) {
         return true;
     }
     unsigned char block[SUPERBLOCK_BYTES];
-    if (!read_superblock("/dev/vda", block)) {
+    if (!disk_read_superblock("/dev/vda", block)) {
         return failed("vda", why, why_size);
     }
-    const char *type = type_of(block);
+    const char *type = disk_type(block);
     if (type == NULL) {
         snprintf(why, why_size, "vda: no squashfs, erofs or ext4");
         return false;
     }
     return modules_load(type, why, why_size) &&
            mount_at("/dev/vda", "/vt/image", type, MS_RDONLY | MS_NODEV, NULL, why, why_size);
-}
-
-// A device that was grown has room behind its file system, which takes it while it is mounted. One that cannot is as it was.
-// Of the first two disks a restored guest sees another size than they have, so that it is told: 0 asks the device.
-static void grow(const char *device, const char *path, uint64_t bytes) {
-    struct statfs fs;
-    int disk = open(device, O_RDONLY | O_CLOEXEC);
-    int root = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (disk >= 0 && root >= 0 && (bytes > 0 || ioctl(disk, BLKGETSIZE64, &bytes) == 0) && fstatfs(root, &fs) == 0 && fs.f_bsize > 0) {
-        uint64_t blocks = bytes / (uint64_t)fs.f_bsize;
-        // As many as there are changes nothing.
-        if (ioctl(root, EXT4_IOC_RESIZE_FS, &blocks) < 0) {
-            initlog("volumes", "not_grown", strerror(errno));
-        }
-    }
-    if (root >= 0) {
-        close(root);
-    }
-    if (disk >= 0) {
-        close(disk);
-    }
 }
 
 // The disk is soon hidden below the root: only a descriptor still leads there.
@@ -170,7 +117,7 @@ static bool mount_scratch(const struct config *config, char *why, size_t why_siz
         if (!mount_at("/dev/vdb", "/vt/scratch", "ext4", MS_NODEV | MS_NOATIME, "discard", why, why_size)) {
             return false;
         }
-        grow("/dev/vdb", "/vt/scratch", config->scratch_bytes);
+        disk_grow("/dev/vdb", "/vt/scratch", config->scratch_bytes);
         offer_freeze();
         return true;
     }
@@ -181,6 +128,11 @@ static bool mount_scratch(const struct config *config, char *why, size_t why_siz
 
 void mounts_empty_initramfs(void) {
     static const char *const files[] = {"/init", "/etc/vt-modules"};
+    static bool emptied;
+    if (emptied) {
+        return;
+    }
+    emptied = true;
     for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
         unlink(files[i]);
     }
@@ -276,13 +228,32 @@ static bool scratch_directory(const struct config *config, const char *path) {
     return mkdir(path, 0755) == 0 || (config->scratch_kept && errno == EEXIST);
 }
 
-static bool root_over_image(const struct config *config, char *why, size_t why_size) {
+static bool scratch_with_layers(const struct config *config, char *why, size_t why_size) {
     if (!mount_scratch(config, why, why_size)) {
         return false;
     }
     // "volatile" (no syncs for what is thrown away) needs a scratch that no boot has used: RT34.
-    if (!scratch_directory(config, "/vt/scratch/upper") || !scratch_directory(config, "/vt/scratch/work")) {
-        return failed("scratch is not new", why, why_size);
+    return (scratch_directory(config, "/vt/scratch/upper") && scratch_directory(config, "/vt/scratch/work")) ||
+           failed("scratch is not new", why, why_size);
+}
+
+static bool scratch_prepared;
+
+bool mounts_prepare_scratch(char *why, size_t why_size) {
+    static const struct config thrown_away = {.scratch_on_disk = true};
+    scratch_prepared = scratch_with_layers(&thrown_away, why, why_size) &&
+                       (mkdir("/vt/scratch/upper/etc", 0755) == 0 || failed("/etc", why, why_size));
+    sync();  // or each clone would
+    return scratch_prepared;
+}
+
+static bool root_over_image(const struct config *config, char *why, size_t why_size) {
+    if (scratch_prepared && (config->scratch_kept || !config->scratch_on_disk)) {
+        snprintf(why, why_size, "scratch: the template has mounted one of another kind");
+        return false;
+    }
+    if (!scratch_prepared && !scratch_with_layers(config, why, why_size)) {
+        return false;
     }
     // Here it takes a fraction of what it takes through the overlay.
     if (!mounts_etc(config, "/vt/scratch/upper", why, why_size)) {
@@ -363,119 +334,10 @@ bool mounts_etc(const struct config *config, const char *root, char *why, size_t
     return done;
 }
 
-// Makes and opens a directory below / without following a link in any component; -1 and errno.
-static int open_mount_point(const char *path) {
-    int at = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
-    while (at >= 0 && *path != '\0') {
-        path++;  // the slash
-        char name[NAME_MAX + 1];
-        size_t length = strcspn(path, "/");
-        if (length > NAME_MAX) {
-            close(at);
-            errno = ENAMETOOLONG;
-            return -1;
-        }
-        memcpy(name, path, length);
-        name[length] = '\0';
-        path += length;
-        int next = -1;
-        if (mkdirat(at, name, 0755) == 0 || errno == EEXIST) {
-            next = openat(at, name, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-        }
-        int error = errno;
-        close(at);
-        errno = error;
-        at = next;
-    }
-    return at;
-}
-
-// A new file system belongs to root, and a workload that is somebody else could never write to it. One that holds anything is left alone.
-static void give_if_new(const struct config *config, const char *path) {
-    struct stat found;
-    int root = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    DIR *directory = root < 0 ? NULL : fdopendir(root);
-    struct dirent *entry;
-    bool empty = directory != NULL;
-    while (empty && (entry = readdir(directory)) != NULL) {
-        empty = strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0 || strcmp(entry->d_name, "lost+found") == 0;
-    }
-    if (empty && fstat(root, &found) == 0 && found.st_uid == 0) {
-        // Programs that want an empty directory for their data refuse one with this in it; e2fsck makes it when it needs it.
-        unlinkat(root, "lost+found", AT_REMOVEDIR);
-        if (fchown(root, config->uid, config->gid) < 0) {
-            initlog("volumes", "not_given", strerror(errno));
-        }
-    }
-    if (directory != NULL) {
-        closedir(directory);
-    } else if (root >= 0) {
-        close(root);
-    }
-}
-
-static const char *mounted[CONFIG_VOLUMES];
-static size_t mounted_count;
-
-const char *mounts_volumes(const struct config *config, char *why, size_t why_size) {
-    for (size_t i = 0; i < config->volume_count; i++) {
-        const struct config_volume *volume = &config->volumes[i];
-        char device[16];
-        unsigned char block[SUPERBLOCK_BYTES];
-        snprintf(device, sizeof device, "/dev/vd%c", (char)('c' + i));
-        if (!read_superblock(device, block)) {
-            failed(device, why, why_size);
-            return "mount_failed";
-        }
-        if (!is_ext4(block) || memcmp(block + EXT4_UUID_AT, volume->uuid, sizeof volume->uuid) != 0) {
-            snprintf(why, why_size, "%s: not the expected file system", device);
-            return "fs_mismatch";
-        }
-        int target = open_mount_point(volume->path);
-        if (target < 0) {
-            failed(volume->path, why, why_size);
-            return "mount_failed";
-        }
-        char by_descriptor[32];
-        snprintf(by_descriptor, sizeof by_descriptor, "/proc/self/fd/%d", target);
-        unsigned long flags = MS_NOSUID | MS_NODEV | MS_NOATIME | (volume->read_only ? MS_RDONLY : 0);
-        int result = mount(device, by_descriptor, "ext4", flags, volume->read_only ? "noload" : "discard");
-        int error = errno;
-        close(target);
-        errno = error;
-        if (result < 0) {
-            failed(volume->path, why, why_size);
-            return "mount_failed";
-        }
-        mounted[mounted_count++] = volume->path;
-        if (!volume->read_only) {
-            grow(device, volume->path, 0);
-            give_if_new(config, volume->path);
-            freeze_volume(volume->uuid, volume->path);
-        }
-    }
-    return NULL;
-}
-
-// What still uses a volume was killed, and may take a moment to be gone. If it does not, the volume is at least made read-only, which puts
-// its journal in order.
-static void unmount_volume(const char *path) {
-    for (int tries = 0; umount2(path, 0) < 0; tries++) {
-        if (errno != EBUSY || tries == UNMOUNT_TRIES) {
-            mount(NULL, path, NULL, MS_REMOUNT | MS_RDONLY | MS_NOSUID | MS_NODEV, NULL);
-            umount2(path, MNT_DETACH);
-            return;
-        }
-        usleep(UNMOUNT_PAUSE_US);
-    }
-}
-
 void mounts_end(void) {
     freeze_end_all();
     sync();
-    while (mounted_count > 0) {
-        unmount_volume(mounted[--mounted_count]);
-    }
+    volumes_unmount();
     FILE *mounts = fopen("/proc/self/mounts", "re");
     char device[256];
     char path[4096];

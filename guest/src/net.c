@@ -8,6 +8,7 @@
 #include <net/if.h>
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
@@ -15,7 +16,7 @@
 
 #include "files.h"
 
-enum { DEVICE_WAIT_MS = 5000, DEVICE_POLL_MS = 5 };
+enum { DEVICE_WAIT_MS = 5000, DEVICE_POLL_MS = 5, USUAL_MTU = 1420 };
 
 struct request {
     struct nlmsghdr header;
@@ -60,6 +61,13 @@ static struct request request(unsigned short type, unsigned short flags) {
     return r;
 }
 
+// The text is one that net_is_mac takes.
+static void read_mac(const char *text, unsigned char mac[6]) {
+    for (size_t i = 0; i < 6; i++) {
+        mac[i] = (unsigned char)strtoul(text + 3 * i, NULL, 16);
+    }
+}
+
 // Up, with another MAC unless the text is empty, and another MTU unless it is 0.
 static int link_up(int fd, int index, const char *mac_text, int mtu) {
     struct request r = request(RTM_NEWLINK, 0);
@@ -67,7 +75,7 @@ static int link_up(int fd, int index, const char *mac_text, int mtu) {
     put(&r, &link, sizeof link);
     if (*mac_text != '\0') {
         unsigned char mac[6];
-        sscanf(mac_text, "%2hhx:%2hhx:%2hhx:%2hhx:%2hhx:%2hhx", &mac[0], &mac[1], &mac[2], &mac[3], &mac[4], &mac[5]);
+        read_mac(mac_text, mac);
         put_attribute(&r, IFLA_ADDRESS, mac, sizeof mac);
     }
     if (mtu > 0) {
@@ -89,6 +97,14 @@ static int change_prefix(int fd, struct request r, int index, unsigned char fami
 
 static int change_address(int fd, unsigned short type, unsigned short flags, int index, const struct in6_addr *address) {
     return change_prefix(fd, request(type, flags), index, AF_INET6, address, sizeof *address, 128);
+}
+
+// The one that the kernel would make of this MAC: RFC 4291, appendix A.
+static int add_link_local(int fd, int index, const char *mac_text) {
+    unsigned char mac[6];
+    read_mac(mac_text, mac);
+    const unsigned char address[16] = {0xfe, 0x80, [8] = mac[0] ^ 2, mac[1], mac[2], 0xff, 0xfe, mac[3], mac[4], mac[5]};
+    return change_prefix(fd, request(RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE), index, AF_INET6, address, sizeof address, 64);
 }
 
 static int add_default_route(int fd, int index, const struct in6_addr *gateway) {
@@ -146,7 +162,71 @@ static const char *failed(const char *step, int error, char *why, size_t why_siz
     return step;
 }
 
+// eth0 as net_prepare has left it; index 0: it has not. The socket stays open: to close one costs as much as to use it.
+static struct {
+    int fd;
+    int index;
+} prepared;
+
+// The kernel hears of a carrier up to a second late, and each clone would have to.
+static void await_carrier(void) {
+    char state[16];
+    for (int waited = 0; waited < DEVICE_WAIT_MS; waited += DEVICE_POLL_MS) {
+        if (file_read("/sys/class/net/eth0/operstate", state, sizeof state) <= 0 || strcmp(state, "up\n") == 0) {
+            return;
+        }
+        poll(NULL, 0, DEVICE_POLL_MS);
+    }
+}
+
+void net_prepare(void) {
+    int index = (int)if_nametoindex("eth0");
+    int fd = open_netlink();
+    // IN6_ADDR_GEN_MODE_NONE: a link without an address sends nothing, so the kernel draws none of its keys for packets (RT36).
+    if (index != 0 && fd >= 0 && file_write_existing("/proc/sys/net/ipv6/conf/eth0/addr_gen_mode", "1")) {
+        prepared.fd = fd;
+        prepared.index = index;
+        link_up(fd, index, "", USUAL_MTU);  // net_configure tries again, and says why not
+        await_carrier();
+    } else {
+        close(fd);
+    }
+}
+
+bool net_was_silent(void) {
+    static const char *const counters[] = {"/sys/class/net/eth0/statistics/tx_packets", "/sys/class/net/eth0/statistics/rx_packets"};
+    for (size_t i = 0; i < sizeof counters / sizeof *counters; i++) {
+        char count[32];
+        if (file_read(counters[i], count, sizeof count) > 0 && strcmp(count, "0\n") != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void net_unprepare(void) { prepared.index = 0; }
+
+static const char *configure(int fd, int index, const struct config *config, const char *mac, char *why, size_t why_size) {
+    const char *step = "link";
+    int error = link_up(fd, index, mac, config->mtu);
+    if (error == 0) {
+        step = "address";
+        error = change_address(fd, RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE, index, &config->address);
+    }
+    if (error == 0 && prepared.index != 0 && *mac != '\0') {
+        error = add_link_local(fd, index, mac);
+    }
+    if (error == 0) {
+        step = "route";
+        error = add_default_route(fd, index, &config->gateway);
+    }
+    return error != 0 ? failed(step, error, why, why_size) : NULL;
+}
+
 const char *net_configure(const struct config *config, const char *mac, char *why, size_t why_size) {
+    if (prepared.index != 0) {
+        return configure(prepared.fd, prepared.index, config, mac, why, why_size);
+    }
     unsigned index = 0;
     for (int waited = 0; (index = if_nametoindex("eth0")) == 0; waited += DEVICE_POLL_MS) {
         if (waited >= DEVICE_WAIT_MS) {
@@ -158,18 +238,9 @@ const char *net_configure(const struct config *config, const char *mac, char *wh
     if (fd < 0) {
         return failed("link", errno, why, why_size);
     }
-    const char *step = "link";
-    int error = link_up(fd, (int)index, mac, config->mtu);
-    if (error == 0) {
-        step = "address";
-        error = change_address(fd, RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE, (int)index, &config->address);
-    }
-    if (error == 0) {
-        step = "route";
-        error = add_default_route(fd, (int)index, &config->gateway);
-    }
+    const char *step = configure(fd, (int)index, config, mac, why, why_size);
     close(fd);
-    return error != 0 ? failed(step, error, why, why_size) : NULL;
+    return step;
 }
 
 // By its MAC: drivers probe in an order of their own. 0 if there is none.

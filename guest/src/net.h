@@ -13,6 +13,12 @@ enum { MAC_TEXT = sizeof "02:00:00:00:00:01" };
 bool net_is_mac(const char *text);
 // Brings up lo, and makes devices that appear later take no address but the one they are given. Before any device is looked for.
 void net_loopback(void);
+// In a template: brings up eth0, if it is there, without any address.
+void net_prepare(void);
+// Whether no packet has passed eth0.
+bool net_was_silent(void);
+// This process has gone to another network namespace, whose eth0 is not the prepared one.
+void net_unprepare(void);
 // Takes an address away from eth0; fine if it has it not.
 void net_forget(const struct in6_addr *address);
 // Everything of G2 but resolv.conf. `mac` empty: the device has the right one; a restored one has its template's. NULL, or the step that failed: "link", "address", "route" or "check"; `why` says more.

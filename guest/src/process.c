@@ -1,14 +1,15 @@
 #include "process.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
-#include <poll.h>
+#include <sched.h>
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <linux/futex.h>
 #include <linux/sched.h>
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
@@ -17,20 +18,17 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include "container.h"
 #include "files.h"
 
-static const char CGROUPS[] = "/sys/fs/cgroup";
 // exec_search has a path on it.
 enum { CHILD_STACK = 32768 };
 
 static const char DEFAULT_PATH[] = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-static bool use_cgroups;
 static bool die_with_init;
 
 void process_init(bool cgroups, bool die) {
-    use_cgroups = cgroups;
+    family_init(cgroups);
     die_with_init = die;
 }
 
@@ -123,11 +121,15 @@ static void become_user(int report_fd, const struct config *config) {
     }
 }
 
-static void child(int report_fd, const struct config *config, const struct spawn *spawn) {
+// What needs no config.
+static void leave_init(void) {
     reset_signals();
     setsid();
     file_write_existing("/proc/self/oom_score_adj", "0");
     set_limits();
+}
+
+static void run(int report_fd, const struct config *config, const struct spawn *spawn) {
     umask(022);
     int in = spawn->in >= 0 ? spawn->in : open("/dev/null", O_RDONLY | O_CLOEXEC);
     if (in < 0 || dup2(in, 0) < 0 || dup2(spawn->out, 1) < 0 || dup2(spawn->err, 2) < 0) {
@@ -144,30 +146,64 @@ static void child(int report_fd, const struct config *config, const struct spawn
     give_up(report_fd, "exec");
 }
 
-// ---- in init
-
 struct birth {
-    int report_fd;
+    int report[2];  // a pipe, for a struct failure
     const struct config *config;
     const struct spawn *spawn;
 };
 
-static void begin_child(const struct birth *birth) { child(birth->report_fd, birth->config, birth->spawn); }
+static void begin_child(const struct birth *birth) {
+    leave_init();
+    run(birth->report[1], birth->config, birth->spawn);
+}
 
-// As vfork(), with a stack of the child's own, and the child born inside the cgroup: to copy this process's memory is a tenth of a start under
-// emulation, and to move the child afterwards waits for every CPU, up to a quarter of a second. This process goes on when the child has
-// its program, or has ended. See clone(2), CLONE_VM, CLONE_VFORK and CLONE_INTO_CGROUP.
-static pid_t fork_into(const char *cgroup, const struct birth *birth) {
-    static unsigned char stack[CHILD_STACK] __attribute__((aligned(16)));
+// The child that process_prepare has made. It shares init's memory, errno too, and init's root, so the two take turns.
+enum turn { GONE, CHILD, INIT };
+static struct {
+    _Atomic int turn;  // a futex(2); the kernel makes it GONE when the child has its program, or has ended
+    const char *name;
+    struct family family;
+    struct birth birth;
+} early;
+
+static void await_turn(int others) {
+    while (early.turn == others) {
+        syscall(SYS_futex, &early.turn, FUTEX_WAIT, others, NULL);
+    }
+}
+
+// Returns when the other has had its turn. False: it was not the caller's to give.
+static bool give_turn(int own, int others) {
+    if (!atomic_compare_exchange_strong(&early.turn, &own, others)) {
+        return false;
+    }
+    syscall(SYS_futex, &early.turn, FUTEX_WAKE, 1);
+    await_turn(others);
+    return true;
+}
+
+static void begin_early_child(const struct birth *birth) {
+    leave_init();
+    give_turn(CHILD, INIT);
+    if (unshare(CLONE_FS) < 0) {
+        give_up(birth->report[1], "root");
+    }
+    run(birth->report[1], birth->config, birth->spawn);
+}
+
+// ---- in init
+
+// A child in this process's memory, with a stack of its own, born inside the cgroup: to copy the memory is a tenth of a start under
+// emulation, and to move the child afterwards waits for every CPU, up to a quarter of a second. See clone(2), CLONE_VM and CLONE_INTO_CGROUP.
+static pid_t clone_into(const char *cgroup, struct clone_args args, void (*begin)(const struct birth *), const struct birth *birth) {
     int fd = open(cgroup, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     if (fd < 0) {
         return -1;
     }
-    struct clone_args args = {.flags = CLONE_VM | CLONE_VFORK | CLONE_INTO_CGROUP,
-                              .exit_signal = SIGCHLD,
-                              .stack = (uint64_t)(uintptr_t)stack,
-                              .stack_size = sizeof stack,
-                              .cgroup = (uint64_t)fd};
+    args.flags |= CLONE_VM | CLONE_INTO_CGROUP;
+    args.exit_signal = SIGCHLD;
+    args.stack_size = CHILD_STACK;
+    args.cgroup = (uint64_t)fd;
     long pid;
     __asm__ volatile(
         "syscall\n\t"
@@ -179,40 +215,30 @@ static pid_t fork_into(const char *cgroup, const struct birth *birth) {
         "hlt\n"
         "1:"
         : "=a"(pid)
-        : "0"((long)SYS_clone3), "D"(&args), "S"(sizeof args), [begin] "r"(begin_child), [birth] "r"(birth)
+        : "0"((long)SYS_clone3), "D"(&args), "S"(sizeof args), [begin] "b"(begin), [birth] "d"(birth)
         : "rcx", "r11", "memory", "cc");
     close(fd);
     errno = pid < 0 ? (int)-pid : 0;
     return pid < 0 ? -1 : (pid_t)pid;
 }
 
-static bool make_cgroup(const char *name, char path[sizeof((struct family *)0)->cgroup]) {
-    snprintf(path, sizeof((struct family *)0)->cgroup, "%s/%s", CGROUPS, name);
-    return mkdir(path, 0755) == 0 || errno == EEXIST;
-}
-
+// Whatever fails here, process_spawn tries again, and says why not.
 void process_prepare(const char *name) {
-    char path[sizeof((struct family *)0)->cgroup];
-    make_cgroup(name, path);  // process_spawn tries again, and says why not
+    static unsigned char stack[CHILD_STACK] __attribute__((aligned(16)));
+    if (!family_make(&early.family, name) || pipe2(early.birth.report, O_CLOEXEC) < 0) {
+        return;
+    }
+    struct clone_args args = {.flags = CLONE_FS | CLONE_CHILD_CLEARTID, .child_tid = (uintptr_t)&early.turn, .stack = (uintptr_t)stack};
+    early.turn = CHILD;
+    early.family.leader = clone_into(early.family.cgroup, args, begin_early_child, &early.birth);
+    if (early.family.leader > 0) {
+        early.name = name;
+        await_turn(CHILD);
+    }
 }
 
-int process_spawn(struct family *family, const char *name, const struct config *config, const struct spawn *spawn, char *why,
-                  size_t why_size) {
-    *family = (struct family){0};
-    if (use_cgroups && !make_cgroup(name, family->cgroup)) {
-        snprintf(why, why_size, "cgroup: %s", strerror(errno));
-        return EXEC_NOT_RUN;
-    }
-    int report[2];
-    if (pipe2(report, O_CLOEXEC) < 0) {
-        snprintf(why, why_size, "pipe: %s", strerror(errno));
-        return EXEC_NOT_RUN;
-    }
-    const struct birth birth = {.report_fd = report[1], .config = config, .spawn = spawn};
-    pid_t pid = family->cgroup[0] == '\0' ? fork() : fork_into(family->cgroup, &birth);
-    if (pid == 0) {
-        begin_child(&birth);
-    }
+// As process_spawn, of a child that is on its way; `pid` is -1 with errno if there is none.
+static int await_program(struct family *family, pid_t pid, const int report[2], char *why, size_t why_size) {
     close(report[1]);
     struct failure failure = {.error = pid < 0 ? errno : 0, .step = "fork"};
     if (pid > 0) {
@@ -236,130 +262,31 @@ int process_spawn(struct family *family, const char *name, const struct config *
     return strcmp(failure.step, "exec") == 0 && failure.error == ENOENT ? EXEC_NOT_FOUND : EXEC_NOT_RUN;
 }
 
-// Calls `visit` for each living process of the group; returns how many there were.
-static int family_visit(const struct family *family, void (*visit)(pid_t pid, int signal), int signal) {
-    int count = 0;
-    if (family->cgroup[0] != '\0') {
-        char path[96];
-        snprintf(path, sizeof path, "%s/cgroup.procs", family->cgroup);
-        FILE *file = fopen(path, "re");
-        long pid;
-        while (file != NULL && fscanf(file, "%ld", &pid) == 1) {
-            count++;
-            visit((pid_t)pid, signal);
-        }
-        if (file != NULL) {
-            fclose(file);
-        }
-        return count;
-    }
-    DIR *proc = opendir("/proc");
-    struct dirent *entry;
-    while (proc != NULL && (entry = readdir(proc)) != NULL) {
-        pid_t pid = (pid_t)atoi(entry->d_name);
-        char path[64];
-        char line[512];
-        snprintf(path, sizeof path, "/proc/%d/stat", pid);
-        if (pid <= 0 || file_read(path, line, sizeof line) <= 0) {
-            continue;
-        }
-        char state;
-        int session;
-        const char *after_name = strrchr(line, ')');
-        if (after_name != NULL && sscanf(after_name, ") %c %*d %*d %d", &state, &session) == 2 &&
-            session == family->leader && state != 'Z' && state != 'X') {
-            count++;
-            visit(pid, signal);
+int process_spawn(struct family *family, const char *name, const struct config *config, const struct spawn *spawn, char *why,
+                  size_t why_size) {
+    if (early.name != NULL && strcmp(name, early.name) == 0) {
+        early.birth.config = config;
+        early.birth.spawn = spawn;
+        if (give_turn(INIT, CHILD)) {
+            *family = early.family;
+            family->leader = 0;
+            return await_program(family, early.family.leader, early.birth.report, why, why_size);
         }
     }
-    if (proc != NULL) {
-        closedir(proc);
+    if (!family_make(family, name)) {
+        snprintf(why, why_size, "cgroup: %s", strerror(errno));
+        return EXEC_NOT_RUN;
     }
-    return count;
-}
-
-static void deliver(pid_t pid, int signal) { kill(pid, signal); }
-
-static void ignore(pid_t pid, int signal) {
-    (void)pid;
-    (void)signal;
-}
-
-enum { HOLD_WAIT_MS = 500, HOLD_POLL_MS = 2 };
-
-// cgroup-v2, "cgroup.freeze": the kernel stops a process when it next leaves the kernel, and says so in cgroup.events.
-static bool hold(const char *cgroup, bool on) {
-    char path[320];
-    char events[256];
-    snprintf(path, sizeof path, "%s/%s/cgroup.freeze", CGROUPS, cgroup);
-    if (!file_write_existing(path, on ? "1" : "0")) {
-        return false;
+    struct birth birth = {.config = config, .spawn = spawn};
+    if (pipe2(birth.report, O_CLOEXEC) < 0) {
+        snprintf(why, why_size, "pipe: %s", strerror(errno));
+        return EXEC_NOT_RUN;
     }
-    snprintf(path, sizeof path, "%s/%s/cgroup.events", CGROUPS, cgroup);
-    for (int waited = 0; on; waited += HOLD_POLL_MS) {
-        if (file_read(path, events, sizeof events) > 0 && strstr(events, "frozen 1") != NULL) {
-            break;
-        }
-        if (waited >= HOLD_WAIT_MS) {
-            return false;
-        }
-        poll(NULL, 0, HOLD_POLL_MS);
+    static unsigned char stack[CHILD_STACK] __attribute__((aligned(16)));
+    struct clone_args args = {.flags = CLONE_VFORK, .stack = (uintptr_t)stack};
+    pid_t pid = family->cgroup[0] != '\0' ? clone_into(family->cgroup, args, begin_child, &birth) : fork();
+    if (pid == 0) {
+        begin_child(&birth);
     }
-    return true;
-}
-
-bool process_hold(bool on) {
-    DIR *groups = use_cgroups ? opendir(CGROUPS) : NULL;
-    bool done = groups != NULL;
-    struct dirent *entry;
-    while (done && (entry = readdir(groups)) != NULL) {
-        if (entry->d_type == DT_DIR && entry->d_name[0] != '.') {
-            done = hold(entry->d_name, on);
-        }
-    }
-    if (groups != NULL) {
-        closedir(groups);
-    }
-    if (!done && on) {
-        process_hold(false);
-    }
-    return done;
-}
-
-void family_signal(const struct family *family, int signal) {
-    if (family->leader == 0) {
-        return;
-    }
-    if (signal == SIGKILL && family->cgroup[0] != '\0') {
-        char path[96];
-        snprintf(path, sizeof path, "%s/cgroup.kill", family->cgroup);
-        if (file_write_existing(path, "1")) {
-            return;
-        }
-    }
-    family_visit(family, deliver, signal);
-}
-
-bool family_is_empty(const struct family *family) {
-    return family->leader == 0 || family_visit(family, ignore, 0) == 0;
-}
-
-void family_remove(const struct family *family) {
-    if (family->cgroup[0] != '\0') {
-        rmdir(family->cgroup);  // a leftover directory costs nothing
-    }
-}
-
-long family_oom_kills(const struct family *family) {
-    if (family->cgroup[0] == '\0') {
-        return container_oom_kills();
-    }
-    char path[96];
-    char text[1024];
-    snprintf(path, sizeof path, "%s/memory.events", family->cgroup);
-    if (file_read(path, text, sizeof text) <= 0) {
-        return 0;
-    }
-    const char *line = strstr(text, "oom_kill ");
-    return line ? strtol(line + strlen("oom_kill "), NULL, 10) : 0;
+    return await_program(family, pid, birth.report, why, why_size);
 }

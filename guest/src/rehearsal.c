@@ -38,6 +38,7 @@ static bool network(char *why, size_t why_size) {
         snprintf(why, why_size, "lo: %s", strerror(errno));
         return false;
     }
+    net_unprepare();
     const char *step = net_configure(&config, "02:00:00:00:00:01", why, why_size);
     return step == NULL || strcmp(step, "route") == 0;
 }

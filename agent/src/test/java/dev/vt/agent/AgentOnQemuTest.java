@@ -11,12 +11,16 @@ import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.PlannedVm.Operation.Kind;
 import dev.vt.api.proto.InstanceStatus;
 import dev.vt.api.proto.JobStatus;
+import dev.vt.kernel.Digests;
+import dev.vt.runtime.host.HostCommand;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,16 +41,11 @@ class AgentOnQemuTest extends AgentOnVms {
     /** RT36 and §16.22: two that were restored from one snapshot share nothing that must be their own, and are reached by their own MAC. */
     @Test
     void clonesOfOneSnapshotAreTwoMachines() throws Exception {
-        List<Workloads> webs = new ArrayList<>();
-        for (int i = 1; i <= 3; i++) {
-            String id = "inst_" + String.format("%026d", PID * 10 + i);
-            webs.add(images.workload(id).tcpHealth(8080).start("snapshot"));
-        }
+        List<Workloads> webs = List.of(fromSnapshot(1), fromSnapshot(2), fromSnapshot(3));
         server.send(Workloads.plan(NODE, 1, false, webs.get(0).running(1)));
         InstanceStatus cold = server.awaitStatus(webs.get(0).id(), "ready", BOOT);
         assertThat(cold.getTimingsJson().toStringUtf8()).doesNotContain("restored");
-        Path templates = directory.resolve("data/vm-templates");
-        Await.until("snapshot", BOOT, () -> names(templates, "").stream().anyMatch(name -> name.endsWith(".json")));
+        awaitSnapshot();
 
         server.send(Workloads.plan(
                 NODE, 2, false, webs.stream().map(web -> web.running(1)).toArray(Assignment[]::new)));
@@ -74,6 +73,88 @@ class AgentOnQemuTest extends AgentOnVms {
         for (Workloads web : webs) {
             assertThat(leftovers(web.id())).isEmpty();
         }
+    }
+
+    /** RT34, RT37, ADR 166: its first process, its link and its scratch were made before it had a name. */
+    @Test
+    void aRestoredGuestLooksLikeOneThatBooted() throws Exception {
+        Workloads booted = fromSnapshot(1);
+        Workloads restored = fromSnapshot(2);
+        Workloads missing = fromSnapshot(3).argv("/no/such/program").restart("never", 0, 1);
+        server.send(Workloads.plan(NODE, 1, false, booted.running(1)));
+        assertThat(isRestored(booted)).isFalse();
+        Path description = awaitSnapshot();
+        server.send(Workloads.plan(NODE, 2, false, booted.running(1), restored.running(1), missing.running(1)));
+        assertThat(isRestored(restored)).isTrue();
+
+        String look = """
+                read pid < /sys/fs/cgroup/workload/cgroup.procs
+                for each in 1 $pid; do
+                  cd /proc/$each; cat limits oom_score_adj cgroup
+                  busybox grep -E '^(Name|Umask|[UG]id|SigIgn|Cap|NoNew)' status
+                done
+                echo fd/*; cat /sys/class/net/eth0/mtu; busybox ip -6 route show default | busybox grep default
+                busybox stat -fc '%b %c' /
+                """;
+        assertThat(shell(restored.id(), look))
+                .contains("0::/workload", "-1000", "default via")
+                .isEqualTo(shell(booted.id(), look));
+        String addresses = "cat /sys/class/net/eth0/address; busybox grep '^fe80.*eth0' /proc/net/if_inet6";
+        for (Workloads web : List.of(booted, restored)) {
+            assertThat(shell(web.id(), addresses).replace(":", "")).matches("02(.{4})(.{6})\nfe800{14}\\1fffe\\2 .*\n");
+        }
+
+        // Its memory would hide for a long time that its disk is not the one it had mounted.
+        shell(restored.id(), "busybox sync");
+        Path scratch = directory.resolve("data/scratch/" + restored.id() + ".img");
+        assertThat(HostCommand.run(List.of("debugfs", "-R", "cat /upper/etc/hostname", scratch.toString())))
+                .contains(restored.id().substring("inst_".length()));
+        assertThat(HostCommand.run(List.of("e2fsck", "-fn", scratch.toString())))
+                .contains("Pass 5");
+
+        server.awaitStatus(missing.id(), "stopped", BOOT);
+        assertThat(lines(missing.id(), "logs_missing")).anyMatch(line -> line.contains("exited code=127"));
+
+        // QEMU refuses it when the instance has the snapshot's disk already.
+        Path state = Path.of(description.toString().replace(".json", ".state"));
+        byte[] stream = Files.readAllBytes(state);
+        String hash = Digests.sha256Hex(stream);
+        stream[0]++;
+        Files.write(state, stream);
+        Files.writeString(description, Files.readString(description).replace(hash, Digests.sha256Hex(stream)));
+        Workloads late = fromSnapshot(4);
+        server.send(Workloads.plan(NODE, 3, true, late.running(1)));
+        assertThat(isRestored(late)).isFalse();
+        assertThat(agent.log()).contains("vm not restored, it boots").doesNotContain("rootfs_build_failed");
+        server.send(Workloads.plan(NODE, 4, true));
+        Await.until(
+                "forgotten",
+                BOOT,
+                () -> list(directory.resolve("data/objects/instance")).isEmpty());
+    }
+
+    private Workloads fromSnapshot(int number) {
+        return images.workload("inst_%026d".formatted(PID * 10 + number))
+                .tcpHealth(8080)
+                .start("snapshot");
+    }
+
+    /** Once it is ready. */
+    private boolean isRestored(Workloads web) {
+        return server.awaitStatus(web.id(), "ready", BOOT)
+                .getTimingsJson()
+                .toStringUtf8()
+                .contains("restored");
+    }
+
+    /** The description of the first. */
+    private Path awaitSnapshot() throws Exception {
+        Path templates = directory.resolve("data/vm-templates");
+        Callable<Optional<String>> found = () -> names(templates, "").stream()
+                .filter(name -> name.endsWith(".json"))
+                .findFirst();
+        Await.until("snapshot", BOOT, () -> found.call().isPresent());
+        return templates.resolve(found.call().orElseThrow());
     }
 
     /** RT37, ADR 165: nothing of its rehearsal is left. */
@@ -123,8 +204,7 @@ class AgentOnQemuTest extends AgentOnVms {
                 .as("its gateway, wherever it moves")
                 .hasContent(TapNetwork.GATEWAY_MAC);
         assertThat(shell(id, "echo kept > /mine; cat /etc/hostname")).isEqualTo("db\n");
-        Path templates = directory.resolve("data/vm-templates");
-        Await.until("snapshot", BOOT, () -> names(templates, "").stream().anyMatch(name -> name.endsWith(".json")));
+        awaitSnapshot();
 
         server.send(Workloads.vms(NODE, 2, web.vm("db", 2)));
         server.awaitVm(id, 2, "running", BOOT);

@@ -45,7 +45,8 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
                     .put("format", disk.format().name())
                     .put("read_only", disk.readOnly())
                     .put("serial", disk.serial())
-                    .put("exclusive", disk.exclusive());
+                    .put("exclusive", disk.exclusive())
+                    .put("empty_bytes", disk.emptyBytes());
         }
         ArrayNode nics = json.putArray("nics");
         for (VmSpec.Nic nic : spec.nics()) {
@@ -65,7 +66,8 @@ public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
                     VmSpec.Format.valueOf(disk.path("format").asText(VmSpec.Format.RAW.name())),
                     disk.path("read_only").asBoolean(),
                     textOrNull(disk.path("serial")),
-                    disk.path("exclusive").asBoolean()));
+                    disk.path("exclusive").asBoolean(),
+                    disk.path("empty_bytes").asLong()));
         }
         List<VmSpec.Nic> nics = new ArrayList<>();
         for (JsonNode nic : json.path("nics")) {

@@ -56,7 +56,7 @@ public interface VmDriver extends AutoCloseable {
 
     /**
      * The snapshot that a VM of this shape can start from; empty if there is none, or none that still fits this machine. Of the
-     * spec, only kernel, vCPUs, memory, and the number and kind of devices matter.
+     * spec, only kernel, vCPUs, memory, the number and kind of devices, and {@link VmSpec.Disk#emptyBytes} matter.
      */
     Optional<BaseSnapshot> baseSnapshot(VmSpec shape);
 
@@ -77,7 +77,8 @@ public interface VmDriver extends AutoCloseable {
      * dev.vt.runtime.channel.GuestChannel#openRestored}.
      *
      * @throws VmDriverException {@code TRANSIENT} with detail {@code snapshot} if it cannot be restored: the snapshot is discarded,
-     *     no VM is there, and what was reserved by {@link #tapOwner} stays, so that the same spec can be created
+     *     no VM is there, and what was reserved by {@link #tapOwner} stays, so that the same spec can be created once its empty
+     *     disk is made anew
      */
     void restore(BaseSnapshot snapshot, VmSpec spec);
 

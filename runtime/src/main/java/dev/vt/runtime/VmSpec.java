@@ -88,13 +88,20 @@ public record VmSpec(
      * @param format of the file behind it; the guest sees plain blocks
      * @param serial what the guest sees as the disk's serial, at most 20 characters
      * @param exclusive the VM locks the file, flock(2), and has no start without; the lock lasts as long as its process
+     * @param emptyBytes of a second disk that is an empty ext4 at the start and thrown away at the end: its length. A driver may then put
+     *     another empty one in the file's place, which its base snapshot has mounted. 0 for every other disk.
      */
     public record Disk(
             Path path,
             Format format,
             boolean readOnly,
             @Nullable String serial,
-            boolean exclusive) {
+            boolean exclusive,
+            long emptyBytes) {
+        public Disk(Path path, Format format, boolean readOnly, @Nullable String serial, boolean exclusive) {
+            this(path, format, readOnly, serial, exclusive, 0);
+        }
+
         public Disk(Path path, boolean readOnly, @Nullable String serial, boolean exclusive) {
             this(path, Format.RAW, readOnly, serial, exclusive);
         }

@@ -44,6 +44,9 @@ import java.util.function.Consumer;
 final class BootBench implements AutoCloseable {
     private static final long MEMORY = 256L << 20;
     private static final long SMALL_MEMORY = 128L << 20;
+    /** What an instance has unless its manifest says otherwise. */
+    private static final long SCRATCH = 4L << 30;
+
     private static final Duration START = Duration.ofMinutes(3);
     private static final List<String> PHASES =
             List.of("image", "rootfs", "devices", "vmm", "hello", "config", "started");
@@ -248,7 +251,7 @@ final class BootBench implements AutoCloseable {
                 50,
                 List.of(
                         new VmSpec.Disk(nothing, true, "root", false),
-                        new VmSpec.Disk(nothing, false, "scratch", true)),
+                        new VmSpec.Disk(nothing, VmSpec.Format.RAW, false, "scratch", true, SCRATCH)),
                 List.of(new VmSpec.Nic("", "", 1420)),
                 Map.of());
         await(
@@ -299,7 +302,7 @@ final class BootBench implements AutoCloseable {
                 "sha256:s-" + id,
                 new WorkloadSpec.Image("bench:v1", "registry.bench/app", null, DIGEST, "linux", "amd64"),
                 new WorkloadSpec.Process(List.of("/bin/sleep", "1000000"), null, Map.of(), null, List.of()),
-                new WorkloadSpec.Resources(500, memory, 64L << 20, 1, 50),
+                new WorkloadSpec.Resources(500, memory, SCRATCH, 1, 50),
                 new WorkloadSpec.Network("fd00:7674:b:0:100::1", "fe80::1", 1420, List.of(), List.of(), List.of()),
                 null,
                 null,

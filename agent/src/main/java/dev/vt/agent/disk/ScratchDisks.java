@@ -3,6 +3,7 @@ package dev.vt.agent.disk;
 import dev.vt.agent.instance.BootException;
 import dev.vt.agent.instance.NodeServices;
 import dev.vt.agent.state.StateFiles;
+import dev.vt.runtime.host.EmptyDisk;
 import dev.vt.runtime.host.HostCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,6 @@ public final class ScratchDisks implements NodeServices.Scratch {
     public Path create(String instanceId, long bytes) {
         Path file = file(instanceId);
         try {
-            Files.deleteIfExists(file);
             template(bytes).write(file);
             return file;
         } catch (IOException e) {

@@ -246,6 +246,7 @@ final class BootJob {
         if (snapshot.isPresent()) {
             // The driver has let go of everything; the tap must belong to whom it names now.
             nics = nics();
+            node.scratch().create(id, spec.resources().scratchBytes()); // it may be the snapshot's by now
             vm = vmSpec(disks, nics);
         }
         try (Beside network = openNetwork(vm)) {
@@ -478,14 +479,22 @@ final class BootJob {
                 .toList();
     }
 
-    /** What every instance has. */
-    static List<VmSpec.Disk> disks(Path root, Path scratch) {
-        return List.of(new VmSpec.Disk(root, true, "root", false), new VmSpec.Disk(scratch, false, "scratch", true));
+    /**
+     * What every instance has.
+     *
+     * @param emptyBytes as {@link VmSpec.Disk#emptyBytes}
+     */
+    static List<VmSpec.Disk> disks(Path root, Path scratch, long emptyBytes) {
+        return List.of(
+                new VmSpec.Disk(root, true, "root", false),
+                new VmSpec.Disk(scratch, VmSpec.Format.RAW, false, "scratch", true, emptyBytes));
     }
 
-    private static List<VmSpec.Disk> disks(
+    private List<VmSpec.Disk> disks(
             RootFilesystem root, Path scratch, List<WorkloadSpec.Mount> mounts, List<Path> volumes) {
-        List<VmSpec.Disk> disks = new ArrayList<>(disks(root.path(), scratch));
+        boolean thrownAway = node.scratch().kind() == GuestConfig.Scratch.DISK;
+        List<VmSpec.Disk> disks = new ArrayList<>(
+                disks(root.path(), scratch, thrownAway ? spec.resources().scratchBytes() : 0));
         for (int i = 0; i < volumes.size(); i++) {
             disks.add(new VmSpec.Disk(volumes.get(i), mounts.get(i).readOnly(), "volume", true));
         }

@@ -27,6 +27,7 @@ final class QemuCommand {
     /** Disks that a {@code q35} can be given while it runs. */
     static final int HOT_DISKS = 8;
 
+    private static final int FIRST_DISK_FD = 5;
     private static final String FILES_MONITOR = "unix:" + FILES_SOCKET + ",server=on,wait=off";
 
     /** A template's guest has seen the size of its first two disks, and no real one may be larger: ext4's largest file. */
@@ -62,7 +63,10 @@ final class QemuCommand {
         return "virtio-" + kind + (isPc(spec) ? "-pci" : "-device");
     }
 
-    /** A machine like {@link #boot}'s with nothing behind its disks and its taps, whose guest waits to be saved. */
+    /**
+     * A machine like {@link #boot}'s with nothing behind its disks and its taps, whose guest waits to be saved. A scratch disk that it shall mount
+     * is descriptor 5.
+     */
     static List<String> template(
             String binary,
             VmSpec spec,
@@ -71,21 +75,34 @@ final class QemuCommand {
             Accelerator accelerator,
             OptionalLong tscKhz) {
         List<String> argv = machine(binary, spec, accelerator);
-        addEmptyDisks(argv, shape.disks());
+        boolean mounts = shape.scratchBytes() > 0;
+        for (int i = 0; i < shape.disks().size(); i++) {
+            if (mounts && i == TemplateScratch.INDEX) {
+                addDisk(argv, spec, i, shape.disks().get(i), FIRST_DISK_FD);
+            } else {
+                addEmptyDisk(argv, i, shape.disks().get(i));
+            }
+        }
         addNics(argv, spec);
-        addKernel(argv, kernelLine(spec, bundle, accelerator, tscKhz) + " vt.template=1 vt.same_devices=1");
+        addKernel(
+                argv,
+                kernelLine(spec, bundle, accelerator, tscKhz) + " vt.template=1 vt.same_devices=1"
+                        + (mounts ? " vt.scratch=1" : ""));
         return List.copyOf(argv);
     }
 
     private static void addEmptyDisks(List<String> argv, List<VmSpec.Disk> disks) {
         for (int i = 0; i < disks.size(); i++) {
-            VmSpec.Disk disk = disks.get(i);
-            argv.add("-blockdev");
-            argv.add("driver=null-co,node-name=" + emptyNode(i) + ",size=" + PLACEHOLDER_BYTES
-                    + ",read-zeroes=on,read-only=" + onOff(disk.readOnly()));
-            argv.add("-device");
-            argv.add("virtio-blk-device,id=" + diskDevice(i) + disk(emptyNode(i), disk));
+            addEmptyDisk(argv, i, disks.get(i));
         }
+    }
+
+    private static void addEmptyDisk(List<String> argv, int index, VmSpec.Disk disk) {
+        argv.add("-blockdev");
+        argv.add("driver=null-co,node-name=" + emptyNode(index) + ",size=" + PLACEHOLDER_BYTES
+                + ",read-zeroes=on,read-only=" + onOff(disk.readOnly()));
+        argv.add("-device");
+        argv.add("virtio-blk-device,id=" + diskDevice(index) + disk(emptyNode(index), disk));
     }
 
     /** What is behind a disk before there is one. */
@@ -201,15 +218,18 @@ final class QemuCommand {
 
     private static void addDevices(List<String> argv, VmSpec spec) {
         for (int i = 0; i < spec.disks().size(); i++) {
-            VmSpec.Disk disk = spec.disks().get(i);
-            argv.add("-add-fd");
-            argv.add("fd=" + (5 + i) + ",set=" + (i + 1));
-            argv.add("-blockdev");
-            argv.add(blockNode(i, disk).toString());
-            argv.add("-device");
-            argv.add(virtio(spec, "blk") + disk(diskNode(i), disk) + (isPc(spec) ? ",bootindex=" + i : ""));
+            addDisk(argv, spec, i, spec.disks().get(i), FIRST_DISK_FD + i);
         }
         addNics(argv, spec);
+    }
+
+    private static void addDisk(List<String> argv, VmSpec spec, int index, VmSpec.Disk disk, int descriptor) {
+        argv.add("-add-fd");
+        argv.add("fd=" + descriptor + ",set=" + (index + 1));
+        argv.add("-blockdev");
+        argv.add(blockNode(index, disk).toString());
+        argv.add("-device");
+        argv.add(virtio(spec, "blk") + disk(diskNode(index), disk) + (isPc(spec) ? ",bootindex=" + index : ""));
     }
 
     private static void addNics(List<String> argv, VmSpec spec) {

@@ -213,10 +213,7 @@ public final class QemuDriver implements VmDriver {
         if (exists(spec)) {
             throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
         }
-        Path state = templates
-                .state(snapshot, spec)
-                .orElseThrow(
-                        () -> new VmDriverException(Kind.TRANSIENT, "snapshot", "there is no such snapshot", null));
+        Path state = templates.prepare(snapshot, spec);
         Accelerator accelerator = selfTest.accelerator();
         try {
             restore(spec, accelerator, restoring(spec, accelerator, state));
@@ -231,12 +228,9 @@ public final class QemuDriver implements VmDriver {
         if (exists(spec)) {
             throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
         }
-        Path state = templates
-                .state(snapshot, spec)
-                .orElseThrow(
-                        () -> new VmDriverException(Kind.TRANSIENT, "snapshot", "there is no such snapshot", null));
         Accelerator accelerator = selfTest.accelerator();
         VmSpec empty = spec.withDisks(shape(spec).disks());
+        Path state = templates.prepare(snapshot, empty);
         try {
             List<String> argv = QemuCommand.standby(config.binary(), empty, accelerator);
             restore(empty, accelerator, new Machine(argv, state, NOTHING));
@@ -258,7 +252,7 @@ public final class QemuDriver implements VmDriver {
         QemuVm vm = machines.require(standbyId);
         try {
             machines.require(standbyId, Phase.PAUSED);
-            if (exists(spec) || !shape(spec).equals(shape(vm.spec()))) {
+            if (exists(spec) || !shape(spec).withoutScratch().equals(shape(vm.spec()))) {
                 throw new VmDriverException(
                         Kind.PERMANENT, "config_invalid", "the standby VM is another machine", null);
             }

@@ -7,8 +7,11 @@ import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.channel.NoGuestEvents;
+import dev.vt.runtime.host.EmptyDisk;
+import dev.vt.runtime.host.HostCommand.CommandException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +33,7 @@ final class QemuTemplates {
 
     private static final Logger log = LoggerFactory.getLogger(QemuTemplates.class);
     private static final String TRIAL_PREFIX = ID_PREFIX + "trial-";
-    private static final TemplateStore.Limits LIMITS = new TemplateStore.Limits(4, 1L << 30);
+    private static final TemplateStore.Limits LIMITS = new TemplateStore.Limits(8, 1L << 30);
     /** QEMU reads every page of the guest back, empty ones too: a large guest boots as fast as it is restored. */
     private static final long MOST_MEMORY = 1L << 30;
 
@@ -61,11 +64,22 @@ final class QemuTemplates {
         return store.find(driver.shape(spec).id()).map(QemuTemplates::snapshot);
     }
 
-    /** The stream to start this VM from; empty if the snapshot is gone or of another shape. */
-    Optional<Path> state(BaseSnapshot snapshot, VmSpec spec) {
-        return snapshot.id().equals(driver.shape(spec).id())
-                ? store.find(snapshot.id()).map(TemplateStore.Template::state)
-                : Optional.empty();
+    /**
+     * The stream to start this VM from, which gets the scratch disk that belongs to it.
+     *
+     * @throws VmDriverException if the snapshot is gone or of another shape
+     */
+    Path prepare(BaseSnapshot snapshot, VmSpec spec) {
+        Path state = store.find(snapshot.id())
+                .filter(template -> template.id().equals(driver.shape(spec).id()))
+                .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "snapshot", "there is no such snapshot", null))
+                .state();
+        try {
+            TemplateScratch.restore(state, spec);
+        } catch (IOException e) {
+            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the snapshot's disk could not be written", e);
+        }
+        return state;
     }
 
     void discard(String id) {
@@ -93,7 +107,7 @@ final class QemuTemplates {
                     shape.vcpus(),
                     shape.memoryBytes(),
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
-        } catch (IOException | ChannelException e) {
+        } catch (IOException | ChannelException | CommandException e) {
             throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the template could not be made", e);
         } finally {
             making.unlock();
@@ -116,8 +130,14 @@ final class QemuTemplates {
     /** Boots a template and saves it once its init has nothing left to do but wait. */
     private String save(TemplateShape shape, VmSpec machine) throws IOException, InterruptedException {
         String id = machine.id();
+        Path scratch = store.scratch(shape.id());
+        boolean mounts = shape.scratchBytes() > 0;
         try {
-            driver.createTemplate(machine, shape);
+            if (mounts) {
+                EmptyDisk.make(scratch, shape.scratchBytes()).write(scratch);
+            }
+            driver.createTemplate(
+                    mounts ? machine.withDisks(List.of(new VmSpec.Disk(scratch, false, null, false))) : machine, shape);
             driver.start(id);
             try (GuestChannel channel = GuestChannel.open(
                     driver.control(id),
@@ -134,9 +154,11 @@ final class QemuTemplates {
             }
             awaitRest(id);
             driver.pause(id);
-            return driver.save(id, stream -> store.receive(shape.id(), stream));
+            return driver.save(
+                    id, stream -> store.receive(shape.id(), mounts ? TemplateScratch.append(stream, scratch) : stream));
         } finally {
             driver.destroy(id);
+            Files.deleteIfExists(scratch);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  * @param machine {@code microvm}, or the firmware that a {@code q35} boots by
  * @param bundleHash of {@code bundle.json}, which holds the hashes of kernel and init; empty where it does not matter
  * @param disks read-only or not, and their serials; what is behind them is another thing each time
+ * @param scratchBytes of the second disk, if the template has it mounted ({@link TemplateScratch}); else 0
  * @param nics how many
  * @param tscKhz what the guest's kernel was told of its clock
  */
@@ -27,6 +28,7 @@ record TemplateShape(
         int vcpus,
         long memoryBytes,
         List<VmSpec.Disk> disks,
+        long scratchBytes,
         int nics,
         OptionalLong tscKhz) {
     /** Raised when the driver's command line changes the machine. */
@@ -50,8 +52,15 @@ record TemplateShape(
                 spec.vcpus(),
                 spec.memoryBytes(),
                 spec.disks(),
+                TemplateScratch.bytes(spec),
                 spec.nics().size(),
                 tscKhz);
+    }
+
+    /** The same machine, whose guest has mounted nothing. */
+    TemplateShape withoutScratch() {
+        return new TemplateShape(
+                qemuVersion, accelerator, machine, bundleHash, vcpus, memoryBytes, disks, 0, nics, tscKhz);
     }
 
     /** As {@link #id}, for a guest that has booted: its kernel is in its memory, whatever bundle it came from. */
@@ -59,7 +68,8 @@ record TemplateShape(
         // Two CPUs of one kind are measured a little different, each time.
         OptionalLong nominal =
                 tscKhz.isPresent() ? OptionalLong.of(Math.round(tscKhz.getAsLong() / 10_000.0) * 10_000) : tscKhz;
-        return new TemplateShape(qemuVersion, accelerator, machine, "", vcpus, memoryBytes, disks, nics, nominal).id();
+        return new TemplateShape(qemuVersion, accelerator, machine, "", vcpus, memoryBytes, disks, 0, nics, nominal)
+                .id();
     }
 
     /** The same for equal shapes, and for no others. */
@@ -75,6 +85,9 @@ record TemplateShape(
                 .put("memory_bytes", accelerator.memoryBytes(memoryBytes))
                 .put("nics", nics)
                 .put("tsc_khz", accelerator == Accelerator.TCG ? tscKhz.orElse(0) : 0);
+        if (scratchBytes > 0) { // snapshots of VMs name their machine without it
+            json.put("scratch_bytes", scratchBytes);
+        }
         disks.forEach(disk -> json.withArray("disks")
                 .addObject()
                 .put("read_only", disk.readOnly())

@@ -150,6 +150,11 @@ final class TemplateStore {
         return directory.resolve(id + ".state.new");
     }
 
+    /** Where a template may have a disk while it is made; whoever makes it removes that. */
+    Path scratch(String id) {
+        return directory.resolve(id + ".scratch.new");
+    }
+
     /** Proven: the stream is a template from now on; older ones make room. */
     synchronized void publish(String id, String guestBootId, String sha256) throws IOException {
         Files.move(unproven(id), state(id), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
