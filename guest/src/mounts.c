@@ -151,10 +151,14 @@ void mounts_empty_initramfs(void) {
 // A directory of the new root to mount on; what else bears that name is replaced, so a link leads nowhere.
 static bool mount_point(const char *path, char *why, size_t why_size) {
     struct stat found;
-    if (lstat(path, &found) == 0 && !S_ISDIR(found.st_mode) && unlink(path) < 0) {
+    bool there = lstat(path, &found) == 0;
+    if (there && S_ISDIR(found.st_mode)) {
+        return true;
+    }
+    if (there && unlink(path) < 0) {
         return failed(path, why, why_size);
     }
-    return mkdir(path, 0755) == 0 || errno == EEXIST || failed(path, why, why_size);
+    return mkdir(path, 0755) == 0 || failed(path, why, why_size);
 }
 
 // The directories an image has under /run are made in the memory that covers them: programs expect theirs to exist.
@@ -237,14 +241,34 @@ static bool scratch_with_layers(const struct config *config, char *why, size_t w
            failed("scratch is not new", why, why_size);
 }
 
+static const char *const ETC_FILES[] = {"/etc/hostname", "/etc/hosts", "/etc/resolv.conf", "/etc/machine-id"};
+enum { ETC_COUNT = sizeof ETC_FILES / sizeof *ETC_FILES };
+
 static bool scratch_prepared;
+static int prepared_etc[ETC_COUNT];  // open; each holds a line feed, so it has its block and its page
 
 bool mounts_prepare_scratch(char *why, size_t why_size) {
     static const struct config thrown_away = {.scratch_on_disk = true};
-    scratch_prepared = scratch_with_layers(&thrown_away, why, why_size) &&
-                       (mkdir("/vt/scratch/upper/etc", 0755) == 0 || failed("/etc", why, why_size));
+    static const char *const directories[] = {"/etc", "/proc", "/sys", "/dev", "/run", "/tmp"};
+    char path[64];
+    if (!scratch_with_layers(&thrown_away, why, why_size)) {
+        return false;
+    }
+    for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+        snprintf(path, sizeof path, "/vt/scratch/upper%s", directories[i]);
+        if (mkdir(path, 0755) < 0) {
+            return failed(path, why, why_size);
+        }
+    }
+    for (size_t i = 0; i < ETC_COUNT; i++) {
+        snprintf(path, sizeof path, "/vt/scratch/upper%s", ETC_FILES[i]);
+        if (!file_create(path, "\n", 1, 0644) || (prepared_etc[i] = open(path, O_WRONLY | O_CLOEXEC)) < 0) {
+            return failed(path, why, why_size);
+        }
+    }
     sync();  // or each clone would
-    return scratch_prepared;
+    scratch_prepared = true;
+    return true;
 }
 
 static bool root_over_image(const struct config *config, char *why, size_t why_size) {
@@ -279,6 +303,19 @@ bool mounts_empty_root(const struct config *config, char *why, size_t why_size) 
     return mount_at("image", "/vt/image", "tmpfs", MS_RDONLY, NULL, why, why_size) && root_over_image(config, why, why_size);
 }
 
+static bool write_etc(const struct config *config, const char *root, size_t file, const uint8_t *text, size_t length) {
+    char path[64];
+    snprintf(path, sizeof path, "%s%s", root, ETC_FILES[file]);
+    // Where a guest has written, a rename replaces a link of that name instead of following it.
+    if (*root == '\0' || config->scratch_kept) {
+        return file_replace(path, text, length, 0, 0, 0644);
+    }
+    if (!scratch_prepared) {
+        return file_create(path, text, length, 0644);
+    }
+    return write(prepared_etc[file], text, length) == (ssize_t)length && close(prepared_etc[file]) == 0;
+}
+
 bool mounts_etc(const struct config *config, const char *root, char *why, size_t why_size) {
     char address[INET6_ADDRSTRLEN];
     struct buf hosts = {0};
@@ -307,10 +344,7 @@ bool mounts_etc(const struct config *config, const char *root, char *why, size_t
         buf_format(&resolv, "%s%s%s", i == 0 ? "search " : " ", config->search[i], i + 1 == config->search_count ? "\n" : "");
     }
     buf_format(&name, "%s\n", config->hostname);
-    const struct {
-        const char *path;
-        struct buf *content;
-    } files[] = {{"/etc/hostname", &name}, {"/etc/hosts", &hosts}, {"/etc/resolv.conf", &resolv}, {"/etc/machine-id", &machine}};
+    const struct buf *contents[ETC_COUNT] = {&name, &hosts, &resolv, &machine};
     // A container has its name from the host, and no right to change it.
     bool named = is_container() || sethostname(config->hostname, strlen(config->hostname)) == 0 || failed("hostname", why, why_size);
     bool done = named && (drawn || failed("getrandom", why, why_size));
@@ -319,13 +353,8 @@ bool mounts_etc(const struct config *config, const char *root, char *why, size_t
     if (mkdir(path, 0755) < 0 && errno != EEXIST) {
         done = failed("/etc", why, why_size);
     }
-    for (size_t i = 0; done && i < sizeof files / sizeof *files; i++) {
-        const uint8_t *text = buf_head(files[i].content);
-        size_t length = buf_length(files[i].content);
-        snprintf(path, sizeof path, "%s%s", root, files[i].path);
-        // Where a guest has written, a rename replaces a link of that name instead of following it.
-        done = (*root == '\0' || config->scratch_kept ? file_replace(path, text, length, 0, 0, 0644) : file_create(path, text, length, 0644)) ||
-               failed(files[i].path, why, why_size);
+    for (size_t i = 0; done && i < ETC_COUNT; i++) {
+        done = write_etc(config, root, i, buf_head(contents[i]), buf_length(contents[i])) || failed(ETC_FILES[i], why, why_size);
     }
     buf_free(&hosts);
     buf_free(&resolv);

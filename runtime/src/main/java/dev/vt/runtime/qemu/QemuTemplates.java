@@ -10,6 +10,8 @@ import dev.vt.runtime.channel.NoGuestEvents;
 import dev.vt.runtime.host.EmptyDisk;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +36,7 @@ final class QemuTemplates {
     private static final Logger log = LoggerFactory.getLogger(QemuTemplates.class);
     private static final String TRIAL_PREFIX = ID_PREFIX + "trial-";
     private static final TemplateStore.Limits LIMITS = new TemplateStore.Limits(8, 1L << 30);
-    /** QEMU reads every page of the guest back, empty ones too: a large guest boots as fast as it is restored. */
+    /** While a template is made, it takes all its memory from the node's instances. */
     private static final long MOST_MEMORY = 1L << 30;
 
     private static final int LOW_CPU_WEIGHT = 10;
@@ -154,8 +156,11 @@ final class QemuTemplates {
             }
             awaitRest(id);
             driver.pause(id);
-            return driver.save(
-                    id, stream -> store.receive(shape.id(), mounts ? TemplateScratch.append(stream, scratch) : stream));
+            return driver.save(id, stream -> {
+                InputStream state = new WithoutZeroPages(Channels.newInputStream(stream));
+                return store.receive(
+                        shape.id(), Channels.newChannel(mounts ? TemplateScratch.append(state, scratch) : state));
+            });
         } finally {
             driver.destroy(id);
             Files.deleteIfExists(scratch);

@@ -4,11 +4,10 @@ import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.host.EmptyDisk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Path;
 
 /**
@@ -31,14 +30,13 @@ final class TemplateScratch {
     }
 
     /** The stream of a paused machine, and its disk behind it. */
-    static ReadableByteChannel append(ReadableByteChannel stream, Path disk) throws IOException {
+    static InputStream append(InputStream stream, Path disk) throws IOException {
         byte[] encoded = EmptyDisk.read(disk).encode();
         byte[] tail = ByteBuffer.allocate(encoded.length + Integer.BYTES)
                 .put(encoded)
                 .putInt(encoded.length)
                 .array();
-        return Channels.newChannel(
-                new SequenceInputStream(Channels.newInputStream(stream), new ByteArrayInputStream(tail)));
+        return new SequenceInputStream(stream, new ByteArrayInputStream(tail));
     }
 
     /** Gives a VM that will go on from this state the disk that belongs to it, if there is one. */
