@@ -1,23 +1,22 @@
 #include "boot.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <linux/random.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
+#include "ack.h"
 #include "container.h"
 #include "exec.h"
 #include "forward.h"
 #include "frame.h"
 #include "freeze.h"
+#include "identity.h"
 #include "initlog.h"
 #include "log.h"
 #include "loop.h"
@@ -26,23 +25,17 @@
 #include "mounts.h"
 #include "net.h"
 #include "process.h"
-#include "rehearsal.h"
 #include "secrets.h"
 #include "version.h"
 #include "volumes.h"
 
-enum { DELIVERY_MS = 1000, METRICS_MS = 15000, PROBE_REST_MS = 1000, MARKS = 16, CLOCK_SLACK_MS = 500, ENTROPY_MAX = 256, HOLD_MS_MAX = 600000, NAME_BYTES = 64 };
+enum { DELIVERY_MS = 1000, METRICS_MS = 15000, PROBE_REST_MS = 1000, MARKS = 16, CLOCK_SLACK_MS = 500, HOLD_MS_MAX = 600000 };
 
 enum phase { WAITING, APPLYING, SECRETS, PRESTART, RUNNING, STOPPING, ENDED };
 
 static struct {
     const struct options *options;
     enum phase phase;
-    bool nameless;  // a template, or what was restored from one and has no identity yet
-    bool reseeded;
-    char instance[NAME_BYTES];
-    char boot_id[NAME_BYTES];
-    char mac[MAC_TEXT];  // empty: the device's own
     struct config config;
     bool configured;
     uint32_t config_crc;
@@ -257,7 +250,7 @@ static void apply(void) {
             net_loopback();
         }
         if (config->has_network) {
-            const char *step = net_configure(config, boot.mac, why, sizeof why);
+            const char *step = net_configure(config, identity()->mac, why, sizeof why);
             if (step == NULL) {
                 step = net_join(config, why, sizeof why);
             }
@@ -351,23 +344,6 @@ void boot_signal(int number) {
 
 // ---- messages
 
-static void acknowledge_id(int64_t id, bool ok, const char *detail, const char *text) {
-    struct buf ack = {0};
-    buf_format(&ack, "{\"type\":\"ack\",\"id\":%lld,\"ok\":%s,\"detail\":\"%s\",\"message\":", (long long)id, ok ? "true" : "false",
-               detail);
-    buf_json_string(&ack, text);
-    buf_text(&ack, "}");
-    channel_send(&ack);
-    buf_free(&ack);
-}
-
-static void acknowledge(const struct json *message, bool ok, const char *detail, const char *text) {
-    int64_t id;
-    if (json_integer(json_member(message, "id"), 0, INT64_MAX, &id)) {
-        acknowledge_id(id, ok, detail, text);
-    }
-}
-
 // A stable digest of a document, to tell a repeated config from another one.
 static uint32_t digest(uint32_t crc, const struct json *value) {
     uint8_t type = (uint8_t)value->type;
@@ -384,16 +360,6 @@ static uint32_t digest(uint32_t crc, const struct json *value) {
     return crc;
 }
 
-static bool read_name(const struct json *message, const char *key, char out[NAME_BYTES]) {
-    const char *text = json_text(message, key);
-    size_t length = text ? strlen(text) : 0;
-    if (length == 0 || length >= NAME_BYTES) {
-        return false;
-    }
-    memcpy(out, text, length + 1);
-    return true;
-}
-
 // A guest that ran when it was saved goes on as another (cluster.md L4): its workload is held until it has all that is its own.
 static void rename_guest(const struct json *message) {
     char why[256] = "";
@@ -404,7 +370,7 @@ static void rename_guest(const struct json *message) {
         if (had_network && memcmp(&before, &boot.config.address, sizeof before) != 0) {
             net_forget(&before);
         }
-        renamed = (!boot.config.has_network || net_configure(&boot.config, boot.mac, why, sizeof why) == NULL) &&
+        renamed = (!boot.config.has_network || net_configure(&boot.config, identity()->mac, why, sizeof why) == NULL) &&
                   mounts_etc(&boot.config, "", why, sizeof why);
     }
     acknowledge(message, renamed, renamed ? "" : "not_renamed", why);
@@ -418,30 +384,10 @@ static void on_probe_rest(struct timer *timer) {
 
 // What a restored guest is from now on. Its devices are the restored machine's own, so they are looked for only now.
 static void on_identity(const struct json *message) {
-    char instance[NAME_BYTES];
-    char boot_id[NAME_BYTES];
-    const char *mac = json_text(message, "mac");
-    if (!read_name(message, "instance_id", instance) || !read_name(message, "boot_id", boot_id) ||
-        (mac != NULL && !net_is_mac(mac))) {
-        acknowledge(message, false, "message_invalid", "");
+    bool ran = !identity()->nameless;
+    if (!identity_take(message)) {
         return;
     }
-    const struct json *restored = json_member(message, "restored");
-    bool same = strcmp(instance, boot.instance) == 0 && strcmp(boot_id, boot.boot_id) == 0;
-    if (!boot.nameless && (same || restored == NULL || restored->type != JSON_TRUE)) {
-        acknowledge(message, same, same ? "" : "identity_fixed", "");
-        return;
-    }
-    if (!boot.reseeded) {
-        acknowledge(message, false, "not_reseeded", "");
-        return;
-    }
-    bool ran = !boot.nameless;
-    boot.nameless = false;
-    boot.reseeded = false;  // another identity needs entropy of its own
-    memcpy(boot.instance, instance, sizeof boot.instance);
-    memcpy(boot.boot_id, boot_id, sizeof boot.boot_id);
-    snprintf(boot.mac, sizeof boot.mac, "%s", mac ? mac : "");
     if (ran) {
         initlog("boot", "renamed", "");
         rename_guest(message);
@@ -459,7 +405,7 @@ static void on_identity(const struct json *message) {
 
 static void on_config(const struct json *message) {
     const struct json *document = json_member(message, "config");
-    if (boot.nameless) {
+    if (identity()->nameless) {
         acknowledge(message, false, "config_invalid", "no identity yet");
         return;
     }
@@ -475,7 +421,7 @@ static void on_config(const struct json *message) {
         boot_fail("driver_start_failed", "config_invalid", error);
         return;
     }
-    if (strcmp(boot.config.instance_id, boot.instance) != 0) {
+    if (strcmp(boot.config.instance_id, identity()->instance) != 0) {
         acknowledge(message, false, "config_invalid", "instance_id: not this instance");
         boot_fail("driver_start_failed", "config_invalid", "instance_id: not this instance");
         return;
@@ -495,43 +441,6 @@ static void set_clock(int64_t unix_ms) {
         struct timespec set = {.tv_sec = unix_ms / 1000, .tv_nsec = unix_ms % 1000 * 1000000};
         clock_settime(CLOCK_REALTIME, &set);
     }
-}
-
-static bool reseed(const char *hex) {
-    union {
-        struct rand_pool_info info;
-        unsigned char room[sizeof(struct rand_pool_info) + ENTROPY_MAX];
-    } pool = {.info = {0}};
-    unsigned char *bytes = (unsigned char *)pool.info.buf;
-    size_t length = hex ? strlen(hex) / 2 : 0;
-    if (length < 32 || length > ENTROPY_MAX || strspn(hex, "0123456789abcdef") != 2 * length) {
-        return false;
-    }
-    for (size_t i = 0; i < length; i++) {
-        char digits[3] = {hex[2 * i], hex[2 * i + 1], '\0'};
-        bytes[i] = (unsigned char)strtoul(digits, NULL, 16);
-    }
-    pool.info.entropy_count = (int)length * 8;
-    pool.info.buf_size = (int)length;
-    if (!boot.options->machine) {
-        return true;
-    }
-    int fd = open("/dev/urandom", O_WRONLY | O_CLOEXEC);
-    bool done = fd >= 0 && ioctl(fd, RNDADDENTROPY, &pool) == 0 && ioctl(fd, RNDRESEEDCRNG) == 0;
-    if (fd >= 0) {
-        close(fd);
-    }
-    return done;
-}
-
-static void on_rehearse(const struct json *message) {
-    if (!boot.nameless || !boot.reseeded) {
-        acknowledge(message, false, boot.nameless ? "not_reseeded" : "identity_fixed", "");
-        return;
-    }
-    boot.reseeded = false;  // an identity needs entropy of its own
-    bool done = !boot.options->machine || rehearse();
-    acknowledge(message, done, done ? "" : "rehearsal_failed", "");
 }
 
 static void on_frozen(int64_t message, bool frozen) { acknowledge_id(message, frozen, frozen ? "" : "not_frozen", ""); }
@@ -571,7 +480,7 @@ static void on_message(const struct json *message) {
     } else if (strcmp(type, "identity") == 0) {
         on_identity(message);
     } else if (strcmp(type, "rehearse") == 0) {
-        on_rehearse(message);
+        identity_rehearse(message);
     } else if (strcmp(type, "stop") == 0) {
         int signal = boot.configured ? boot.config.stop_signal : SIGTERM;
         int grace = boot.configured ? boot.config.stop_grace_ms : 0;
@@ -606,9 +515,7 @@ static void on_message(const struct json *message) {
         }
         acknowledge(message, valid, valid ? "" : "message_invalid", "");
     } else if (strcmp(type, "reseed") == 0) {
-        bool done = reseed(json_text(message, "entropy"));
-        boot.reseeded = boot.reseeded || done;
-        acknowledge(message, done, done ? "" : "reseed_failed", "");
+        identity_reseed(message);
     } else {
         acknowledge(message, false, "unknown_message", "");
     }
@@ -657,11 +564,11 @@ static void on_hung_up(void) { boot.hung_up = true; }
 
 static void describe(struct buf *hello) {
     buf_text(hello, ",\"init_version\":\"" VT_INIT_VERSION "\",\"instance_id\":");
-    buf_json_string(hello, boot.instance);
+    buf_json_string(hello, identity()->instance);
     buf_text(hello, ",\"boot_id\":");
-    buf_json_string(hello, boot.boot_id);
+    buf_json_string(hello, identity()->boot_id);
     buf_format(hello, ",\"configured\":%s,\"template\":%s,\"uptime_ms\":%llu", boot.configured ? "true" : "false",
-               boot.nameless ? "true" : "false", (unsigned long long)uptime_ms());
+               identity()->nameless ? "true" : "false", (unsigned long long)uptime_ms());
 }
 
 const struct channel_handler boot_channel_handler = {.opened = on_opened,
@@ -681,9 +588,7 @@ static void on_metrics(struct timer *timer) {
 
 void boot_init(const struct options *options) {
     boot.options = options;
-    boot.nameless = options->template;
-    snprintf(boot.instance, sizeof boot.instance, "%s", options->instance);
-    snprintf(boot.boot_id, sizeof boot.boot_id, "%s", options->boot);
+    identity_init(options);
     boot.metrics.fire = on_metrics;
     boot.hold.fire = release;
     boot.probe_rest.fire = on_probe_rest;

@@ -25,7 +25,6 @@
 #include "container.h"
 #include "exec.h"
 #include "files.h"
-#include "heap.h"
 #include "initlog.h"
 #include "log.h"
 #include "loop.h"
@@ -379,7 +378,6 @@ static int run_as_process(int argc, char **argv) {
 }
 
 int main(int argc, char **argv) {
-    heap_keep();
     loop_init();
     if (argc > 1 && strcmp(argv[1], "--no-pid1") == 0) {
         return run_as_process(argc, argv);

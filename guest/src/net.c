@@ -193,11 +193,16 @@ void net_prepare(void) {
     }
 }
 
-bool net_was_silent(void) {
-    static const char *const counters[] = {"/sys/class/net/eth0/statistics/tx_packets", "/sys/class/net/eth0/statistics/rx_packets"};
+bool net_was_silent(const char *statistics) {
+    if (access(statistics, F_OK) != 0) {
+        return errno == ENOENT;
+    }
+    static const char *const counters[] = {"tx_packets", "rx_packets"};
     for (size_t i = 0; i < sizeof counters / sizeof *counters; i++) {
+        char path[128];
         char count[32];
-        if (file_read(counters[i], count, sizeof count) > 0 && strcmp(count, "0\n") != 0) {
+        snprintf(path, sizeof path, "%s/%s", statistics, counters[i]);
+        if (file_read(path, count, sizeof count) <= 0 || strcmp(count, "0\n") != 0) {
             return false;
         }
     }

@@ -15,8 +15,8 @@ bool net_is_mac(const char *text);
 void net_loopback(void);
 // In a template: brings up eth0, if it is there, without any address.
 void net_prepare(void);
-// Whether no packet has passed eth0.
-bool net_was_silent(void);
+// Whether no packet has passed the device that has this directory of counters in sysfs; true also if there is no such device.
+bool net_was_silent(const char *statistics);
 // This process has gone to another network namespace, whose eth0 is not the prepared one.
 void net_unprepare(void);
 // Takes an address away from eth0; fine if it has it not.

@@ -6,6 +6,7 @@
 #include <sys/mman.h>
 
 #include "files.h"
+#include "heap.h"
 #include "modules.h"
 #include "mounts.h"
 #include "net.h"
@@ -36,12 +37,13 @@ bool template_prepare(bool same_devices, bool scratch, char *why, size_t why_siz
     if (!modules_load_unprobed(same_devices, why, why_size) || (scratch && !mounts_prepare_scratch(why, why_size))) {
         return false;
     }
+    heap_keep();
     net_prepare();
     process_prepare("workload");
     mounts_empty_initramfs();
     touch_own_memory();
     forget_free_memory();
-    if (!net_was_silent()) {
+    if (!net_was_silent("/sys/class/net/eth0/statistics")) {
         snprintf(why, why_size, "eth0 was used: clones would share the kernel's keys for packets");
         return false;
     }
