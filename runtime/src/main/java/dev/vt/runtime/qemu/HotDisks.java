@@ -3,21 +3,24 @@ package dev.vt.runtime.qemu;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
+import dev.vt.runtime.SavedVm;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
 import dev.vt.runtime.VmSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Disks of a running {@code q35}. As at the start, QEMU gets an open file and its lock, never a path: over a monitor of its own, since a
- * descriptor has to come with the command that takes it. What is plugged in where is QEMU's to know; nothing is kept here.
+ * Changes to the disks of a machine that runs; only a {@code q35} takes new ones, which come as {@link OpenFiles}. What is plugged in where is QEMU's to
+ * know; the VM's saved spec says what it has.
  */
 final class HotDisks {
     private static final Logger log = LoggerFactory.getLogger(HotDisks.class);
@@ -27,19 +30,60 @@ final class HotDisks {
     private static final int POLL_MS = 20;
 
     private final QemuVm vm;
-    private final Path directory;
+    private final Machines machines;
 
-    HotDisks(QemuVm vm, Path directory) {
+    HotDisks(Machines machines, QemuVm vm) {
+        this.machines = machines;
         this.vm = vm;
-        this.directory = directory;
+    }
+
+    /** Any disk of any machine, by its place in the spec. */
+    void grow(int disk, long bytes) {
+        ObjectNode arguments = Json.object();
+        try {
+            boolean hot = disk >= vm.spec().disks().size() - vm.saved().hotDisks();
+            String node = hot ? node(vm.spec().disks().get(disk).path()) : QemuCommand.diskNode(disk);
+            arguments.put("node-name", node).put("size", bytes);
+            vm.execute("block_resize", arguments);
+        } catch (IOException e) {
+            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk did not grow", e);
+        }
     }
 
     void attach(VmSpec.Disk disk) {
+        List<VmSpec.Disk> disks = new ArrayList<>(vm.spec().disks());
+        if (disks.stream().anyMatch(known -> known.path().equals(disk.path()))) {
+            return;
+        }
+        plug(disk);
+        disks.add(disk);
+        save(disks, vm.saved().hotDisks() + 1);
+    }
+
+    void detach(Path disk) {
+        List<VmSpec.Disk> disks = new ArrayList<>(vm.spec().disks());
+        if (disks.removeIf(known -> known.path().equals(disk))) {
+            unplug(disk);
+            save(disks, vm.saved().hotDisks() - 1);
+        }
+    }
+
+    private void save(List<VmSpec.Disk> disks, int hot) {
+        SavedVm changed = new SavedVm(
+                vm.spec().withDisks(disks), vm.saved().uid(), hot, vm.saved().group());
+        try {
+            machines.save(vm, changed);
+        } catch (IOException e) {
+            throw new VmDriverException(Kind.TRANSIENT, "api", "the VM's disks could not be saved", e);
+        }
+    }
+
+    private void plug(VmSpec.Disk disk) {
         try {
             int slot = freeSlot();
             int index = index(slot);
             String node = QemuCommand.diskNode(index);
-            new OpenFiles(vm.spec().id(), directory).hand(Map.of(index + 1, disk));
+            new OpenFiles(vm.spec().id(), machines.run(vm.spec().id())).hand(Map.of(index + 1, disk));
             vm.execute("blockdev-add", QemuCommand.blockNode(index, disk));
             ObjectNode device = Json.object();
             device.put("driver", "virtio-blk-pci")
@@ -60,7 +104,7 @@ final class HotDisks {
         }
     }
 
-    void detach(Path path) {
+    private void unplug(Path path) {
         try {
             int index = indexOf(path);
             String node = QemuCommand.diskNode(index);
@@ -102,7 +146,7 @@ final class HotDisks {
         throw new VmDriverException(Kind.PERMANENT, "device", "the VM has no free place for a disk", null);
     }
 
-    String node(Path path) throws IOException {
+    private String node(Path path) throws IOException {
         return QemuCommand.diskNode(indexOf(path));
     }
 

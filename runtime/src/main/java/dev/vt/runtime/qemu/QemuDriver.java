@@ -1,14 +1,11 @@
 package dev.vt.runtime.qemu;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.kernel.Json;
 import dev.vt.runtime.BaseSnapshot;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.Capability;
 import dev.vt.runtime.DriverFacts;
 import dev.vt.runtime.KernelBundle;
 import dev.vt.runtime.Migration;
-import dev.vt.runtime.SavedVm;
 import dev.vt.runtime.SnapshotWriter;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmDriverException;
@@ -23,22 +20,14 @@ import dev.vt.runtime.host.HostException;
 import dev.vt.runtime.host.TscFrequency;
 import dev.vt.runtime.qemu.VmProcesses.Machine;
 import java.io.IOException;
-import java.nio.channels.ReadableByteChannel;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -50,13 +39,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class QemuDriver implements VmDriver {
     private static final Logger log = LoggerFactory.getLogger(QemuDriver.class);
-    private static final Duration LAST_BYTES = Duration.ofSeconds(10);
-    private static final Duration RESTORE_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration SAVE_TIMEOUT = Duration.ofSeconds(60);
-    /** Of memory that is saved or restored, on a busy machine. */
-    private static final long SLOWEST_BYTES_PER_SECOND = 50L << 20;
-
-    private static final String SAVE_SOCKET = "save";
     /** In a snapshot's directory: QEMU's migration stream. */
     private static final String STATE = "machine.state";
 
@@ -65,6 +47,7 @@ public final class QemuDriver implements VmDriver {
     private final QemuConfig config;
     private final OptionalLong tscKhz;
     private final Machines machines;
+    private final MigrationStreams streams;
     private final QemuSelfTest selfTest;
     private final QemuTemplates templates;
     private final Map<Path, KernelBundle> bundles = new ConcurrentHashMap<>();
@@ -76,7 +59,8 @@ public final class QemuDriver implements VmDriver {
         this.selfTest = new QemuSelfTest(config, this);
         try {
             this.machines = new Machines(config);
-            this.templates = new QemuTemplates(config.templateDir(), this);
+            this.streams = new MigrationStreams(machines);
+            this.templates = new QemuTemplates(config.templateDir(), this, streams);
         } catch (IOException e) {
             throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be made", e);
         }
@@ -166,6 +150,12 @@ public final class QemuDriver implements VmDriver {
         return false;
     }
 
+    private void requireAbsent(VmSpec spec) {
+        if (exists(spec)) {
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
+        }
+    }
+
     private void bootOrRemove(VmSpec spec, Accelerator accelerator, Machine machine) {
         try {
             machines.launch(spec, accelerator, machine);
@@ -210,13 +200,11 @@ public final class QemuDriver implements VmDriver {
 
     @Override
     public void restore(BaseSnapshot snapshot, VmSpec spec) {
-        if (exists(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
-        }
+        requireAbsent(spec);
         Path state = templates.prepare(snapshot, spec);
         Accelerator accelerator = selfTest.accelerator();
         try {
-            restore(spec, accelerator, restoring(spec, accelerator, state));
+            streams.restore(spec, accelerator, restoring(spec, accelerator, state));
         } catch (VmDriverException e) {
             templates.discard(snapshot.id());
             throw e;
@@ -225,15 +213,13 @@ public final class QemuDriver implements VmDriver {
 
     @Override
     public void restoreStandby(BaseSnapshot snapshot, VmSpec spec) throws InterruptedException {
-        if (exists(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
-        }
+        requireAbsent(spec);
         Accelerator accelerator = selfTest.accelerator();
         VmSpec empty = spec.withDisks(shape(spec).disks());
         Path state = templates.prepare(snapshot, empty);
         try {
             List<String> argv = QemuCommand.standby(config.binary(), empty, accelerator);
-            restore(empty, accelerator, new Machine(argv, state, NOTHING));
+            streams.restore(empty, accelerator, new Machine(argv, state, NOTHING));
             resume(spec.id());
             templates.warm(spec.id(), snapshot, accelerator);
             pause(spec.id());
@@ -271,27 +257,11 @@ public final class QemuDriver implements VmDriver {
     void restoreTrial(VmSpec spec, TemplateShape shape, Path state) {
         Accelerator accelerator = shape.accelerator();
         List<String> argv = QemuCommand.restoreTrial(config.binary(), spec, shape, accelerator);
-        restore(spec, accelerator, new Machine(argv, state, NOTHING, true));
+        streams.restore(spec, accelerator, new Machine(argv, state, NOTHING, true));
     }
 
     private Machine restoring(VmSpec spec, Accelerator accelerator, Path state) {
         return new Machine(QemuCommand.restore(config.binary(), spec, accelerator), state, firmware(spec));
-    }
-
-    private void restore(VmSpec spec, Accelerator accelerator, Machine machine) {
-        try {
-            machines.launch(spec, accelerator, machine)
-                    .awaitRestored(RESTORE_TIMEOUT.plusSeconds(spec.memoryBytes() / SLOWEST_BYTES_PER_SECOND));
-        } catch (IOException | HostException e) {
-            String output = machines.output(spec.id());
-            log.warn("machine was not restored vm={} output={}", spec.id(), output, e);
-            machines.removeMachine(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "QEMU did not restore: " + output, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            machines.removeMachine(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "api", "interrupted while restoring", e);
-        }
     }
 
     @Override
@@ -312,7 +282,7 @@ public final class QemuDriver implements VmDriver {
                     name(),
                     contents == VmSnapshot.Contents.FULL ? shape(vm.spec()).machineId() : "",
                     target,
-                    directory -> save(vmId, stream -> StateFiles.write(directory.resolve(STATE), stream)));
+                    directory -> streams.save(vmId, stream -> StateFiles.write(directory.resolve(STATE), stream)));
         } finally {
             if (runs && vm.phase() == Phase.PAUSED) {
                 command(vm, "cont", Phase.RUNNING);
@@ -322,9 +292,7 @@ public final class QemuDriver implements VmDriver {
 
     @Override
     public void restore(VmSnapshot snapshot, VmSpec spec) {
-        if (exists(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
-        }
+        requireAbsent(spec);
         if (snapshot.contents() != VmSnapshot.Contents.FULL
                 || !snapshot.driver().equals(name())
                 || !snapshot.machine().equals(shape(spec).machineId())) {
@@ -335,7 +303,7 @@ public final class QemuDriver implements VmDriver {
                     null);
         }
         Accelerator accelerator = selfTest.accelerator();
-        restore(
+        streams.restore(
                 spec,
                 accelerator,
                 restoring(spec, accelerator, snapshot.directory().resolve(STATE)));
@@ -353,19 +321,7 @@ public final class QemuDriver implements VmDriver {
 
     @Override
     public void growDisk(String vmId, int disk, long bytes) {
-        QemuVm vm = machines.require(vmId, Phase.RUNNING, Phase.PAUSED);
-        ObjectNode arguments = Json.object();
-        try {
-            boolean hot = disk >= vm.spec().disks().size() - vm.saved().hotDisks();
-            String node = hot
-                    ? new HotDisks(vm, machines.run(vmId))
-                            .node(vm.spec().disks().get(disk).path())
-                    : QemuCommand.diskNode(disk);
-            arguments.put("node-name", node).put("size", bytes);
-            vm.execute("block_resize", arguments);
-        } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk did not grow", e);
-        }
+        new HotDisks(machines, machines.require(vmId, Phase.RUNNING, Phase.PAUSED)).grow(disk, bytes);
     }
 
     @Override
@@ -386,24 +342,12 @@ public final class QemuDriver implements VmDriver {
 
     @Override
     public void attachDisk(String vmId, VmSpec.Disk disk) {
-        QemuVm vm = requireHotDisks(vmId);
-        List<VmSpec.Disk> disks = new ArrayList<>(vm.spec().disks());
-        if (disks.stream().anyMatch(known -> known.path().equals(disk.path()))) {
-            return;
-        }
-        new HotDisks(vm, machines.run(vmId)).attach(disk);
-        disks.add(disk);
-        changeDisks(vm, disks, vm.saved().hotDisks() + 1);
+        new HotDisks(machines, requireHotDisks(vmId)).attach(disk);
     }
 
     @Override
     public void detachDisk(String vmId, Path disk) {
-        QemuVm vm = requireHotDisks(vmId);
-        List<VmSpec.Disk> disks = new ArrayList<>(vm.spec().disks());
-        if (disks.removeIf(known -> known.path().equals(disk))) {
-            new HotDisks(vm, machines.run(vmId)).detach(disk);
-            changeDisks(vm, disks, vm.saved().hotDisks() - 1);
-        }
+        new HotDisks(machines, requireHotDisks(vmId)).detach(disk);
     }
 
     private QemuVm requireHotDisks(String vmId) {
@@ -427,77 +371,19 @@ public final class QemuDriver implements VmDriver {
         }
     }
 
-    private void changeDisks(QemuVm vm, List<VmSpec.Disk> disks, int hot) {
-        SavedVm changed = new SavedVm(
-                vm.spec().withDisks(disks), vm.saved().uid(), hot, vm.saved().group());
-        try {
-            machines.save(vm, changed);
-        } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "api", "the VM's disks could not be saved", e);
-        }
-    }
-
     @Override
     public Migration migrateTo(String vmId, ByteChannelPair target) {
         QemuVm vm = machines.require(vmId, Phase.RUNNING);
         requireFirstDisks(vm);
-        try (Tunnel tunnel = new Tunnel(target, machines.run(vmId), vm.saved().uid())) {
-            return new MigrationSource(vm).send(shape(vm.spec()).machineId(), tunnel);
-        } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM was not taken, and runs on here", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "interrupted; the VM runs on here", e);
-        }
+        return streams.send(vm, shape(vm.spec()).machineId(), target);
     }
 
     @Override
     public void migrateFrom(VmSpec spec, ByteChannelPair source) {
-        if (exists(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
-        }
+        requireAbsent(spec);
         Accelerator accelerator = selfTest.accelerator();
-        String machine = shape(spec).machineId();
         List<String> argv = QemuCommand.incoming(config.binary(), spec, accelerator);
-        try (Tunnel tunnel = new Tunnel(source, machines.run(spec.id()), machines.uid(spec.id()))) {
-            MigrationTarget.expect(tunnel, machine);
-            QemuVm vm = machines.launchUnsealed(spec, accelerator, new Machine(argv, NOTHING, firmware(spec)));
-            new MigrationTarget(vm, tunnel).receive();
-        } catch (IOException | HostException e) {
-            String output = machines.output(spec.id());
-            machines.removeMachine(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM did not arrive: " + output, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            machines.removeMachine(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "interrupted while a VM arrived", e);
-        }
-    }
-
-    /** Reads what a paused machine sends of itself, to its end. */
-    interface Sink<T> {
-        T take(ReadableByteChannel stream) throws IOException;
-    }
-
-    /** QEMU sends its state to a socket that this process reads, so no file is ever QEMU's to write, and its sandbox stays shut. */
-    <T> T save(String vmId, Sink<T> sink) throws IOException, InterruptedException {
-        QemuVm vm = machines.require(vmId);
-        Duration most = SAVE_TIMEOUT.plusSeconds(vm.spec().memoryBytes() / SLOWEST_BYTES_PER_SECOND);
-        try (ServerSocketChannel socket = StateFiles.listen(
-                machines.run(vmId).resolve(SAVE_SOCKET), vm.saved().uid())) {
-            FutureTask<T> received = new FutureTask<>(() -> {
-                try (SocketChannel stream = socket.accept()) {
-                    return sink.take(stream);
-                }
-            });
-            Thread.ofVirtual().name("save " + vmId).start(received);
-            vm.save(SAVE_SOCKET, most);
-            return received.get(LAST_BYTES.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException("the machine's state was not stored", e.getCause());
-        } catch (TimeoutException e) {
-            throw new IOException("the machine's state does not end", e);
-        }
+        streams.receive(spec, shape(spec), new Machine(argv, NOTHING, firmware(spec)), source);
     }
 
     @Override

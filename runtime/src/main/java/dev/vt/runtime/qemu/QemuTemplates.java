@@ -27,8 +27,6 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes templates and finds them (runtime.md §15). Any thread may call; one template is made at a time, by whoever asks.
- *
- * <p>QEMU sends its state to a socket that this process reads, so no file is ever QEMU's to write, and its sandbox stays shut.
  */
 final class QemuTemplates {
     static final String ID_PREFIX = "template-";
@@ -47,10 +45,12 @@ final class QemuTemplates {
     private static final long REST_CPU_MICROS = 20_000;
 
     private final QemuDriver driver;
+    private final MigrationStreams streams;
     private final TemplateStore store;
     private final ReentrantLock making = new ReentrantLock();
 
-    QemuTemplates(Path directory, QemuDriver driver) throws IOException {
+    QemuTemplates(Path directory, QemuDriver driver, MigrationStreams streams) throws IOException {
+        this.streams = streams;
         this.driver = driver;
         this.store = new TemplateStore(directory, LIMITS);
     }
@@ -156,7 +156,7 @@ final class QemuTemplates {
             }
             awaitRest(id);
             driver.pause(id);
-            return driver.save(id, stream -> {
+            return streams.save(id, stream -> {
                 InputStream state = new WithoutZeroPages(Channels.newInputStream(stream));
                 return store.receive(
                         shape.id(), Channels.newChannel(mounts ? TemplateScratch.append(state, scratch) : state));

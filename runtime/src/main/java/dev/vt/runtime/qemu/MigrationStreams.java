@@ -1,0 +1,109 @@
+package dev.vt.runtime.qemu;
+
+import dev.vt.runtime.ByteChannelPair;
+import dev.vt.runtime.Migration;
+import dev.vt.runtime.VmDriverException;
+import dev.vt.runtime.VmDriverException.Kind;
+import dev.vt.runtime.VmSpec;
+import dev.vt.runtime.host.HostException;
+import dev.vt.runtime.qemu.VmProcesses.Machine;
+import java.io.IOException;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Machines become QEMU's migration stream and go on from one: in a file, or on another node. Any thread may call, one call per VM at a time. */
+final class MigrationStreams {
+    private static final Logger log = LoggerFactory.getLogger(MigrationStreams.class);
+    private static final Duration LAST_BYTES = Duration.ofSeconds(10);
+    private static final Duration RESTORE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration SAVE_TIMEOUT = Duration.ofSeconds(60);
+    /** Of memory that is saved or restored, on a busy machine. */
+    private static final long SLOWEST_BYTES_PER_SECOND = 50L << 20;
+
+    private static final String SAVE_SOCKET = "save";
+
+    private final Machines machines;
+
+    MigrationStreams(Machines machines) {
+        this.machines = machines;
+    }
+
+    /** Reads what a paused machine sends of itself, to its end. */
+    interface Sink<T> {
+        T take(ReadableByteChannel stream) throws IOException;
+    }
+
+    /** QEMU sends its state to a socket that this process reads, so no file is ever QEMU's to write, and its sandbox stays shut. */
+    <T> T save(String vmId, Sink<T> sink) throws IOException, InterruptedException {
+        QemuVm vm = machines.require(vmId);
+        Duration most = SAVE_TIMEOUT.plusSeconds(vm.spec().memoryBytes() / SLOWEST_BYTES_PER_SECOND);
+        try (ServerSocketChannel socket = StateFiles.listen(
+                machines.run(vmId).resolve(SAVE_SOCKET), vm.saved().uid())) {
+            FutureTask<T> received = new FutureTask<>(() -> {
+                try (SocketChannel stream = socket.accept()) {
+                    return sink.take(stream);
+                }
+            });
+            Thread.ofVirtual().name("save " + vmId).start(received);
+            vm.save(SAVE_SOCKET, most);
+            return received.get(LAST_BYTES.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException("the machine's state was not stored", e.getCause());
+        } catch (TimeoutException e) {
+            throw new IOException("the machine's state does not end", e);
+        }
+    }
+
+    /** absent → paused. If it fails, the VM keeps its uid and nothing else. */
+    void restore(VmSpec spec, Accelerator accelerator, Machine machine) {
+        try {
+            machines.launch(spec, accelerator, machine)
+                    .awaitRestored(RESTORE_TIMEOUT.plusSeconds(spec.memoryBytes() / SLOWEST_BYTES_PER_SECOND));
+        } catch (IOException | HostException e) {
+            String output = machines.output(spec.id());
+            log.warn("machine was not restored vm={} output={}", spec.id(), output, e);
+            machines.removeMachine(spec.id());
+            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "QEMU did not restore: " + output, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            machines.removeMachine(spec.id());
+            throw new VmDriverException(Kind.TRANSIENT, "api", "interrupted while restoring", e);
+        }
+    }
+
+    Migration send(QemuVm vm, String machineId, ByteChannelPair target) {
+        try (Tunnel tunnel =
+                new Tunnel(target, machines.run(vm.spec().id()), vm.saved().uid())) {
+            return new MigrationSource(vm).send(machineId, tunnel);
+        } catch (IOException e) {
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM was not taken, and runs on here", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "interrupted; the VM runs on here", e);
+        }
+    }
+
+    void receive(VmSpec spec, TemplateShape shape, Machine machine, ByteChannelPair source) {
+        try (Tunnel tunnel = new Tunnel(source, machines.run(spec.id()), machines.uid(spec.id()))) {
+            MigrationTarget.expect(tunnel, shape.machineId());
+            QemuVm vm = machines.launchUnsealed(spec, shape.accelerator(), machine);
+            new MigrationTarget(vm, tunnel).receive();
+        } catch (IOException | HostException e) {
+            String output = machines.output(spec.id());
+            machines.removeMachine(spec.id());
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM did not arrive: " + output, e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            machines.removeMachine(spec.id());
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "interrupted while a VM arrived", e);
+        }
+    }
+}
