@@ -1,7 +1,6 @@
 package dev.vt.agent.instance;
 
 import dev.vt.agent.instance.Outcome.PlatformFailure;
-import dev.vt.agent.volume.MountPaths;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.rootfs.RootFilesystem;
 import dev.vt.runtime.BaseSnapshot;
@@ -18,18 +17,11 @@ import dev.vt.runtime.channel.SecretsUnavailableException;
 import dev.vt.runtime.host.HostCommand.CommandException;
 import dev.vt.runtime.host.HostException;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +33,6 @@ import org.slf4j.LoggerFactory;
  */
 final class BootJob {
     private static final Logger log = LoggerFactory.getLogger(BootJob.class);
-    /** Of a VM: ids of the volumes it was given, between spaces. */
-    static final String VOLUMES_LABEL = "volumes";
-
     private static final Duration REOPEN_DEADLINE = Duration.ofSeconds(10);
     private static final Duration LET_GO = Duration.ofSeconds(5);
 
@@ -55,13 +44,13 @@ final class BootJob {
     private final NodeServices node;
     private final WorkloadSpec spec;
     private final VmDriver driver;
+    private final InstanceMachine machine;
     private final String bootId;
     private final boolean reopen;
     private final Listener listener;
     private final AtomicBoolean cancelled = new AtomicBoolean();
     private volatile boolean channelLost;
     private @Nullable Thread thread;
-    private @Nullable Path bundle;
 
     /** Told on the job's thread. */
     interface Listener {
@@ -80,28 +69,10 @@ final class BootJob {
         this.node = node;
         this.spec = spec;
         this.driver = node.driver(spec.instanceId(), spec);
+        this.machine = new InstanceMachine(node, spec, driver, bootId);
         this.bootId = bootId;
         this.reopen = reopen;
         this.listener = listener;
-    }
-
-    /** Of a guest that boots elsewhere, or has: only {@link #machine} is asked. */
-    static BootJob toArrive(NodeServices node, WorkloadSpec spec, String bootId) {
-        return new BootJob(node, spec, bootId, true, new Listener() {
-            @Override
-            public void reached(BootJob job, String mark) {}
-
-            @Override
-            public void booted(BootJob job, GuestChannel channel) {}
-
-            @Override
-            public void failed(BootJob job, Outcome outcome) {}
-
-            @Override
-            public GuestEvents events(BootJob job) {
-                throw new IllegalStateException("nobody listens");
-            }
-        });
     }
 
     void start() {
@@ -193,8 +164,8 @@ final class BootJob {
     }
 
     private void count(boolean failed) {
-        if (bundle != null && !reopen && spec.resources().memoryBytes() >= BOOTS_ANY_BUNDLE) {
-            node.kernels().booted(bundle, failed);
+        if (!reopen && spec.resources().memoryBytes() >= BOOTS_ANY_BUNDLE) {
+            machine.chosenBundle().ifPresent(bundle -> node.kernels().booted(bundle, failed));
         }
     }
 
@@ -210,8 +181,10 @@ final class BootJob {
         }
         RootFilesystem root = node.images().rootfs(id, spec.image());
         reached("image");
-        if (firmware().isPresent()) {
-            driver.create(firmwareMachine(root));
+        if (machine.firmware().isPresent()) {
+            VmSpec vm = machine.withFirmware(root);
+            reached("devices");
+            driver.create(vm);
             driver.start(id);
             reached("vmm");
             return new FirmwareGuest(driver, id, bootId, listener.events(this));
@@ -223,20 +196,17 @@ final class BootJob {
         }
         DriverFacts facts = driver.selfTest();
         reached("rootfs");
-        takeMemory(spec.resources().memoryBytes() + facts.overheadBytes());
-        List<WorkloadSpec.Mount> mounts = mounts();
-        List<Path> volumes = node.volumes().attach(id, mounts);
-        Path scratch = node.scratch().create(id, spec.resources().scratchBytes());
-        List<VmSpec.Disk> disks = disks(root, scratch, mounts, volumes);
+        machine.takeMemory();
+        List<VmSpec.Disk> disks = machine.disks(root, attachVolumes());
         Optional<StandbyVms.Standby> standby = standby();
         Optional<GuestChannel> taken =
                 standby.isPresent() ? fromStandby(standby.get(), disks, config, facts) : Optional.empty();
         if (taken.isPresent()) {
             return taken.get();
         }
-        List<VmSpec.Nic> nics = nics();
+        List<VmSpec.Nic> nics = machine.nics();
         reached("devices");
-        VmSpec vm = vmSpec(disks, nics);
+        VmSpec vm = machine.vmSpec(disks, nics);
         Optional<BaseSnapshot> snapshot = wantsSnapshot() ? node.snapshots().find(driver, vm) : Optional.empty();
         Optional<GuestChannel> restored =
                 snapshot.isPresent() ? restored(snapshot.get(), vm, config, facts) : Optional.empty();
@@ -245,9 +215,9 @@ final class BootJob {
         }
         if (snapshot.isPresent()) {
             // The driver has let go of everything; the tap must belong to whom it names now.
-            nics = nics();
+            nics = machine.nics();
             node.scratch().create(id, spec.resources().scratchBytes()); // it may be the snapshot's by now
-            vm = vmSpec(disks, nics);
+            vm = machine.vmSpec(disks, nics);
         }
         try (Beside network = openNetwork(vm)) {
             driver.create(vm);
@@ -262,29 +232,26 @@ final class BootJob {
         return channel;
     }
 
+    private List<VmSpec.Disk> attachVolumes() throws InterruptedException {
+        try {
+            return machine.attachVolumes();
+        } finally {
+            if (!spec.mounts().isEmpty()) {
+                reached("volumes"); // a refusal is timed too
+            }
+        }
+    }
+
     /** A machine that waits for an instance like this; without volumes, which it has no place for. */
     private Optional<StandbyVms.Standby> standby() {
         return wantsSnapshot() && spec.mounts().isEmpty()
                 ? node.standbys()
                         .take(
                                 driver,
-                                bundle(),
+                                machine.bundle(),
                                 spec.resources().vcpus(),
                                 spec.resources().memoryBytes())
                 : Optional.empty();
-    }
-
-    private List<VmSpec.Nic> nics() {
-        return node.network()
-                .attach(spec.instanceId(), spec.network(), driver.networkDevice(), driver.tapOwner(spec.instanceId()));
-    }
-
-    private List<VmSpec.Nic> openNics() {
-        List<VmSpec.Nic> nics = nics();
-        if (!nics.isEmpty()) {
-            node.network().open(spec.instanceId(), spec.network());
-        }
-        return nics;
     }
 
     /** While the VMM starts, which takes longer. */
@@ -294,47 +261,6 @@ final class BootJob {
                 node.network().open(vm.id(), spec.network());
             }
         });
-    }
-
-    private void takeMemory(long bytes) {
-        String id = spec.instanceId();
-        if (!node.memory().take(id, bytes)
-                && !(node.standbys().giveBack() && node.memory().take(id, bytes))) {
-            throw new BootException("driver_start_failed", "memory", null);
-        }
-    }
-
-    /** The machine that a VM has here which comes running from another node, with a disk of the same length and any content. */
-    VmSpec machine() throws InterruptedException {
-        String id = spec.instanceId();
-        RootFilesystem root = node.images().rootfs(id, spec.image());
-        if (firmware().isPresent()) {
-            return firmwareMachine(root);
-        }
-        takeMemory(spec.resources().memoryBytes() + driver.selfTest().overheadBytes());
-        Path scratch = node.scratch().create(id, spec.resources().scratchBytes());
-        List<VmSpec.Nic> nics = openNics();
-        return vmSpec(disks(root, scratch, List.of(), List.of()), nics);
-    }
-
-    private Optional<VmSpec.Firmware> firmware() {
-        return Optional.ofNullable(spec.boot())
-                .map(WorkloadSpec.Boot::firmware)
-                .map(word -> VmSpec.Firmware.valueOf(word.toUpperCase(Locale.ROOT)));
-    }
-
-    /** One that boots the disk that its image holds. */
-    private VmSpec firmwareMachine(RootFilesystem image) throws InterruptedException {
-        String id = spec.instanceId();
-        takeMemory(spec.resources().memoryBytes() + driver.selfTest().overheadBytes());
-        Path disk = node.scratch().fromImage(id, spec.resources().scratchBytes(), image.path());
-        List<VmSpec.Nic> nics = openNics();
-        Path told = node.scratch().withFiles(id, CloudInit.LABEL, CloudInit.files(spec, nics));
-        reached("devices");
-        return vmSpec(
-                firmware().orElseThrow(),
-                List.of(new VmSpec.Disk(disk, false, "root", true), new VmSpec.Disk(told, true, "cidata", false)),
-                nics);
     }
 
     private boolean wantsSnapshot() {
@@ -370,7 +296,7 @@ final class BootJob {
         String id = spec.instanceId();
         boolean used = false;
         try {
-            VmSpec vm = vmSpec(
+            VmSpec vm = machine.vmSpec(
                     disks,
                     standby.spec().nics().isEmpty()
                             ? List.of()
@@ -430,7 +356,7 @@ final class BootJob {
     }
 
     private GuestChannel reopen() throws IOException, InterruptedException, SecretsUnavailableException {
-        if (firmware().isPresent()) {
+        if (machine.firmware().isPresent()) {
             return new FirmwareGuest(driver, spec.instanceId(), bootId, listener.events(this));
         }
         GuestChannel channel = open(REOPEN_DEADLINE);
@@ -467,74 +393,6 @@ final class BootJob {
     private GuestChannel open(Duration deadline) throws IOException, InterruptedException {
         String id = spec.instanceId();
         return GuestChannel.open(driver.control(id), id, bootId, node.epoch(), deadline, listener.events(this));
-    }
-
-    /** Each volume has its place by its id, so that a machine looks the same at each boot; init trusts UUIDs (RT19). */
-    private List<WorkloadSpec.Mount> mounts() {
-        if (spec.mounts().stream().anyMatch(mount -> !MountPaths.isAllowed(mount.path()))) {
-            throw new BootException("volume_attach_failed", "path_invalid", null);
-        }
-        return spec.mounts().stream()
-                .sorted(Comparator.comparing(WorkloadSpec.Mount::volumeId))
-                .toList();
-    }
-
-    /**
-     * What every instance has.
-     *
-     * @param emptyBytes as {@link VmSpec.Disk#emptyBytes}
-     */
-    static List<VmSpec.Disk> disks(Path root, Path scratch, long emptyBytes) {
-        return List.of(
-                new VmSpec.Disk(root, true, "root", false),
-                new VmSpec.Disk(scratch, VmSpec.Format.RAW, false, "scratch", true, emptyBytes));
-    }
-
-    private List<VmSpec.Disk> disks(
-            RootFilesystem root, Path scratch, List<WorkloadSpec.Mount> mounts, List<Path> volumes) {
-        boolean thrownAway = node.scratch().kind() == GuestConfig.Scratch.DISK;
-        List<VmSpec.Disk> disks = new ArrayList<>(
-                disks(root.path(), scratch, thrownAway ? spec.resources().scratchBytes() : 0));
-        for (int i = 0; i < volumes.size(); i++) {
-            disks.add(new VmSpec.Disk(volumes.get(i), mounts.get(i).readOnly(), "volume", true));
-        }
-        return disks;
-    }
-
-    private VmSpec vmSpec(List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {
-        return vmSpec(new VmSpec.Kernel(bundle()), disks, nics);
-    }
-
-    private VmSpec vmSpec(VmSpec.Boot boot, List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {
-        return new VmSpec(
-                spec.instanceId(),
-                bootId,
-                boot,
-                spec.resources().vcpus(),
-                spec.resources().memoryBytes(),
-                spec.resources().cpuWeight(),
-                disks,
-                nics,
-                labels());
-    }
-
-    /** One for the whole boot, though the default may change meanwhile. */
-    private Path bundle() {
-        if (bundle == null) {
-            bundle = node.kernels().bundle(Optional.ofNullable(spec.boot()).map(WorkloadSpec.Boot::kernelBundle));
-        }
-        return bundle;
-    }
-
-    private Map<String, String> labels() {
-        Map<String, String> labels =
-                new TreeMap<>(Map.of("org", spec.orgId(), "app", spec.appId(), "env", spec.envId()));
-        if (!spec.mounts().isEmpty()) {
-            labels.put(
-                    VOLUMES_LABEL,
-                    spec.mounts().stream().map(WorkloadSpec.Mount::volumeId).collect(Collectors.joining(" ")));
-        }
-        return labels;
     }
 
     private void reached(String mark) {

@@ -296,7 +296,7 @@ public final class Instances {
         VmDriver driver = node.driver(id, spec);
         boolean taken = false;
         try {
-            driver.migrateFrom(BootJob.toArrive(node, spec, bootId).machine(), peer);
+            driver.migrateFrom(new InstanceMachine(node, spec, driver, bootId).toArrive(), peer);
             Duration stood = release.await();
             long now = node.timeline().instant().toEpochMilli();
             Boot boot = Boot.begun(bootId, 1, node.hostBootId(), now - stood.toMillis())
@@ -348,7 +348,7 @@ public final class Instances {
     public List<String> holders(String volumeId) {
         return node.drivers().list().stream()
                 .filter(vm -> List.of(vm.labels()
-                                .getOrDefault(BootJob.VOLUMES_LABEL, "")
+                                .getOrDefault(InstanceMachine.VOLUMES_LABEL, "")
                                 .split(" "))
                         .contains(volumeId))
                 .map(VmState::id)

@@ -326,7 +326,7 @@ public final class StandbyVms {
                 shape.vcpus(),
                 shape.memoryBytes(),
                 LOW_CPU_WEIGHT,
-                BootJob.disks(NOTHING, NOTHING, 0),
+                InstanceMachine.disks(NOTHING, NOTHING, 0),
                 nics,
                 Map.of());
     }

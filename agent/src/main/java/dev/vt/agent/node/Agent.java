@@ -1,6 +1,5 @@
 package dev.vt.agent.node;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.vt.agent.actor.Supervisor;
@@ -70,7 +69,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -366,61 +364,6 @@ public final class Agent implements AutoCloseable {
         return last + 1;
     }
 
-    private ObjectNode observed() {
-        ObjectNode json = Json.object();
-        ArrayNode array = json.putArray("instances");
-        for (Instances.View view : instances.views()) {
-            ObjectNode instance = array.addObject();
-            instance.put("instance_id", view.instanceId());
-            instance.put("phase", view.phase().name().toLowerCase(Locale.ROOT));
-            instance.put("boot_id", view.bootId());
-            instance.put("spec_hash", view.specHash());
-            view.metrics()
-                    .ifPresent(metrics -> instance.put(
-                                    "memory_bytes", metrics.memoryTotalBytes() - metrics.memoryAvailableBytes())
-                            .put("cpu_millis_used", metrics.cpuMillis())
-                            .put("uptime_ms", metrics.uptimeMs()));
-        }
-        SnapshotStarts.Counts counts = snapshots.counts();
-        StandbyVms.Counts ready = standbys.counts();
-        json.putObject("starts")
-                .put("standby", ready.taken())
-                .put("standby_failures", ready.failures())
-                .put("standby_waiting", ready.waiting())
-                .put("cold", counts.cold())
-                .put("restored", counts.restored())
-                .put("restore_failures", counts.restoreFailures());
-        ObjectNode problems = json.putObject("conditions");
-        conditions.active().forEach(problems::put);
-        credentials.conditions().forEach(problems::put);
-        json.set("identity", credentials.observed());
-        Set<String> waiting = logForwarders.failing();
-        if (!waiting.isEmpty()) {
-            problems.put(
-                    "logs_not_forwarded", "lines for " + String.join(", ", waiting) + " wait as long as they are kept");
-        }
-        bundles.problem().ifPresent(why -> problems.put("kernel_bundle", why));
-        json.set("kernel", bundles.observed());
-        json.set("log_forwarders", logForwarders.observed());
-        json.set("log_losses", logs.losses().observed());
-        instances.unreadable().forEach(id -> problems.put("state_unreadable", id));
-        vms.unreadable().forEach(id -> problems.put("state_unreadable", id));
-        if (logs.isFailing()) {
-            problems.put("log_disk_full", "the newest lines of workloads are not stored");
-        }
-        hostNetwork.flatMap(HostNetwork::observed).ifPresent(overlay -> json.set("overlay", overlay));
-        ObjectNode pools = json.putObject("pools");
-        for (Pool pool : volumes.pools()) {
-            Pool.Facts facts = pool.facts();
-            pools.putObject(pool.name()).put("free_bytes", facts.freeBytes());
-            if (facts.isLow()) {
-                problems.put("pool_low_space", pool.name());
-            }
-        }
-        json.set("inventory", Json.toTree(inventory()));
-        return json;
-    }
-
     private Inventory inventory() {
         return Inventories.read(options.dataDir(), drivers.facts(), volumes.pools(), standbys.reservedBytes());
     }
@@ -460,6 +403,19 @@ public final class Agent implements AutoCloseable {
     }
 
     private final class LinkNode implements Link.Node {
+        private final Observations observations = new Observations(
+                instances,
+                vms,
+                volumes,
+                snapshots,
+                standbys,
+                bundles,
+                logs,
+                logForwarders,
+                hostNetwork,
+                credentials,
+                conditions);
+
         @Override
         public NodeHello hello() {
             return NodeHello.newBuilder()
@@ -476,7 +432,7 @@ public final class Agent implements AutoCloseable {
             return Heartbeat.newBuilder()
                     .setReportedAt(Instant.now().toString())
                     .setCursorEventId(planner.cursor())
-                    .setObservedJson(ByteString.copyFrom(Json.bytes(observed())))
+                    .setObservedJson(ByteString.copyFrom(Json.bytes(observations.json(inventory()))))
                     .build();
         }
 

@@ -1,0 +1,170 @@
+package dev.vt.agent.instance;
+
+import dev.vt.agent.volume.MountPaths;
+import dev.vt.api.node.WorkloadSpec;
+import dev.vt.images.rootfs.RootFilesystem;
+import dev.vt.runtime.VmDriver;
+import dev.vt.runtime.VmSpec;
+import dev.vt.runtime.channel.GuestConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one boot of an instance takes of its node (memory, disks, taps, a kernel), and the {@link VmSpec} made of it. One thread uses it. It gives
+ * nothing back: whoever owns the instance does.
+ */
+final class InstanceMachine {
+    /** Of a VM: ids of the volumes it was given, between spaces. */
+    static final String VOLUMES_LABEL = "volumes";
+
+    private final NodeServices node;
+    private final WorkloadSpec spec;
+    private final VmDriver driver;
+    private final String bootId;
+    private @Nullable Path bundle;
+
+    InstanceMachine(NodeServices node, WorkloadSpec spec, VmDriver driver, String bootId) {
+        this.node = node;
+        this.spec = spec;
+        this.driver = driver;
+        this.bootId = bootId;
+    }
+
+    /** Of guest and VMM; VMs that wait make room. */
+    void takeMemory() {
+        long bytes = spec.resources().memoryBytes() + driver.selfTest().overheadBytes();
+        String id = spec.instanceId();
+        if (!node.memory().take(id, bytes)
+                && !(node.standbys().giveBack() && node.memory().take(id, bytes))) {
+            throw new BootException("driver_start_failed", "memory", null);
+        }
+    }
+
+    /** The machine that a VM has here which comes running from another node, with a disk of the same length and any content. */
+    VmSpec toArrive() throws InterruptedException {
+        String id = spec.instanceId();
+        RootFilesystem root = node.images().rootfs(id, spec.image());
+        if (firmware().isPresent()) {
+            return withFirmware(root);
+        }
+        takeMemory();
+        return vmSpec(disks(root, List.of()), openNics());
+    }
+
+    Optional<VmSpec.Firmware> firmware() {
+        return Optional.ofNullable(spec.boot())
+                .map(WorkloadSpec.Boot::firmware)
+                .map(word -> VmSpec.Firmware.valueOf(word.toUpperCase(Locale.ROOT)));
+    }
+
+    /** One that boots the disk that its image holds. */
+    VmSpec withFirmware(RootFilesystem image) throws InterruptedException {
+        String id = spec.instanceId();
+        takeMemory();
+        Path disk = node.scratch().fromImage(id, spec.resources().scratchBytes(), image.path());
+        List<VmSpec.Nic> nics = openNics();
+        Path told = node.scratch().withFiles(id, CloudInit.LABEL, CloudInit.files(spec, nics));
+        return vmSpec(
+                firmware().orElseThrow(),
+                List.of(new VmSpec.Disk(disk, false, "root", true), new VmSpec.Disk(told, true, "cidata", false)),
+                nics);
+    }
+
+    List<VmSpec.Nic> nics() {
+        return node.network()
+                .attach(spec.instanceId(), spec.network(), driver.networkDevice(), driver.tapOwner(spec.instanceId()));
+    }
+
+    private List<VmSpec.Nic> openNics() {
+        List<VmSpec.Nic> nics = nics();
+        if (!nics.isEmpty()) {
+            node.network().open(spec.instanceId(), spec.network());
+        }
+        return nics;
+    }
+
+    /** Each volume has its place by its id, so that a machine looks the same at each boot; init trusts UUIDs (RT19). */
+    List<VmSpec.Disk> attachVolumes() throws InterruptedException {
+        if (spec.mounts().stream().anyMatch(mount -> !MountPaths.isAllowed(mount.path()))) {
+            throw new BootException("volume_attach_failed", "path_invalid", null);
+        }
+        List<WorkloadSpec.Mount> mounts = spec.mounts().stream()
+                .sorted(Comparator.comparing(WorkloadSpec.Mount::volumeId))
+                .toList();
+        List<Path> files = node.volumes().attach(spec.instanceId(), mounts);
+        return IntStream.range(0, files.size())
+                .mapToObj(i -> new VmSpec.Disk(files.get(i), mounts.get(i).readOnly(), "volume", true))
+                .toList();
+    }
+
+    /**
+     * What every instance has.
+     *
+     * @param emptyBytes as {@link VmSpec.Disk#emptyBytes}
+     */
+    static List<VmSpec.Disk> disks(Path root, Path scratch, long emptyBytes) {
+        return List.of(
+                new VmSpec.Disk(root, true, "root", false),
+                new VmSpec.Disk(scratch, VmSpec.Format.RAW, false, "scratch", true, emptyBytes));
+    }
+
+    /** All of them, with a scratch that is made here. */
+    List<VmSpec.Disk> disks(RootFilesystem root, List<VmSpec.Disk> volumes) throws InterruptedException {
+        Path scratch = node.scratch().create(spec.instanceId(), spec.resources().scratchBytes());
+        boolean thrownAway = node.scratch().kind() == GuestConfig.Scratch.DISK;
+        List<VmSpec.Disk> disks = new ArrayList<>(
+                disks(root.path(), scratch, thrownAway ? spec.resources().scratchBytes() : 0));
+        disks.addAll(volumes);
+        return disks;
+    }
+
+    VmSpec vmSpec(List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {
+        return vmSpec(new VmSpec.Kernel(bundle()), disks, nics);
+    }
+
+    private VmSpec vmSpec(VmSpec.Boot boot, List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {
+        return new VmSpec(
+                spec.instanceId(),
+                bootId,
+                boot,
+                spec.resources().vcpus(),
+                spec.resources().memoryBytes(),
+                spec.resources().cpuWeight(),
+                disks,
+                nics,
+                labels());
+    }
+
+    /** One for the whole boot, though the default may change meanwhile. */
+    Path bundle() {
+        if (bundle == null) {
+            bundle = node.kernels().bundle(Optional.ofNullable(spec.boot()).map(WorkloadSpec.Boot::kernelBundle));
+        }
+        return bundle;
+    }
+
+    /** Empty until the boot has come to need one. */
+    Optional<Path> chosenBundle() {
+        return Optional.ofNullable(bundle);
+    }
+
+    private Map<String, String> labels() {
+        Map<String, String> labels =
+                new TreeMap<>(Map.of("org", spec.orgId(), "app", spec.appId(), "env", spec.envId()));
+        if (!spec.mounts().isEmpty()) {
+            labels.put(
+                    VOLUMES_LABEL,
+                    spec.mounts().stream().map(WorkloadSpec.Mount::volumeId).collect(Collectors.joining(" ")));
+        }
+        return labels;
+    }
+}

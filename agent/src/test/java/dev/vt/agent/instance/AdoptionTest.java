@@ -1,0 +1,109 @@
+package dev.vt.agent.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vt.agent.testing.Await;
+import dev.vt.agent.testing.Workloads;
+import dev.vt.api.node.NodePlan.DesiredState;
+import dev.vt.runtime.sim.GuestScript;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** What the next agent makes of the instances it finds. */
+class AdoptionTest extends SimulatedInstances {
+    /** RT10, at every phase: same boot id, no second VM. */
+    @Test
+    void anotherAgentAdoptsAndTheBootIdStays() throws Exception {
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        String boot = instances.views().getFirst().bootId();
+        replaceAgent();
+        awaitPhase(Phase.STARTING);
+        timeline.advance(Duration.ofSeconds(2));
+        awaitPhase(Phase.READY);
+        replaceAgent();
+        awaitPhase(Phase.READY);
+        Await.until("channel reopened", this::channelOpen);
+        assertThat(instances.views().getFirst().bootId()).isEqualTo(boot);
+        assertThat(script.count("create", ID)).isEqualTo(1);
+        assertThat(statuses().stream().distinct())
+                .as("nothing new over the restarts")
+                .containsExactly("booting", "ready");
+    }
+
+    /** RT10: an agent that dies while it boots a guest finishes what it began. */
+    @Test
+    void anAgentThatDiesWhileBootingGoesOnWithTheSameGuest() throws Exception {
+        script.guests(id -> GuestScript.healthy().startingAfter(Duration.ofMillis(300)));
+        instances.desire(Workloads.of(ID).running(1));
+        Await.until("configured", this::channelOpen);
+        replaceAgent();
+        awaitPhase(Phase.STARTING);
+        assertThat(script.count("create", ID)).isEqualTo(1);
+    }
+
+    /** RT10. */
+    @Test
+    void aVmThatDiedWithoutAnAgentIsRestartedByPolicy() throws Exception {
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        instances.close();
+        host.crash(ID);
+        instances = newAgent();
+        instances.load();
+        awaitPhase(Phase.BACKOFF);
+        assertThat(newest().status().detail()).isEqualTo("vmm_exited");
+        timeline.advance(Duration.ofSeconds(3));
+        awaitPhase(Phase.STARTING);
+    }
+
+    /** RT11: a reboot of the host is nobody's failed boot. */
+    @Test
+    void afterAHostRebootItBootsAtOnce() throws Exception {
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        instances.close();
+        host.reboot();
+        hostBoot = "host-boot-2";
+        instances = newAgent();
+        instances.load();
+        Await.until("booted again", () -> script.count("create", ID) == 2);
+        awaitPhase(Phase.STARTING);
+        assertThat(newest().status().restartCount()).isLessThanOrEqualTo(1);
+    }
+
+    /** RT10. */
+    @Test
+    void anAgentThatDiesWhileStoppingGoesOnStopping() throws Exception {
+        script.guests(id -> GuestScript.healthy().ignoringStop());
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        instances.desire(Workloads.of(ID).desired(2, DesiredState.STOPPED));
+        awaitPhase(Phase.STOPPING);
+        replaceAgent();
+        awaitPhase(Phase.STOPPING);
+        timeline.advance(Duration.ofSeconds(8));
+        awaitPhase(Phase.STOPPED);
+        assertThat(host.vmCount()).isZero();
+    }
+
+    /** RT9: a file that cannot be read is unknown, not absent; with a plan that names it the VM is kept. */
+    @Test
+    void aTornObjectFileCostsNoVm() throws Exception {
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        String boot = instances.views().getFirst().bootId();
+        instances.close();
+        Path file = directory.resolve("objects/" + ID + ".json");
+        Files.writeString(file, "{\"desired\":{\"insta");
+        instances = newAgent();
+        assertThat(instances.load()).containsExactly(ID);
+        assertThat(host.vmCount()).isEqualTo(1);
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        assertThat(instances.views().getFirst().bootId()).isEqualTo(boot);
+        assertThat(script.count("create", ID)).isEqualTo(1);
+    }
+}

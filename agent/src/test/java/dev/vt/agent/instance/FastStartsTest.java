@@ -1,0 +1,167 @@
+package dev.vt.agent.instance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vt.agent.testing.Await;
+import dev.vt.agent.testing.Workloads;
+import dev.vt.runtime.VmDriver;
+import dev.vt.runtime.VmDriverException.Kind;
+import dev.vt.runtime.VmState;
+import dev.vt.runtime.sim.GuestScript;
+import dev.vt.runtime.sim.SimDriver;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Runtime.md §15: from a snapshot, and in a VM that waits. */
+class FastStartsTest extends SimulatedInstances {
+    /** RT37: what waits becomes the instance, and another waits in its place. */
+    @Test
+    void anInstanceBeginsInAVmThatWaits() throws Exception {
+        beginWithStandbys(2);
+        startFromSnapshot(ID);
+        assertThat(marks(ID)).containsKeys("standby", "hello", "config").doesNotContainKey("restored");
+        assertThat(standbys.counts().taken()).isEqualTo(1);
+        assertThat(script.count("create", ID) + script.count("restore", ID)).isZero();
+        awaitStandbys(2);
+        assertThat(host.vmCount()).isEqualTo(3);
+
+        // The next agent adopts the instance, and ends what still waits.
+        standbyShapes = List.of();
+        replaceAgent();
+        assertThat(new SimDriver(host).adopt()).extracting(VmState::id).containsExactly(ID);
+        Await.until("channel", () -> instances.execChannel(ID).isPresent());
+    }
+
+    /** RT37: a standby VM that has ended, or whose guest does not answer, costs the instance nothing but time. */
+    @Test
+    void aStandbyVmThatIsOfNoUseIsCountedAndNeverShown() throws Exception {
+        beginWithStandbys(1);
+        host.crash(standbyId());
+        Await.until("buried", () -> {
+            timeline.advance(Duration.ofSeconds(10));
+            return standbys.counts().failures() == 1;
+        });
+
+        awaitStandbys(1);
+        script.fail("takeStandby", 1, standbyId(), Kind.TRANSIENT, "standby");
+        startFromSnapshot(OTHER_ID);
+        assertThat(marks(OTHER_ID)).containsKey("restored");
+        assertThat(standbys.counts().failures()).isEqualTo(2);
+        assertThat(statuses()).doesNotContain("failed");
+    }
+
+    /** RT37: their memory is used memory, and an instance that needs it gets it. */
+    @Test
+    void standbyVmsGiveTheirMemoryToAnInstanceThatHasNone() throws Exception {
+        hostMemory = 2L << 30; // 1433 MiB to be given out
+        beginWithStandbys(2);
+        assertThat(standbys.reservedBytes()).isEqualTo(128L << 20);
+        instances.desire(Workloads.of(ID).memory(1400L << 20).running(1));
+        awaitPhase(Phase.STARTING);
+        assertThat(standbys.counts().waiting()).isZero();
+        assertThat(host.vmCount()).isEqualTo(1);
+        assertThat(statuses()).doesNotContain("failed");
+    }
+
+    @Test
+    void standbyVmsEndWhenTheHostIsShortOfMemory() throws Exception {
+        beginWithStandbys(2);
+        freeMemory.set(100L << 20);
+        timeline.advance(Duration.ofMinutes(1));
+        Await.until("given back", () -> standbys.counts().waiting() == 0 && host.vmCount() == 0);
+        freeMemory.set(1L << 40);
+        awaitStandbys(2);
+    }
+
+    /** RT18. */
+    @Test
+    void standbyVmsAreReplacedWhenAnotherKernelIsTheDefault() throws Exception {
+        beginWithStandbys(1);
+        String old = standbyId();
+        kernel = Path.of("newer");
+        Await.until("ended", () -> {
+            timeline.advance(Duration.ofSeconds(10));
+            return new SimDriver(host).list().stream().noneMatch(vm -> vm.id().equals(old));
+        });
+        awaitStandbys(1);
+        startFromSnapshot(ID);
+        assertThat(marks(ID)).containsKey("standby");
+        assertThat(standbys.counts().failures()).isZero();
+    }
+
+    private void beginWithStandbys(int count) throws Exception {
+        standbyShapes = List.of(StandbyShape.parse("memory=64Mi,driver=sim,count=" + count));
+        replaceAgent();
+        awaitStandbys(count);
+    }
+
+    private void awaitStandbys(int count) {
+        Await.until("standby VMs", () -> {
+            timeline.advance(Duration.ofSeconds(10));
+            return standbys.counts().waiting() == count;
+        });
+    }
+
+    private String standbyId() {
+        return new SimDriver(host)
+                .list().stream()
+                        .map(VmState::id)
+                        .filter(id -> id.startsWith(VmDriver.STANDBY_PREFIX))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    /** RT36, RT37: the first boot of a shape is cold and waits for nothing; what follows starts from the snapshot made behind it. */
+    @Test
+    void afterTheFirstColdBootOfAShapeTheNextStartsFromASnapshot() {
+        startFromSnapshot(ID);
+        assertThat(marks(ID)).doesNotContainKey("restored");
+        awaitSnapshot();
+        startFromSnapshot(OTHER_ID);
+        assertThat(marks(OTHER_ID)).containsKeys("restored", "hello", "config");
+        assertThat(snapshots.counts()).isEqualTo(new SnapshotStarts.Counts(1, 1, 0));
+    }
+
+    /** RT37: a restore that fails is a cold boot, counted; the instance shows nothing of it. */
+    @Test
+    void aRestoreThatFailsIsAColdBootAndTheSnapshotIsMadeAnew() {
+        startFromSnapshot(ID);
+        awaitSnapshot();
+        script.fail("restore", 1, OTHER_ID, Kind.TRANSIENT, "snapshot");
+        startFromSnapshot(OTHER_ID);
+        assertThat(marks(OTHER_ID)).doesNotContainKey("restored");
+        assertThat(snapshots.counts()).isEqualTo(new SnapshotStarts.Counts(2, 0, 1));
+        assertThat(statuses()).doesNotContain("failed");
+        awaitSnapshot();
+    }
+
+    @Test
+    void aRestoredGuestThatTakesNoIdentityIsBootedInstead() {
+        startFromSnapshot(ID);
+        awaitSnapshot();
+        script.guests(id -> host.vmCount() == 1 ? GuestScript.healthy().refusingIdentity() : GuestScript.healthy());
+        startFromSnapshot(OTHER_ID);
+        assertThat(marks(OTHER_ID)).doesNotContainKey("restored");
+        assertThat(snapshots.counts().restoreFailures()).isEqualTo(1);
+        assertThat(statuses()).doesNotContain("failed");
+    }
+
+    @Test
+    void whatIsToStartColdMakesNoSnapshot() {
+        instances.desire(Workloads.of(ID).start("cold").running(1));
+        awaitPhase(Phase.STARTING);
+        Await.until("counted", () -> snapshots.counts().cold() == 1);
+        assertThat(host.snapshotCount()).isZero();
+    }
+
+    private void startFromSnapshot(String id) {
+        instances.desire(Workloads.of(id).start("snapshot").running(1));
+        Await.until(id + " started", () -> marks(id).containsKey("started"));
+    }
+
+    private void awaitSnapshot() {
+        Await.until("snapshot made", () -> host.snapshotCount() == 1);
+    }
+}
