@@ -48,6 +48,9 @@ final class BootBench implements AutoCloseable {
     private static final long SCRATCH = 4L << 30;
 
     private static final Duration START = Duration.ofMinutes(3);
+    /** The last of a series runs so long: the start of a workload that dies at once is no start. */
+    private static final Duration STAYS = Duration.ofSeconds(2);
+
     private static final List<String> PHASES =
             List.of("image", "rootfs", "devices", "vmm", "hello", "config", "started");
     private static final String DEVICE = "vtwgbench";
@@ -173,6 +176,10 @@ final class BootBench implements AutoCloseable {
             phases.put("total", before);
             phases.putAll(guestSteps(marks));
             all.add(phases);
+            if (i == starts - 1) {
+                Thread.sleep(STAYS);
+                requireNotEnded(id);
+            }
             end(id);
         }
         return all;
@@ -226,8 +233,18 @@ final class BootBench implements AutoCloseable {
     }
 
     private JsonNode awaitMarks(String id) throws InterruptedException, IOException {
-        await("started", () -> marks(id).has("started"));
+        await("started", () -> {
+            requireNotEnded(id);
+            return marks(id).has("started");
+        });
         return marks(id);
+    }
+
+    private void requireNotEnded(String id) throws IOException {
+        if (Set.of("stopped", "failed").contains(record(id).path("phase").asText())) {
+            throw new IOException(
+                    "the workload has ended by itself, so nothing is measured; does /bin/sleep of the image run?");
+        }
     }
 
     private JsonNode marks(String id) throws IOException {
