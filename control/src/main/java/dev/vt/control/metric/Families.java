@@ -112,6 +112,8 @@ public final class Families {
             counter("vt_backup_bytes", "What good backups read, and added to their stores", "what");
     public static final Family BOOT_PHASE = timer(
             "vt_boot_phase", "Phases of the boot by which an instance was first ready", "driver", "phase", "start");
+    public static final Family VOLUME_ATTACH = timer(
+            "vt_volume_attach", "What a node took to make the volumes of a boot ready, or to refuse them", "result");
     public static final Family BACKUP_STALE_VOLUMES =
             gauge("vt_backup_stale_volumes", "Volumes to be backed up whose last good backup is older than 48 h");
     public static final Family BACKUP_AGE =
@@ -187,6 +189,7 @@ public final class Families {
                 RESTORE_SECONDS,
                 BACKUP_BYTES,
                 BOOT_PHASE,
+                VOLUME_ATTACH,
                 BACKUP_STALE_VOLUMES,
                 BACKUP_AGE,
                 BACKUP_DRILL_AGE,

@@ -6,13 +6,16 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How long the phases of one boot took (runtime.md §14): each from the mark before it to its own.
  *
  * @param start {@code cold}, {@code snapshot} or {@code standby}
+ * @param volumes the part of {@code devices} that went to volumes; null if the boot had none, or did not come so far
  */
-record BootPhases(String start, Map<String, Duration> took) {
+record BootPhases(
+        String start, Map<String, Duration> took, @Nullable Duration volumes) {
     private static final List<String> MARKS =
             List.of("image", "rootfs", "devices", "vmm", "hello", "config", "started", "ready");
 
@@ -33,6 +36,9 @@ record BootPhases(String start, Map<String, Duration> took) {
             before = at;
         }
         String start = marks.has("standby") ? "standby" : marks.has("restored") ? "snapshot" : "cold";
-        return new BootPhases(start, Map.copyOf(took));
+        long volumes =
+                (long) marks.path("volumes").asInt(-1) - marks.path("rootfs").asInt();
+        boolean attached = took.containsKey("rootfs") && volumes >= 0;
+        return new BootPhases(start, Map.copyOf(took), attached ? Duration.ofMillis(volumes) : null);
     }
 }

@@ -64,8 +64,11 @@ public final class StatusReports implements Sources.StatusIntake {
                 word == InstanceStatus.READY ? instances.neverReady(status.getInstanceId()) : Optional.empty();
         return switch (instances.report(nodeId, report)) {
             case APPENDED -> {
-                booted.ifPresent(
-                        instance -> measure(instance, status.getTimingsJson().toByteArray()));
+                if (booted.isPresent()) {
+                    phases(nodeId, status).ifPresent(phases -> measure(booted.get(), phases));
+                } else if (status.getReasonCode().equals("volume_attach_failed")) {
+                    phases(nodeId, status).ifPresent(phases -> measureVolumes(phases, "failed"));
+                }
                 yield Taken.YES;
             }
             case KNOWN -> Taken.YES;
@@ -74,17 +77,28 @@ public final class StatusReports implements Sources.StatusIntake {
         };
     }
 
-    private void measure(Instance instance, byte[] timings) {
-        if (timings.length == 0) {
-            return;
+    private void measure(Instance instance, BootPhases phases) {
+        phases.took()
+                .forEach((phase, took) ->
+                        metrics.time(Families.BOOT_PHASE, took, instance.driver(), phase, phases.start()));
+        measureVolumes(phases, "succeeded");
+    }
+
+    private void measureVolumes(BootPhases phases, String result) {
+        if (phases.volumes() != null) {
+            metrics.time(Families.VOLUME_ATTACH, phases.volumes(), result);
+        }
+    }
+
+    private static Optional<BootPhases> phases(String nodeId, dev.vt.api.proto.InstanceStatus status) {
+        if (status.getTimingsJson().isEmpty()) {
+            return Optional.empty();
         }
         try {
-            BootPhases phases = BootPhases.parse(timings);
-            phases.took()
-                    .forEach((phase, took) ->
-                            metrics.time(Families.BOOT_PHASE, took, instance.driver(), phase, phases.start()));
+            return Optional.of(BootPhases.parse(status.getTimingsJson().toByteArray()));
         } catch (IllegalArgumentException e) {
-            log.warn("timings from a node are not readable node={} instance={}", instance.nodeId(), instance.id(), e);
+            log.warn("timings from a node are not readable node={} instance={}", nodeId, status.getInstanceId(), e);
+            return Optional.empty();
         }
     }
 

@@ -22,6 +22,7 @@ class BootPhasesTest {
             shop.deployed("one", Shop.MANIFEST);
             await("an instance", () -> node.running().size() == 1);
             String id = node.running().getFirst();
+            node.report(id, "booting", "volume_attach_failed");
             for (String status : List.of("ready", "booting", "ready", "booting")) {
                 node.report(id, status);
                 await(
@@ -35,6 +36,9 @@ class BootPhasesTest {
             }
             assertThat(server.operator().get("/metrics").toString())
                     .containsPattern("vt_boot_phase_seconds_sum.*phase=\"rootfs\",start=\"snapshot\"} 0.5")
+                    .contains(
+                            "vt_volume_attach_seconds_sum{result=\"failed\"} 0.125",
+                            "vt_volume_attach_seconds_sum{result=\"succeeded\"} 0.125")
                     .doesNotContain("phase=\"devices\"");
         }
     }

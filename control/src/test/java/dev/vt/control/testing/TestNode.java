@@ -214,7 +214,11 @@ public final class TestNode implements AutoCloseable {
     }
 
     /** Reports a status, once per transition. */
-    public synchronized void report(String instanceId, String status) {
+    public void report(String instanceId, String status) {
+        report(instanceId, status, "");
+    }
+
+    public synchronized void report(String instanceId, String status, String reason) {
         if (status.equals(reported.put(instanceId, status))) {
             return;
         }
@@ -223,8 +227,10 @@ public final class TestNode implements AutoCloseable {
                         .setSequence(++sequence)
                         .setInstanceId(instanceId)
                         .setStatus(status)
+                        .setReasonCode(reason)
                         .setBootId("boot_1")
-                        .setTimingsJson(ByteString.copyFromUtf8("{\"image\":250,\"rootfs\":750,\"restored\":900}"))
+                        .setTimingsJson(ByteString.copyFromUtf8(
+                                "{\"image\":250,\"rootfs\":750,\"volumes\":875,\"restored\":900}"))
                         .setReportedAt(Instant.now().toString()))
                 .build());
     }
