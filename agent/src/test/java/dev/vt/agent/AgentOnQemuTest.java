@@ -13,6 +13,7 @@ import dev.vt.api.proto.InstanceStatus;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.kernel.Digests;
 import dev.vt.runtime.host.HostCommand;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +120,9 @@ class AgentOnQemuTest extends AgentOnVms {
         // QEMU refuses it when the instance has the snapshot's disk already.
         Path state = Path.of(description.toString().replace(".json", ".state"));
         byte[] stream = Files.readAllBytes(state);
+        assertThat(emptyPages(stream))
+                .as("of this QEMU's stream, too, they are left out")
+                .isLessThan(1000);
         String hash = Digests.sha256Hex(stream);
         stream[0]++;
         Files.write(state, stream);
@@ -131,6 +136,16 @@ class AgentOnQemuTest extends AgentOnVms {
                 "forgotten",
                 BOOT,
                 () -> list(directory.resolve("data/objects/instance")).isEmpty());
+    }
+
+    /** Records of a migration stream that say that a page is zero, where the next says so of the next page. Those of the firmware stay. */
+    private static long emptyPages(byte[] stream) {
+        ByteBuffer bytes = ByteBuffer.wrap(stream);
+        int record = Long.BYTES + 1;
+        return IntStream.range(0, stream.length - 2 * record)
+                .filter(at ->
+                        bytes.getLong(at) % 4096 == 0x22 && bytes.getLong(at + record) == bytes.getLong(at) + 4096)
+                .count();
     }
 
     private Workloads fromSnapshot(int number) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.vt.agent.network.HostNetwork;
 import dev.vt.agent.network.TapNetwork;
 import dev.vt.agent.testing.AgentProcess;
 import dev.vt.agent.testing.Await;
@@ -30,7 +29,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,26 +79,9 @@ abstract class AgentOnVms {
 
     @AfterEach
     void stop() throws Exception {
-        agent.close();
-        if (Boolean.getBoolean("vt.printAgentLog")) {
-            System.out.println(agent.log());
-        }
+        agent.remove();
         images.close();
         server.close();
-        HostNetwork.release(NODE, Workloads.NODE_ADDRESS, AgentProcess.DEVICE, runDir);
-        for (Path vm : list(runDir.resolve(directoryOfVms()))) {
-            // Only after a failed test: its VM must not outlive it.
-            Path process = vm.resolve("process");
-            if (Files.exists(process)) {
-                ProcessHandle.of(Long.parseLong(Files.readString(process).split(" ")[0]))
-                        .ifPresent(ProcessHandle::destroyForcibly);
-            }
-        }
-        try (Stream<Path> paths = Files.walk(runDir)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 
     @Test

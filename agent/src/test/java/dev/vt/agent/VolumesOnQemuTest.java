@@ -3,7 +3,6 @@ package dev.vt.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.vt.agent.network.HostNetwork;
 import dev.vt.agent.testing.AgentProcess;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.FakeServer;
@@ -29,7 +28,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -77,26 +75,9 @@ class VolumesOnQemuTest {
 
     @AfterEach
     void stop() throws Exception {
-        agent.close();
-        if (Boolean.getBoolean("vt.printAgentLog")) {
-            System.out.println(agent.log());
-        }
+        agent.remove();
         images.close();
         server.close();
-        HostNetwork.release(NODE, Workloads.NODE_ADDRESS, AgentProcess.DEVICE, runDir);
-        for (Path vm : list(runDir.resolve("vm"))) {
-            // Only after a failed test: its VM must not outlive it.
-            Path process = vm.resolve("process");
-            if (Files.exists(process)) {
-                ProcessHandle.of(Long.parseLong(Files.readString(process).split(" ")[0]))
-                        .ifPresent(ProcessHandle::destroyForcibly);
-            }
-        }
-        try (Stream<Path> paths = Files.walk(runDir)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 
     /** The life of a volume: made, written, detached, attached to the next instance, grown, freed. */
@@ -393,7 +374,8 @@ class VolumesOnQemuTest {
                 () -> server.statuses.stream()
                         .anyMatch(status -> status.getInstanceId().equals(of.id())
                                 && status.getReasonCode().equals("volume_attach_failed")
-                                && status.getDetail().equals(detail)));
+                                && status.getDetail().equals(detail)
+                                && status.getTimingsJson().toStringUtf8().contains("\"volumes\"")));
     }
 
     private Path device(String volumeId) {

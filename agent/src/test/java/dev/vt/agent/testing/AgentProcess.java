@@ -3,6 +3,8 @@ package dev.vt.agent.testing;
 import dev.vt.agent.actor.Timeline;
 import dev.vt.agent.instance.StandbyShape;
 import dev.vt.agent.link.NodeIdentity;
+import dev.vt.agent.network.HostNetwork;
+import dev.vt.agent.network.TapNetwork;
 import dev.vt.agent.node.Agent;
 import dev.vt.agent.node.AgentOptions;
 import dev.vt.agent.node.NodeDrivers;
@@ -14,6 +16,8 @@ import dev.vt.images.rootfs.CacheLimits;
 import dev.vt.images.rootfs.LocalImageCache;
 import dev.vt.images.rootfs.SquashfsBuilder;
 import dev.vt.images.rootfs.SquashfsOptions;
+import dev.vt.runtime.VmDrivers;
+import dev.vt.runtime.host.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,6 +27,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -40,6 +45,8 @@ public final class AgentProcess implements AutoCloseable {
 
     private final Path savedSelfTest;
     private final List<String> command;
+    private final String[] arguments;
+    private final String nodeId;
     private final Path output;
     private Process process;
 
@@ -51,6 +58,10 @@ public final class AgentProcess implements AutoCloseable {
     public AgentProcess(Path dataDir, Path runDir, ServerAddress server, Path bundle, String nodeId, String driver) {
         this.output = dataDir.resolveSibling("agent.log");
         this.savedSelfTest = dataDir.resolve("vm/self-test.json");
+        this.nodeId = nodeId;
+        this.arguments = new String[] {
+            dataDir.toString(), runDir.toString(), server.toString(), bundle.toString(), nodeId, driver, DEVICE
+        };
         this.command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -59,14 +70,7 @@ public final class AgentProcess implements AutoCloseable {
                 "-Dvt.logLevel=INFO",
                 "-cp",
                 System.getProperty("java.class.path"),
-                AgentProcess.class.getName(),
-                dataDir.toString(),
-                runDir.toString(),
-                server.toString(),
-                bundle.toString(),
-                nodeId,
-                driver,
-                DEVICE);
+                AgentProcess.class.getName());
     }
 
     /** @param standbys as {@code --standby} takes them */
@@ -77,8 +81,9 @@ public final class AgentProcess implements AutoCloseable {
                 Files.write(savedSelfTest, selfTest);
             }
         }
-        process = new ProcessBuilder(
-                        Stream.concat(command.stream(), Stream.of(standbys)).toList())
+        process = new ProcessBuilder(Stream.of(command, List.of(arguments), List.of(standbys))
+                        .flatMap(List::stream)
+                        .toList())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()))
                 .start();
@@ -125,6 +130,22 @@ public final class AgentProcess implements AutoCloseable {
         removeGroups();
     }
 
+    /** Ends it, and takes the node off the host with all that a test which failed has left. */
+    public void remove() throws IOException, InterruptedException {
+        close();
+        if (Boolean.getBoolean("vt.printAgentLog")) {
+            System.out.println(log());
+        }
+        AgentOptions options = options(arguments);
+        try (VmDrivers drivers = NodeDrivers.open(options)) {
+            drivers.adopt().forEach(vm -> drivers.of(vm.id(), Optional.empty()).destroy(vm.id()));
+        }
+        new TapNetwork(nodeId, () -> false).retainOnly(Set.of());
+        HostNetwork.release(nodeId, Workloads.NODE_ADDRESS, DEVICE, options.runDir());
+        removeGroups();
+        FileTrees.delete(options.runDir());
+    }
+
     /** Those of VMs go with them; what held them is this JVM's own. */
     private static void removeGroups() {
         for (String hierarchy : List.of("memory", "cpu", "blkio", "pids", "systemd", ".")) {
@@ -145,13 +166,12 @@ public final class AgentProcess implements AutoCloseable {
         }
     }
 
-    public static void main(String[] args) throws Exception {
+    private static AgentOptions options(String[] args) {
         Path dataDir = Path.of(args[0]);
         Path runDir = Path.of(args[1]);
         ServerAddress server = ServerAddress.parse(args[2]);
         Path bundle = Path.of(args[3]);
-        Files.createDirectories(dataDir.resolve("images"));
-        AgentOptions options = new AgentOptions(
+        return new AgentOptions(
                 dataDir,
                 runDir,
                 List.of(server),
@@ -163,6 +183,12 @@ public final class AgentProcess implements AutoCloseable {
                 args[6],
                 AgentOptions.defaultPools(dataDir),
                 Stream.of(args).skip(7).map(StandbyShape::parse).toList());
+    }
+
+    public static void main(String[] args) throws Exception {
+        AgentOptions options = options(args);
+        Path dataDir = options.dataDir();
+        Files.createDirectories(dataDir.resolve("images"));
         LocalImageCache images = new LocalImageCache(
                 dataDir.resolve("images"),
                 new RegistryClient(RegistryOptions.withPlainHttp(Set.of())),
