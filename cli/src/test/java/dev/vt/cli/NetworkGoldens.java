@@ -1,0 +1,198 @@
+package dev.vt.cli;
+
+import static dev.vt.cli.Things.ROUTE;
+import static dev.vt.cli.Things.VM;
+import static dev.vt.cli.Things.change;
+import static dev.vt.cli.Things.mutation;
+import static dev.vt.cli.Things.page;
+import static dev.vt.cli.Things.problem;
+
+import java.util.function.Consumer;
+
+/** Networks, openings and routes. */
+final class NetworkGoldens extends GoldenCases {
+    @Override
+    void define() {
+        networks();
+        openings();
+        routes();
+    }
+
+    private void networks() {
+        String item = "/v1/networks/" + Things.NETWORK;
+        String member = "{\"vm_id\":\"" + VM + "\",\"ipv6\":\"fd55::1\",\"ipv4\":\"10.9.0.1\"}";
+        Consumer<StubApi> one = api -> api.on("GET /v1/networks", page(Things.network(member)))
+                .on("GET " + item, Things.network(member))
+                .on("GET /v1/vms", page(Things.vm("stopped")));
+        both("networks-list", "networks list", one);
+        both("networks-describe", "networks describe lan --events 0", one);
+        both(
+                "networks-create",
+                "networks create lan --cidr4 10.9.0.0/24",
+                api -> api.on(
+                        "POST /v1/networks",
+                        201,
+                        mutation(
+                                "networks.create",
+                                "applied",
+                                Things.network(""),
+                                new String[] {change("create", "network", "lan", "", false)},
+                                "network=" + Things.NETWORK)));
+        both(
+                "networks-update",
+                "networks update lan --name wan --span node --mtu 9000",
+                one.andThen(api -> changed(
+                        api, "PATCH " + item, "networks.update", Things.network(""), "network=" + Things.NETWORK)));
+        both("networks-update-of-nothing", "networks update lan", one);
+        both(
+                "networks-join",
+                "networks join lan db --ipv4 10.9.0.1",
+                one.andThen(api -> changed(
+                        api,
+                        "POST " + item + "/vms",
+                        "networks.join",
+                        Things.network(member),
+                        "network=" + Things.NETWORK)));
+        both(
+                "networks-leave",
+                "networks leave lan db",
+                one.andThen(api -> changed(
+                        api,
+                        "DELETE " + item + "/vms/" + VM,
+                        "networks.leave",
+                        Things.network(""),
+                        "network=" + Things.NETWORK)));
+        both(
+                "networks-delete-used",
+                "networks delete lan --yes",
+                one.andThen(api -> api.on(
+                        "DELETE " + item,
+                        409,
+                        problem(409, "network_in_use", "VMs are in the network: 1", "vt networks leave lan VM"))));
+    }
+
+    private void openings() {
+        Consumer<StubApi> one = api -> api.on("GET " + E + "/network-policies", page(Things.networkPolicy()))
+                .on("GET " + O + "/network-policies/" + Things.POLICY, Things.networkPolicy());
+        both("network-policies-list", "network-policies list", one);
+        both(
+                "network-policies-list-empty",
+                "network-policies list",
+                api -> api.on("GET " + E + "/network-policies", page()));
+        both(
+                "network-policies-create",
+                "network-policies create --from prod --port 5432",
+                api -> api.on(
+                        "POST " + E + "/network-policies",
+                        201,
+                        mutation(
+                                "network_policies.create",
+                                "applied",
+                                Things.networkPolicy(),
+                                new String[] {change("create", "network_policy", "prod -> prod:5432", "created", false)
+                                },
+                                "network_policy=" + Things.POLICY)));
+        both(
+                "network-policies-delete",
+                "network-policies delete " + Things.POLICY + " --yes",
+                one.andThen(api -> api.on(
+                        "DELETE " + O + "/network-policies/" + Things.POLICY,
+                        mutation(
+                                "network_policies.delete",
+                                "applied",
+                                "null",
+                                NONE,
+                                "network_policy=" + Things.POLICY))));
+        String rule = "{\"cidr\":\"2001:db8::/32\",\"port\":443}";
+        both(
+                "egress-show",
+                "egress show",
+                api -> api.on("GET " + E + "/egress", Things.egress("list", rule, "{\"mode\":\"none\",\"rules\":[]}")));
+        both(
+                "egress-set",
+                "egress set list --allow [2001:db8::/32]:443",
+                api -> api.on(
+                        "PUT " + E + "/egress",
+                        mutation(
+                                "egress.set",
+                                "applied",
+                                Things.egress("list", rule, "{\"mode\":\"list\",\"rules\":[" + rule + "]}"),
+                                NONE,
+                                "env=" + Things.ENV)));
+        text("egress-set-misuse", "egress set list --allow 2001:db8::1");
+        both("ipv4-status", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Things.ipv4(true)));
+        text("ipv4-status-off", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Things.ipv4(false)));
+        both(
+                "ipv4-enable",
+                "ipv4 enable",
+                api -> api.on(
+                        "PUT " + E + "/ipv4",
+                        mutation("ipv4.enable", "applied", Things.ipv4(true), NONE, "env=" + Things.ENV)));
+        both(
+                "ipv4-enable-exhausted",
+                "ipv4 enable",
+                api -> api.on(
+                        "PUT " + E + "/ipv4",
+                        409,
+                        problem(
+                                409,
+                                "ipv4_pool_exhausted",
+                                "every IPv4 address of the pool is taken or cools down",
+                                "an operator adds some to network.ipv4_pool")));
+        both(
+                "ipv4-disable",
+                "ipv4 disable --yes",
+                api -> api.on(
+                        "DELETE " + E + "/ipv4",
+                        mutation("ipv4.disable", "applied", Things.ipv4(false), NONE, "env=" + Things.ENV)));
+    }
+
+    private void routes() {
+        Consumer<StubApi> one = api -> api.on("GET " + E + "/routes", page(Things.route()))
+                .on("GET " + O + "/routes/" + ROUTE, Things.route());
+        both("routes-list", "routes list", one);
+        both("routes-list-empty", "routes list", api -> api.on("GET " + E + "/routes", page()));
+        both("routes-describe", "routes describe shop.example.com", one);
+        text("routes-describe-other-spelling", "routes describe Shop.EXAMPLE.com.:443", one);
+        both("routes-describe-missing", "routes describe nosuch.example.com", one);
+        String create = "routes create --hostname shop.example.com --process web --target-port 8443";
+        both(
+                "routes-create",
+                create,
+                api -> api.on(
+                        "POST " + E + "/routes",
+                        201,
+                        mutation(
+                                "routes.create",
+                                "applied",
+                                Things.route(),
+                                new String[] {change("create", "route", "shop.example.com:443 -> web:8443", "", false)},
+                                "route=" + ROUTE)));
+        both(
+                "routes-create-taken",
+                create,
+                api -> api.on(
+                        "POST " + E + "/routes",
+                        409,
+                        problem(
+                                409,
+                                "hostname_taken",
+                                "hostname shop.example.com is already in use",
+                                "choose another name, or delete the route that holds it")));
+        both("routes-create-misuse", "routes create --hostname shop.example.com");
+        both(
+                "routes-update",
+                "routes update shop.example.com --process api --target-port https --proxy-protocol v2"
+                        + " --backend-expects-proxy --max-connections 100 --terminate-on-delete true",
+                one.andThen(api -> changed(
+                        api, "PATCH " + O + "/routes/" + ROUTE, "routes.update", Things.route(), "route=" + ROUTE)));
+        both("routes-update-nothing", "routes update shop.example.com", one);
+        both(
+                "routes-delete",
+                "routes delete shop.example.com --yes",
+                one.andThen(api -> api.on(
+                        "DELETE " + O + "/routes/" + ROUTE,
+                        mutation("routes.delete", "applied", "null", NONE, "route=" + ROUTE))));
+        both("routes-delete-unconfirmed", "routes delete shop.example.com", one);
+    }
+}

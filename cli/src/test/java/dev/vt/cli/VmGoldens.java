@@ -1,0 +1,196 @@
+package dev.vt.cli;
+
+import static dev.vt.cli.Things.OPERATION;
+import static dev.vt.cli.Things.SNAPSHOT;
+import static dev.vt.cli.Things.TEMPLATE;
+import static dev.vt.cli.Things.VM;
+import static dev.vt.cli.Things.change;
+import static dev.vt.cli.Things.mutation;
+import static dev.vt.cli.Things.page;
+import static dev.vt.cli.Things.problem;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+/** VMs that people own. */
+final class VmGoldens extends GoldenCases {
+    @Override
+    void define() {
+        vms();
+    }
+
+    private void vms() {
+        String item = "/v1/vms/" + VM;
+        String running = Things.vm("running");
+        String stopped = Things.vm("stopped");
+        Consumer<StubApi> one = api -> api.on("GET /v1/vms", page(running)).on("GET " + item, running);
+        both("vms-list", "vms list", one);
+        both("vms-list-empty", "vms list", api -> api.on("GET /v1/vms", page()));
+        both("vms-describe", "vms describe db --events 0", one);
+        both("vms-describe-missing", "vms describe nosuch", one);
+        String refused = Things.vm("error")
+                .replace(
+                        "\"reason_code\":null,\"detail\":null",
+                        "\"reason_code\":\"disk_refused\",\"detail\":\"the image has no disk\"");
+        Consumer<StubApi> failed = api -> api.on("GET /v1/vms", page(refused))
+                .on(
+                        "GET /v1/cluster/events",
+                        Things.events(Things.event(
+                                3,
+                                "vm.status_changed",
+                                VM,
+                                "{\"status\":\"error\",\"reason_code\":\"disk_refused\"}")));
+        text("vms-describe-refused", "vms describe db", failed);
+        text("wait-vm-refused", "wait vm db", failed);
+        both(
+                "vms-create",
+                "vms create db --image registry.example.com/db:17 --cpu 2 --memory 2Gi --disk 20Gi --label team=shop"
+                        + " --start",
+                api -> api.on(
+                        "POST /v1/vms",
+                        201,
+                        mutation(
+                                "vms.create",
+                                "applied",
+                                Things.vm("scheduling"),
+                                new String[] {change("create", "vm", "db", "", false)},
+                                "vm=" + VM)));
+        both("vms-create-misuse", "vms create db --image registry.example.com/db:17 --memory 2GB");
+        both(
+                "vms-update",
+                "vms update db --memory 4Gi --protect",
+                one.andThen(api -> changed(api, "PATCH " + item, "vms.update", stopped, "vm=" + VM)));
+        both("vms-update-nothing", "vms update db", one);
+        both(
+                "vms-stop",
+                "vms stop db --grace 5s",
+                one.andThen(api -> changed(api, "POST " + item + "/stop", "vms.stop", running, "vm=" + VM)));
+        both(
+                "vms-pause-stopped",
+                "vms pause db",
+                one.andThen(api -> api.on(
+                        "POST " + item + "/pause",
+                        409,
+                        problem(
+                                409,
+                                "vm_state",
+                                "a VM that is stopped cannot pause; it can: start, update, delete",
+                                ""))));
+        for (String action : List.of("start", "reboot", "resume")) {
+            both(
+                    "vms-" + action,
+                    "vms " + action + " db",
+                    one.andThen(
+                            api -> changed(api, "POST " + item + "/" + action, "vms." + action, running, "vm=" + VM)));
+        }
+        both(
+                "vms-delete",
+                "vms delete db --force --yes",
+                one.andThen(api -> changed(api, "DELETE " + item, "vms.delete", "null", "vm=" + VM)));
+        both("vms-delete-unconfirmed", "vms delete db", one);
+        both(
+                "vms-logs",
+                "vms logs db --limit 5",
+                one.andThen(api -> api.on(
+                        "GET " + item + "/logs",
+                        page(
+                                "{\"type\":\"log\",\"ts\":\"2030-01-02T03:04:05Z\",\"process_type\":\"db\",\"instance_id\":\""
+                                        + VM + "\",\"stream\":\"stdout\",\"line\":\"ready\"}"))));
+        both("wait-vm", "wait vm db", one);
+        disks(item, one);
+    }
+
+    private void disks(String item, Consumer<StubApi> vm) {
+        String operation = "operation=" + OPERATION;
+        Consumer<StubApi> one = vm.andThen(api -> api.on("GET " + item + "/snapshots", page(Things.vmSnapshot()))
+                .on("GET /v1/templates", page(Things.template()))
+                .on("GET /v1/templates/" + TEMPLATE, Things.template())
+                .on("GET /v1/operations", page(Things.operation("running")))
+                .on("GET /v1/operations/" + OPERATION, Things.operation("succeeded")));
+        both("vms-snapshots", "vms snapshots db", one);
+        both(
+                "vms-snapshot",
+                "vms snapshot db --note before-18",
+                one.andThen(api -> changed(
+                        api,
+                        "POST " + item + "/snapshots",
+                        "vm_snapshots.create",
+                        Things.vmSnapshot(),
+                        "vm=" + VM,
+                        "snapshot=" + SNAPSHOT,
+                        operation)));
+        both(
+                "vms-snapshot-busy",
+                "vms snapshot db",
+                one.andThen(api -> api.on(
+                        "POST " + item + "/snapshots",
+                        409,
+                        problem(
+                                409,
+                                "vm_busy",
+                                "the VM is busy with " + OPERATION + " (clone)",
+                                "wait for it: vt wait operation " + OPERATION))));
+        both(
+                "vms-delete-snapshot",
+                "vms delete-snapshot db " + SNAPSHOT + " --yes",
+                one.andThen(api -> changed(
+                        api, "DELETE " + item + "/snapshots/" + SNAPSHOT, "vm_snapshots.delete", "null", "vm=" + VM)));
+        both(
+                "vms-revert",
+                "vms revert db --yes",
+                one.andThen(api -> changed(
+                        api, "POST " + item + "/revert", "vms.revert", Things.vm("stopped"), "vm=" + VM, operation)));
+        both(
+                "vms-clone",
+                "vms clone db db2 --start",
+                one.andThen(api -> changed(
+                        api, "POST " + item + "/clone", "vms.clone", Things.vm("creating"), "vm=" + VM, operation)));
+        both(
+                "vms-migrate",
+                "vms migrate db --to n1",
+                one.andThen(api -> changed(
+                        api.on("GET /v1/nodes", page(Things.node("active"))),
+                        "POST " + item + "/migrate",
+                        "vms.migrate",
+                        Things.vm("stopped"),
+                        "vm=" + VM,
+                        operation)));
+        both("templates-list", "templates list", one);
+        both(
+                "templates-create",
+                "templates create golden --from db",
+                one.andThen(api -> changed(
+                        api,
+                        "POST /v1/templates",
+                        "templates.create",
+                        Things.template(),
+                        "template=" + TEMPLATE,
+                        operation)));
+        both(
+                "templates-update",
+                "templates update golden --protect",
+                one.andThen(api -> changed(
+                        api,
+                        "PATCH /v1/templates/" + TEMPLATE,
+                        "templates.update",
+                        Things.template(),
+                        "template=" + TEMPLATE)));
+        both(
+                "vms-create-of-a-template",
+                "vms create web --template golden --memory 1Gi",
+                one.andThen(api ->
+                        changed(api, "POST /v1/vms", "vms.create", Things.vm("creating"), "vm=" + VM, operation)));
+        both("vms-create-of-nothing", "vms create web", one);
+        both("operations-list", "operations list", one);
+        both(
+                "operations-cancel",
+                "operations cancel " + OPERATION,
+                one.andThen(api -> changed(
+                        api,
+                        "POST /v1/operations/" + OPERATION + "/cancel",
+                        "operations.cancel",
+                        Things.operation("failed"),
+                        operation)));
+        both("wait-operation", "wait operation " + OPERATION, one);
+    }
+}
