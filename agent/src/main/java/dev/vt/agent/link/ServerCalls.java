@@ -18,6 +18,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,6 +30,11 @@ import org.slf4j.LoggerFactory;
 public final class ServerCalls implements SecretVersions.Source, CachedImages.Credentials, VolumeServices.Credentials {
     private static final Logger log = LoggerFactory.getLogger(ServerCalls.class);
     private static final int TIMEOUT_S = 10;
+    private static final String UNREACHABLE = "servers_unreachable";
+    /** Longer than a server's host takes to restart. */
+    private static final Duration JOB_PATIENCE = Duration.ofMinutes(5);
+
+    private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
 
     private final List<NodePlaneBlockingV2Stub> planes = new CopyOnWriteArrayList<>();
 
@@ -42,7 +48,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
                 .setInstanceId(instanceId)
                 .setVersionId(versionId)
                 .build();
-        String detail = "servers_unreachable";
+        String detail = UNREACHABLE;
         for (NodePlaneBlockingV2Stub plane : planes) {
             try {
                 return plane.withDeadlineAfter(TIMEOUT_S, TimeUnit.SECONDS)
@@ -93,23 +99,39 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
     }
 
     @Override
-    public Optional<Repository> forJob(String jobId, String path) {
+    public Optional<Repository> forJob(String jobId, String path) throws InterruptedException {
+        long deadline = System.nanoTime() + JOB_PATIENCE.toNanos();
+        JobKey key = jobKey(jobId, path);
+        while (key.askAgain() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(ASK_AGAIN);
+            key = jobKey(jobId, path);
+        }
+        return key.repository();
+    }
+
+    /** @param askAgain none gave it, and one that was not reached may */
+    private record JobKey(Optional<Repository> repository, boolean askAgain) {}
+
+    private JobKey jobKey(String jobId, String path) {
         JobCredentialsRequest request =
                 JobCredentialsRequest.newBuilder().setJobId(jobId).build();
-        for (NodePlaneBlockingV2Stub plane : planes) {
+        List<NodePlaneBlockingV2Stub> known = List.copyOf(planes);
+        boolean askAgain = known.isEmpty(); // a job of the saved plan begins before any server is dialled
+        for (NodePlaneBlockingV2Stub plane : known) {
             try {
                 JobCredentialsResponse answer =
                         plane.withDeadlineAfter(TIMEOUT_S, TimeUnit.SECONDS).jobCredentials(request);
                 BackupStore store =
                         StateFiles.LENIENT.readValue(answer.getStoreJson().toByteArray(), BackupStore.class);
-                return Optional.of(new Repository(
-                        store, path, answer.getRepositoryPassword().toByteArray()));
+                byte[] password = answer.getRepositoryPassword().toByteArray();
+                return new JobKey(Optional.of(new Repository(store, path, password)), false);
             } catch (StatusException e) {
                 log.warn(
                         "no credentials for job={} status={} detail={}",
                         jobId,
                         e.getStatus().getCode(),
                         e.getStatus().getDescription());
+                askAgain |= detail(e.getStatus()).equals(UNREACHABLE);
             } catch (IOException | IllegalArgumentException e) {
                 // Neither the answer nor its cause is shown: a credential is in it.
                 log.error(
@@ -118,7 +140,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
                         e.getClass().getSimpleName());
             }
         }
-        return Optional.empty();
+        return new JobKey(Optional.empty(), askAgain);
     }
 
     private static String detail(Status status) {
@@ -127,8 +149,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
             return "master_key_unavailable";
         }
         return switch (status.getCode()) {
-            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, UNKNOWN, RESOURCE_EXHAUSTED, ABORTED ->
-                "servers_unreachable";
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, UNKNOWN, RESOURCE_EXHAUSTED, ABORTED -> UNREACHABLE;
             default -> "decrypt_failed";
         };
     }

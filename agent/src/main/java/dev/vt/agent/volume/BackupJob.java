@@ -34,7 +34,7 @@ final class BackupJob implements JobThread.Body {
     }
 
     @Override
-    public JobEnd run(Cancellation cancellation) {
+    public JobEnd run(Cancellation cancellation) throws InterruptedException {
         String snapshotId = job.snapshotId();
         Optional<Path> snapshot = snapshotId == null ? Optional.empty() : pool.snapshot(job.volumeId(), snapshotId);
         if (snapshot.isEmpty()) {
@@ -75,7 +75,7 @@ final class BackupJob implements JobThread.Body {
         }
     }
 
-    static Optional<Repository> repository(VolumeServices node, VolumeJob job) {
+    static Optional<Repository> repository(VolumeServices node, VolumeJob job) throws InterruptedException {
         String path = job.repository();
         return path == null ? Optional.empty() : node.credentials().forJob(job.jobId(), path);
     }

@@ -30,12 +30,12 @@ public record VolumeServices(
     @FunctionalInterface
     public interface Credentials {
         /**
-         * Asks the servers.
+         * Asks the servers, and waits some minutes for those that are not reached.
          *
          * @param path of the repository within the store
          * @return empty if none of them gives it
          */
-        Optional<Repository> forJob(String jobId, String path);
+        Optional<Repository> forJob(String jobId, String path) throws InterruptedException;
     }
 
     /** Takes statuses to servers; resends until one acknowledged. */

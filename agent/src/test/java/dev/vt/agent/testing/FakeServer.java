@@ -46,6 +46,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** A node plane in memory, on a free loopback port without TLS: remembers what agents say, says what tests want. */
@@ -62,6 +63,8 @@ public final class FakeServer implements AutoCloseable {
     public final List<JobStatus> jobs = new CopyOnWriteArrayList<>();
     /** Key and store of any job; none: unavailable. */
     public volatile JobCredentialsResponse jobCredentials;
+    /** So many of the next requests for them meet a server that is not there. */
+    public final AtomicInteger jobCredentialsLost = new AtomicInteger();
 
     public final List<PlanResult> planResults = new CopyOnWriteArrayList<>();
     public final Map<String, byte[]> secrets = new ConcurrentHashMap<>();
@@ -415,6 +418,10 @@ public final class FakeServer implements AutoCloseable {
 
         @Override
         public void jobCredentials(JobCredentialsRequest request, StreamObserver<JobCredentialsResponse> out) {
+            if (jobCredentialsLost.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+                out.onError(Status.UNAVAILABLE.asRuntimeException());
+                return;
+            }
             JobCredentialsResponse answer = jobCredentials;
             if (answer == null) {
                 out.onError(Status.FAILED_PRECONDITION.asRuntimeException());

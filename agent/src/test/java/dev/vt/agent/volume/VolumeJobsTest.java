@@ -156,6 +156,19 @@ class VolumeJobsTest {
     }
 
     @Test
+    void aJobWaitsForAServerThatRestartsButNotBeyondItsOwnTime() throws Exception {
+        node.start();
+        makeVolume();
+        run(snapshot("snap_1"));
+        server.jobCredentialsLost.set(2);
+        assertThat(run(List.of("snap_1"), backup("bak_1", "snap_1")).getReasonCode())
+                .isEmpty();
+        server.jobCredentialsLost.set(Integer.MAX_VALUE);
+        VolumeJob hasty = new VolumeJob("bak_2", Kind.BACKUP, A, "snap_1", REPOSITORY, null, null, 1);
+        assertThat(run(List.of("snap_1"), hasty).getReasonCode()).isEqualTo("timeout");
+    }
+
+    @Test
     void whatAJobNeedsAndIsNotThereIsItsReason() throws Exception {
         node.start();
         makeVolume();
