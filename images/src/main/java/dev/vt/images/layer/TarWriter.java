@@ -20,6 +20,8 @@ public final class TarWriter implements Closeable {
     private static final long MAX_OCTAL_SIZE = 077777777777L;
 
     private final OutputStream out;
+    /** One for all files: {@code transferTo} makes one for each, as much garbage as the image is large. */
+    private final byte[] buffer = new byte[1 << 16];
 
     public TarWriter(OutputStream out) {
         this.out = out;
@@ -45,7 +47,11 @@ public final class TarWriter implements Closeable {
                 entry.mtime(),
                 size);
         if (content != null) {
-            long copied = content.transferTo(out);
+            long copied = 0;
+            for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
+                out.write(buffer, 0, n);
+                copied += n;
+            }
             if (copied != size) {
                 throw new IOException("content has " + copied + " bytes, not " + size);
             }
