@@ -24,6 +24,8 @@ import org.slf4j.LoggerFactory;
 public final class Cgroups {
     private static final Logger log = LoggerFactory.getLogger(Cgroups.class);
     private static final List<String> V1 = List.of("memory", "cpu", "pids", "blkio", "systemd");
+    /** Of all VMs together, where the host's services have 100: four fifths of the processors when both want all (ADR 167). */
+    private static final int ALL_VMS_WEIGHT = 400;
 
     /** Hierarchy name ({@code v2}, or a v1 controller) to the directory that holds our groups. */
     private final Map<String, Path> parents;
@@ -84,6 +86,7 @@ public final class Cgroups {
                     enableControllers(mount);
                     enableControllers(directory);
                 }
+                write(directory, cpuShare(name, ALL_VMS_WEIGHT));
                 usable.put(name, directory);
             } catch (IOException e) {
                 log.warn(
@@ -142,6 +145,14 @@ public final class Cgroups {
         }
     }
 
+    private static Map<String, String> cpuShare(String hierarchy, int weight) {
+        return switch (hierarchy) {
+            case "v2" -> Map.of("cpu.weight", Integer.toString(weight));
+            case "cpu" -> Map.of("cpu.shares", Integer.toString(Math.max(2, weight * 1024 / 100)));
+            default -> Map.of();
+        };
+    }
+
     /** The file depends on the disk's scheduler: iocost has the first, BFQ the others with at most 1000. */
     static Map<String, String> diskShare(String hierarchy, int weight) {
         String bfq = Integer.toString(Math.min(weight, 1000));
@@ -154,20 +165,18 @@ public final class Cgroups {
 
     /** The files and values of one hierarchy, as in the table of runtime.md §13. */
     static Map<String, String> values(String hierarchy, Limits limits) {
-        Map<String, String> values = new LinkedHashMap<>();
+        Map<String, String> values = new LinkedHashMap<>(cpuShare(hierarchy, limits.weight()));
         switch (hierarchy) {
             case "v2" -> {
                 values.put("memory.max", Long.toString(limits.memoryBytes()));
                 values.put("memory.swap.max", "0");
                 values.put("memory.oom.group", "1");
-                values.put("cpu.weight", Integer.toString(limits.weight()));
                 values.put("pids.max", Integer.toString(limits.pids()));
             }
             case "memory" -> {
                 values.put("memory.limit_in_bytes", Long.toString(limits.memoryBytes()));
                 values.put("memory.memsw.limit_in_bytes", Long.toString(limits.memoryBytes()));
             }
-            case "cpu" -> values.put("cpu.shares", Integer.toString(Math.max(2, limits.weight() * 1024 / 100)));
             case "pids" -> values.put("pids.max", Integer.toString(limits.pids()));
             default -> {
                 // The named systemd hierarchy has no limits; being in it is what keeps a service stop away.

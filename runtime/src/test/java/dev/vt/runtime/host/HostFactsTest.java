@@ -2,11 +2,13 @@ package dev.vt.runtime.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class HostFactsTest {
     /** runtime.md §13, both columns. */
@@ -29,6 +31,18 @@ class HostFactsTest {
         assertThat(Cgroups.diskShare("v2", 2000)).isEqualTo(Map.of("io.weight", "2000", "io.bfq.weight", "1000"));
         assertThat(Cgroups.diskShare("blkio", 50)).isEqualTo(Map.of("blkio.bfq.weight", "50"));
         assertThat(Cgroups.diskShare("cpu", 50)).isEmpty();
+    }
+
+    /** RT35, ADR 167. */
+    @Test
+    void allVmsTogetherWeighMoreThanTheHostsServices(@TempDir Path mount) throws Exception {
+        Path parent = Files.createDirectory(mount.resolve("vt-test"));
+        Path shares = Files.writeString(parent.resolve("cpu.shares"), "1024");
+        Path weight = Files.writeString(parent.resolve("cpu.weight"), "100");
+        Cgroups.fromMounts(List.of("cgroup " + mount + " cgroup rw,cpu,cpuacct 0 0"), "vt-test");
+        assertThat(shares).hasContent("4096");
+        Cgroups.fromMounts(List.of("cgroup2 " + mount + " cgroup2 rw 0 0"), "vt-test");
+        assertThat(weight).hasContent("400");
     }
 
     @Test
