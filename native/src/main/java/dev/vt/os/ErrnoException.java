@@ -25,6 +25,7 @@ public final class ErrnoException extends IOException {
         return switch (errno) {
             case Errno.EADDRINUSE -> "address already in use";
             case Errno.EMFILE, Errno.ENFILE -> "too many open files";
+            case Errno.ENODEV -> "no such device";
             default -> "errno " + errno;
         };
     }

@@ -16,14 +16,13 @@ final class DeviceNodes {
 
     private static final String MAKE = """
             set -eu
-            for kind in plain tun kvm kvmtun; do
-                mkdir -p "$1/$kind/net"
+            for kind in plain kvm; do
+                mkdir -p "$1/$kind"
                 mknod -m 0666 "$1/$kind/null" c 1 3
                 mknod -m 0444 "$1/$kind/urandom" c 1 9
-                case $kind in *tun) mknod -m 0666 "$1/$kind/net/tun" c 10 200 ;; esac
-                case $kind in kvm*) mknod -m 0666 "$1/$kind/kvm" c 10 232 ;; esac
             done
-            chmod 0755 "$1" "$1"/* "$1"/*/net
+            mknod -m 0666 "$1/kvm/kvm" c 10 232
+            chmod 0755 "$1" "$1"/*
             """;
 
     private final Path directory;
@@ -39,9 +38,8 @@ final class DeviceNodes {
         }
     }
 
-    /** The directory for a VM with this accelerator and network. */
-    Path of(Accelerator accelerator, boolean network) {
-        boolean kvm = accelerator == Accelerator.KVM;
-        return directory.resolve(kvm ? (network ? "kvmtun" : "kvm") : (network ? "tun" : "plain"));
+    /** The directory for a VM with this accelerator. */
+    Path of(Accelerator accelerator) {
+        return directory.resolve(accelerator == Accelerator.KVM ? "kvm" : "plain");
     }
 }

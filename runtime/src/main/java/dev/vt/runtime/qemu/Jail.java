@@ -63,10 +63,10 @@ final class Jail {
     }
 
     /** Lets this user bind sockets in a new run directory, and leaves there what {@code launch.sh} mounts. */
-    void prepare(Path run, int uid, Accelerator accelerator, boolean network) throws IOException {
+    void prepare(Path run, int uid, Accelerator accelerator) throws IOException {
         StringBuilder mounts = new StringBuilder();
         shared.forEach(path -> mounts.append(Fstab.line(path, inside(path), "bind,ro,nosuid,nodev")));
-        mounts.append(Fstab.line(devices.of(accelerator, network), root.resolve("dev"), "bind,dev,nosuid,noexec"))
+        mounts.append(Fstab.line(devices.of(accelerator), root.resolve("dev"), "bind,dev,nosuid,noexec"))
                 .append(Fstab.line(run, root.resolve("vm"), "bind,nosuid,nodev,noexec"))
                 .append(Fstab.proc(root.resolve("proc")));
         Files.writeString(run.resolve("mounts"), mounts);

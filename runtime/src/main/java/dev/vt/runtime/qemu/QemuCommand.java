@@ -2,6 +2,7 @@ package dev.vt.runtime.qemu;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
+import dev.vt.os.Spawn;
 import dev.vt.runtime.KernelBundle;
 import dev.vt.runtime.VmSpec;
 import java.util.ArrayList;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * QEMU's command line for one VM; pure. Descriptor numbers are those {@code launch.sh} opens. What boots a kernel bundle is a {@code
+ * QEMU's command line for one VM; pure. Descriptor numbers are those {@code launch.sh} opens or inherits. What boots a kernel bundle is a {@code
  * microvm}; what boots by firmware is a {@code q35}, with places for disks that come later.
  */
 final class QemuCommand {
@@ -236,7 +237,7 @@ final class QemuCommand {
         for (int i = 0; i < spec.nics().size(); i++) {
             VmSpec.Nic nic = spec.nics().get(i);
             argv.add("-netdev");
-            argv.add("tap,id=net" + i + ",ifname=" + nic.tap() + ",script=no,downscript=no");
+            argv.add("tap,id=net" + i + ",fd=" + (Spawn.FIRST_TAP + i));
             argv.add("-device");
             argv.add(virtio(spec, "net") + ",netdev=net" + i + ",mac=" + nic.mac() + (isPc(spec) ? ",romfile=" : ""));
         }

@@ -1,5 +1,7 @@
 package dev.vt.runtime.qemu;
 
+import dev.vt.os.Spawn;
+import dev.vt.os.TapDevice;
 import dev.vt.runtime.SavedVm;
 import dev.vt.runtime.VmDriverException;
 import dev.vt.runtime.VmDriverException.Kind;
@@ -15,19 +17,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What VMs are on the host: a process each, with its directories, uid and control group. Any thread may call, one call per VM at a time.
  */
 final class VmProcesses {
     private static final int MAX_PIDS = 512;
-    private static final int LAUNCH_SECONDS = 30;
+    private static final Duration LAUNCH_TIMEOUT = Duration.ofSeconds(30);
+
+    /** QEMU allocates tens of MiB as it starts: on large pages that is half of the page faults (glibc's manual, Tunables). */
+    private static final Map<String, String> ENVIRONMENT = Map.of(
+            "GLIBC_TUNABLES", "glibc.malloc.hugetlb=1",
+            "MALLOC_TOP_PAD_", "16777216",
+            "PATH", "/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin");
 
     private final Cgroups cgroups;
     private final boolean root;
@@ -39,10 +47,6 @@ final class VmProcesses {
     private final UidRange uids;
     /** Names of control groups by VM, where it is not the VM's id. */
     private final Map<String, String> groups = new ConcurrentHashMap<>();
-
-    /** Taps in a network namespace that ends with the process, so that nobody has to remove them. */
-    private static final String OWN_TAPS =
-            "uid=$1; shift; while [ \"$1\" != -- ]; do ip tuntap add dev \"$1\" mode tap user \"$uid\"; shift; done; shift; exec \"$@\"";
 
     /**
      * What QEMU is started with: its arguments, and what {@code launch.sh} opens as descriptors 3 and 4.
@@ -102,19 +106,14 @@ final class VmProcesses {
         FileTrees.delete(run);
         FileTrees.makeDirectory(run, "rwx------");
         if (jail.isPresent()) {
-            jail.get().prepare(run, saved.uid(), accelerator, !spec.nics().isEmpty());
+            jail.get().prepare(run, saved.uid(), accelerator);
         }
         files.save(saved);
         List<Path> procs = cgroups.create(spec.id(), limits(spec));
 
-        List<String> argv = new ArrayList<>(List.of("setsid"));
-        if (machine.ownTaps() && !spec.nics().isEmpty()) {
-            argv.addAll(List.of("unshare", "--net", "sh", "-euc", OWN_TAPS, "sh", Integer.toString(saved.uid())));
-            spec.nics().forEach(nic -> argv.add(nic.tap()));
-            argv.add("--");
-        }
+        List<String> argv = new ArrayList<>();
         if (root) {
-            argv.addAll(List.of("unshare", "--pid", "--ipc", "--mount", "--propagation", "private"));
+            argv.addAll(List.of("unshare", "--pid", "--net", "--ipc", "--mount", "--propagation", "private"));
         }
         argv.addAll(List.of("sh", launcher.toString(), run.toString(), root ? Integer.toString(saved.uid()) : "-"));
         argv.add(jail.map(it -> it.root().toString()).orElse("-"));
@@ -126,22 +125,16 @@ final class VmProcesses {
         }
         argv.add("--");
         argv.addAll(machine.argv());
-        ProcessBuilder builder = new ProcessBuilder(argv);
-        builder.environment().clear();
-        // QEMU allocates tens of MiB as it starts: on large pages that is half of the page faults (glibc's manual,
-        // Tunables).
-        builder.environment().put("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1");
-        builder.environment().put("MALLOC_TOP_PAD_", "16777216");
-        builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin:/usr/local/bin");
-        builder.redirectErrorStream(true);
-        builder.redirectOutput(run.resolve("qemu.log").toFile());
-        Process child = builder.start();
-        child.getOutputStream().close();
-        // Not to be interrupted: until the launcher has ended, nobody could tell which process to kill.
-        child.onExit()
-                .completeOnTimeout(child, LAUNCH_SECONDS, TimeUnit.SECONDS)
-                .join()
-                .destroyForcibly();
+        List<TapDevice> taps = new ArrayList<>();
+        try {
+            for (VmSpec.Nic nic : spec.nics()) {
+                taps.add(machine.ownTaps() ? TapDevice.unconnected() : TapDevice.open(nic.tap()));
+            }
+            // Not to be interrupted: until the launcher has ended, nobody could tell which process to kill.
+            Spawn.run(argv, ENVIRONMENT, run.resolve("qemu.log"), taps, LAUNCH_TIMEOUT);
+        } finally {
+            taps.forEach(TapDevice::close);
+        }
         return files.process(spec.id()).orElseThrow(() -> new IOException("QEMU ended at once"));
     }
 

@@ -30,8 +30,8 @@
  * </pre>
  *
  * <p>QEMU pauses instead of leaving when the guest ends, so the last console bytes can still be read; the driver, or the
- * next one that adopts the VM, ends it. Every QEMU has its own session, jail (docs/adr/0162), uid and control group and gets
- * kernel and disks as open descriptors. Sockets are bound relative to the VM's run directory.
+ * next one that adopts the VM, ends it. Every QEMU has its own session, jail (docs/adr/0162), empty network (docs/adr/0168), uid and control
+ * group and gets kernel, disks and taps as open descriptors. Sockets are bound relative to the VM's run directory.
  *
  * <p><b>Architecture Invariant:</b> no disk, kernel or socket path reaches QEMU's command line, and nothing secret does.
  */

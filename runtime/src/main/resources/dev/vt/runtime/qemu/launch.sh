@@ -1,8 +1,8 @@
-# Starts one QEMU process, says which in the file "process", and ends. Session and namespaces are there already (setsid, unshare): the first
+# Starts one QEMU process, says which in the file "process", and ends. Session and namespaces are there already (Spawn, unshare): the first
 # child of this shell is the first process of the new pid namespace.
 # usage: launch.sh DIR UID JAIL PROCS_FILE... -- KERNEL INITRD {ro|rw|ro+lock|rw+lock PATH}... -- QEMU ARGUMENT...
-# Descriptors 3 to 9 carry kernel, initrd and disks, so the VM's user needs no right on any path. Every program that is started here delays
-# every VM by two milliseconds: what the shell can do itself, it does.
+# Descriptors 3 to 9 carry kernel, initrd and disks, so the VM's user needs no right on any path; taps come open, from 10 on.
+# Every program that is started here delays every VM by two milliseconds: what the shell can do itself, it does.
 set -eu
 cd "$1"
 uid=$2

@@ -55,7 +55,7 @@ class QemuCommandTest {
                 .contains("{\"driver\":\"raw\",\"node-name\":\"disk0\",\"read-only\":true,\"discard\":\"unmap\","
                         + "\"file\":{\"driver\":\"file\",\"filename\":\"/dev/fdset/1\"}}")
                 .contains("virtio-blk-device,drive=disk0,serial=root", "virtio-blk-device,drive=disk1")
-                .contains("tap,id=net0,ifname=vtabc,script=no,downscript=no");
+                .contains("tap,id=net0,fd=10");
     }
 
     /** An image from somewhere may name any file of the host as the one beneath it. */

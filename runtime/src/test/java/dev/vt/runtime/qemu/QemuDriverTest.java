@@ -12,8 +12,11 @@ import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.GuestChannel;
 import dev.vt.runtime.channel.NoGuestEvents;
 import dev.vt.runtime.host.HostCommand;
+import dev.vt.runtime.host.NetworkNamespace;
 import dev.vt.runtime.testing.KernelBundles;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,8 +113,7 @@ class QemuDriverTest extends VmDriverContract {
                                 "CapBnd:\t0000000000000000",
                                 "NoNewPrivs:\t1",
                                 "Seccomp:\t2");
-                assertThat(process.resolve("root/dev").toFile().list())
-                        .isSubsetOf("kvm", "net", "null", "zero", "random", "urandom");
+                assertThat(process.resolve("root/dev").toFile().list()).isSubsetOf("kvm", "null", "urandom");
                 String bundle = BUNDLE.toRealPath().toString();
                 assertThat(openFiles(process))
                         .isNotEmpty()
@@ -122,12 +124,17 @@ class QemuDriverTest extends VmDriverContract {
         }
     }
 
-    /** RT32: a shell with all that QEMU has tries its luck, and prints what worked. */
+    /** RT32, ADR 168: a shell with all that QEMU has tries its luck, and prints what worked. */
     @Test
     void whoBrokeOutOfAGuestFindsNoHostAndMisleadsNoAgent() throws Exception {
         String id = PREFIX + "broken";
-        try (VmDriver driver = newDriver()) {
-            driver.create(withDisk(id, Files.write(directory.resolve(id + ".raw"), new byte[4096]), false));
+        String tap = "vtq" + ProcessHandle.current().pid();
+        try (VmDriver driver = newDriver();
+                ServerSocket service = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            String owner = Integer.toString(driver.tapOwner(id).orElseThrow());
+            NetworkNamespace.OWN.run("ip", "tuntap", "add", "dev", tap, "mode", "tap", "user", owner);
+            List<VmSpec.Nic> nics = List.of(new VmSpec.Nic(tap, "02:00:00:00:00:07", 1420));
+            driver.create(new VmSpec(id, "boot_1", BUNDLE, 1, 128L << 20, 100, List.of(), nics, Map.of()));
             String user =
                     Files.getAttribute(Path.of("/proc", pid(id)), "unix:uid").toString();
             String attempts = """
@@ -144,11 +151,16 @@ class QemuDriverTest extends VmDriverContract {
                     try 'ln -sf ../other/ctl ctl'
                     try 'chmod 777 .'
                     try 'unshare --user true'
-                    """;
-            String enter = "nsenter --mount --pid --ipc --root --wd -t $1 -S $2 -G $2 sh -c \"$3\"";
+                    try 'bash -c "echo > /dev/tcp/127.0.0.1/%d"'
+                    try 'grep vt /proc/net/dev'
+                    try 'test -e /dev/net/tun'
+                    """.formatted(service.getLocalPort());
+            String enter = "nsenter --mount --net --pid --ipc --root --wd -t $1 -S $2 -G $2 sh -c \"$3\"";
             String worked = HostCommand.run(List.of("sh", "-c", enter, "sh", pid(id), user, attempts));
             driver.destroy(id);
             assertThat(worked.lines()).containsExactly("test -S qmp", "grep qemu /proc/1/cmdline");
+        } finally {
+            NetworkNamespace.OWN.removeDevice(tap);
         }
     }
 
