@@ -155,6 +155,13 @@ final class VmGoldens extends GoldenCases {
                         Things.vm("stopped"),
                         "vm=" + VM,
                         operation)));
+        text(
+                "vms-migrate-there-already",
+                "vms migrate db --to n1",
+                one.andThen(api -> api.on("GET /v1/nodes", page(Things.node("active")))
+                        .on(
+                                "POST " + item + "/migrate",
+                                mutation("vms.migrate", "unchanged", Things.vm("stopped"), NONE, "vm=" + VM))));
         both("templates-list", "templates list", one);
         both(
                 "templates-create",

@@ -26,10 +26,13 @@ public final class VmDiskCommands {
         return "/v1/vms/" + vm.str("id");
     }
 
-    /** It goes on by itself. */
+    /** It goes on by itself, unless there was nothing to do. */
     private static int begun(Session session, String sentence, Doc answer, Receipt.Next... more) {
-        Receipt.Next wait = new Receipt.Next("wait", "vt wait operation " + answer.str("receipt.ids.operation"));
-        List<Receipt.Next> next = new ArrayList<>(List.of(wait));
+        String operation = answer.str("receipt.ids.operation");
+        List<Receipt.Next> next = new ArrayList<>();
+        if (!operation.isEmpty()) {
+            next.add(new Receipt.Next("wait", "vt wait operation " + operation));
+        }
         next.addAll(List.of(more));
         new Receipt(sentence, "", answer, session.idempotencyKey(), next).print(session);
         return 0;

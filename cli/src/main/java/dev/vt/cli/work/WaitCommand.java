@@ -55,7 +55,7 @@ public final class WaitCommand extends VtCommand {
             session.globals().env = DescribeCommand.find(session, found, id).str("env_id");
             result = DeployWait.follow(session, options, id, 0);
         } else {
-            result = Waiting.follow(session, options, 0, () -> look(session, found));
+            result = Waiting.poll(session, options, () -> look(session, found));
         }
         return print(session, found, result);
     }

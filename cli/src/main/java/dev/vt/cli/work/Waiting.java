@@ -73,23 +73,37 @@ final class Waiting {
     private long seen;
     private List<String> reasons = List.of();
 
-    private Waiting(Session session, WaitOptions options, Watched watched, long afterEvent) {
+    private Waiting(Session session, WaitOptions options, Watched watched, boolean hasEvents, long afterEvent) {
         this.session = session;
         this.watched = watched;
         this.progress = new Progress(session, options.progress);
         this.deadline = session.shell().clock().instant().plus(options.limit());
-        this.hasEvents = session.target().hasEnv();
+        this.hasEvents = hasEvents;
         this.cursor = afterEvent;
     }
 
-    /** @param afterEvent where the event stream starts; 0: now */
+    /**
+     * For what belongs to the target's environment.
+     *
+     * @param afterEvent where the event stream starts; 0: before the first look
+     */
     static Result follow(Session session, WaitOptions options, long afterEvent, Watched watched) {
-        Waiting waiting = new Waiting(session, options, watched, afterEvent);
-        Optional<Outcome> outcome = waiting.look();
+        session.target().env(); // its answer says which event is the newest
+        long cursor = afterEvent > 0 ? afterEvent : session.api().lastEventId();
+        return new Waiting(session, options, watched, true, cursor).untilOutcome();
+    }
+
+    /** For anything else, of which that environment's events say nothing: a look after each short pause. */
+    static Result poll(Session session, WaitOptions options, Watched watched) {
+        return new Waiting(session, options, watched, false, 0).untilOutcome();
+    }
+
+    private Result untilOutcome() {
+        Optional<Outcome> outcome = look();
         while (outcome.isEmpty()) {
-            outcome = waiting.listen();
+            outcome = hasEvents ? listen() : pauseAndLook();
         }
-        return new Result(outcome.get(), waiting.reasons);
+        return new Result(outcome.get(), reasons);
     }
 
     /** Empty while it goes on and there is time. */
@@ -124,9 +138,6 @@ final class Waiting {
 
     /** Looks again after every event that the last look cannot have seen; a lost stream is a short pause, never an end. */
     private Optional<Outcome> listen() {
-        if (!hasEvents) {
-            return pauseAndLook();
-        }
         String path = ApiClient.path(
                 session.target().orgPath() + "/events/stream",
                 "env_id",

@@ -1,0 +1,48 @@
+package dev.vt.cli;
+
+import static dev.vt.cli.Things.page;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code vt wait} listens to. A stream without news wakes it only with its next heartbeat, ten seconds later. */
+class WaitTest {
+    private static final String ORG = "/v1/orgs/" + Things.ORG;
+    private static final String STREAM = "GET " + ORG + "/events/stream";
+
+    @TempDir
+    Path home;
+
+    private List<String> streamsOf(StubApi api, String... command) {
+        Invocation done = Invocation.run(api.on(STREAM, "").url(), home, "", List.of(command));
+        assertThat(done.exit()).as(done.err()).isZero();
+        return api.calls().stream().filter(call -> call.startsWith(STREAM)).toList();
+    }
+
+    @Test
+    void aVmIsNotAwaitedByTheEventsOfTheEnvironmentInForce() throws IOException {
+        try (StubApi api = new StubApi()) {
+            String vm = "GET /v1/vms/" + Things.VM;
+            api.on(vm, Things.vm("starting")).then(vm, 200, Things.vm("running"));
+            assertThat(streamsOf(api, "wait", "vm", Things.VM)).isEmpty();
+        }
+    }
+
+    @Test
+    void noEventFallsBetweenTheFirstLookAndTheStream() throws IOException {
+        try (StubApi api = new StubApi()) {
+            String env = "GET " + ORG + "/envs/" + Things.ENV;
+            api.on(env + "/instances", page())
+                    .on(env + "/processes", page(Things.process(2, 1, 0, "")))
+                    .then(env + "/processes", 200, page(Things.process(2, 2, 0, "")));
+            assertThat(streamsOf(api, "wait", "env", "prod"))
+                    .singleElement()
+                    .asString()
+                    .contains("after_event_id=48213");
+        }
+    }
+}
