@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.vt.api.cluster.v1.GetNodeRequest;
@@ -24,6 +25,7 @@ import dev.vt.eventlog.Owner;
 import dev.vt.kernel.CanonicalJson;
 import dev.vt.kernel.Json;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -210,6 +212,9 @@ class RpcParityTest {
                 var items = Json.array();
                 value.forEach(item -> items.add(item.isObject() ? comparable(item) : item));
                 value = items;
+            } else if (value.asText().matches("[-0-9]{10}T[:.0-9]+Z")) {
+                // A Timestamp does not know how many zeros its text had.
+                value = TextNode.valueOf(Instant.parse(value.asText()).toString());
             }
             boolean absent = value.isNull()
                     || value.isContainerNode() && value.isEmpty()
