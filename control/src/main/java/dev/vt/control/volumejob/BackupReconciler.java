@@ -60,7 +60,9 @@ final class BackupReconciler implements Reconciler {
 
     @Override
     public boolean wakesOn(String eventType) {
-        return eventType.equals("backup.status_changed") || eventType.startsWith("config.");
+        return eventType.equals("backup.status_changed")
+                || eventType.equals("node.state_changed")
+                || eventType.startsWith("config.");
     }
 
     @Override

@@ -156,7 +156,7 @@ public final class VolumeJobs {
         Optional<String> store = stores.first();
         if (store.isEmpty()) {
             draft.refuse(Problem.of(ErrorCode.NOT_SUPPORTED, "the cluster has no place for backups")
-                    .withHint("vt config set: backup.stores = [\"main=dir:/srv/vt-backups\"]"));
+                    .withHint("vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'"));
             return false;
         }
         String snapshotId = draft.newId("snap");

@@ -263,6 +263,16 @@ class VolumeJobHandlersTest {
         store();
         backedUp();
         server.advance(Duration.ofHours(25));
+        // By such a clock the node seems silent, and takes no new volume: the drill begins when it is back.
+        await("suspect", () -> {
+            server.advance(Duration.ofMinutes(1));
+            return server.operator()
+                    .get("/v1/nodes/" + node.id())
+                    .json()
+                    .path("health")
+                    .asText()
+                    .equals("suspect");
+        });
         backedUp();
         await("begun", () -> get("/restores").path("items").size() == 1);
         JsonNode drill = get("/restores").at("/items/0");
