@@ -25,12 +25,15 @@ import dev.vt.os.DiskFile;
 import dev.vt.runtime.host.HostCommand;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,7 +61,8 @@ class VolumesOnQemuTest {
     private TestImages images;
     private AgentProcess agent;
     private long cursor;
-    private int execs;
+    private final AtomicInteger execs = new AtomicInteger();
+    private boolean onSmallDisk;
 
     @BeforeEach
     void start() throws Exception {
@@ -76,6 +80,10 @@ class VolumesOnQemuTest {
     @AfterEach
     void stop() throws Exception {
         agent.remove();
+        if (onSmallDisk) {
+            HostCommand.run(
+                    List.of("umount", "--lazy", directory.resolve("data").toString()));
+        }
         images.close();
         server.close();
     }
@@ -199,9 +207,7 @@ class VolumesOnQemuTest {
         assertThat(isLocked()).isTrue();
         server.statuses.clear();
         server.volumes.clear();
-        server.hellos.clear();
-        agent.start();
-        Await.until("agent back", Duration.ofSeconds(60), () -> !server.hellos.isEmpty());
+        restartAgent();
         assertThat(run(one, "cat /data/x")).isEqualTo("before\n");
         assertThat(isLocked()).isTrue();
         assertThat(server.statuses).isEmpty();
@@ -216,6 +222,71 @@ class VolumesOnQemuTest {
         server.awaitStatus(one.id(), "stopped", Duration.ofSeconds(60));
         server.awaitVolume(A, "available", Duration.ofSeconds(20));
         assertThat(isLocked()).isFalse();
+    }
+
+    /** ADR 169: all that the node keeps is on a disk that fills up, twice; the second time its agent is killed meanwhile. */
+    @Test
+    void aGuestWaitsWhileItsNodesDiskIsFullAndLosesNothing() throws Exception {
+        Path disk = directory.resolve("data");
+        agent.close();
+        HostCommand.run(List.of("mount", "-t", "tmpfs", "-o", "size=8G", "tmpfs", disk.toString()));
+        onSmallDisk = true;
+        restartAgent();
+        Workloads one = images.workload(writer(1).id()).mounts(mount(A, UUID_A, "/data", false));
+        plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE)), one.running(1));
+        server.awaitStatus(one.id(), "ready", BOOT);
+        String boot = run(one, "cat /proc/sys/kernel/random/boot_id");
+        String write =
+                "busybox dd if=/dev/urandom bs=1M count=16 | busybox tee /data/%s | busybox md5sum; busybox sync";
+
+        leaveFree(disk, 1 << 20);
+        CompletableFuture<String> sum = CompletableFuture.supplyAsync(() -> run(one, write.formatted("first")));
+        awaitWaits(1);
+        assertThat(sum).isNotDone();
+        leaveFree(disk, 8 * GIB);
+        String written = sum.join();
+        Await.until("it has room", BOOT, () -> agent.log().contains("vm has room again"));
+
+        leaveFree(disk, 1 << 20);
+        startExec(one, write.formatted("second"));
+        awaitWaits(2);
+        agent.kill();
+        restartAgent();
+        awaitWaits(3);
+        leaveFree(disk, 8 * GIB);
+        Await.until(
+                "its channel is open again", BOOT, () -> run(one, "echo open").equals("open\n"));
+        assertThat(run(one, "echo more > /data/x && busybox sync && cat /proc/sys/kernel/random/boot_id"))
+                .isEqualTo(boot);
+
+        plan(List.of(volume(A, UUID_A, GIB, Desired.PRESENT)));
+        server.awaitVolume(A, "available", BOOT);
+        String check = "e2fsck -fn $0 > /dev/null 2>&1 && debugfs -R 'cat /first' $0 2> /dev/null | md5sum";
+        assertThat(HostCommand.run(List.of("sh", "-c", check, device(A).toString())))
+                .isEqualToIgnoringNewLines(written);
+    }
+
+    private void awaitWaits(int times) {
+        Await.until(
+                "wait " + times,
+                BOOT,
+                () -> agent.log()
+                                .lines()
+                                .filter(line -> line.contains("vm waits for room"))
+                                .count()
+                        == times);
+    }
+
+    private void restartAgent() throws IOException {
+        server.hellos.clear();
+        agent.start();
+        Await.until("agent back", BOOT, () -> !server.hellos.isEmpty());
+    }
+
+    private static void leaveFree(Path tmpfs, long bytes) throws IOException {
+        FileStore store = Files.getFileStore(tmpfs);
+        long size = store.getTotalSpace() - store.getUnallocatedSpace() + bytes;
+        HostCommand.run(List.of("mount", "-o", "remount,size=" + size, tmpfs.toString()));
     }
 
     /** Storage.md §10.1 and §10.2 with a VM that writes: frozen, copied while it stands still, and it goes on. */
@@ -398,22 +469,25 @@ class VolumesOnQemuTest {
     /** What a shell in the guest printed. */
     private String run(Workloads in, String script) {
         FakeServer.ExecCall ended = Await.value("exec in " + in.id(), Duration.ofSeconds(60), () -> {
-            String execId = "exec_" + ++execs;
-            server.send(ToNode.newBuilder()
-                    .setOpenExec(OpenExec.newBuilder()
-                            .setExecId(execId)
-                            .setInstanceId(in.id())
-                            .addAllArgv(List.of("/bin/sh", "-c", script))
-                            .setCols(80)
-                            .setRows(24))
-                    .build());
-            FakeServer.ExecCall call = Await.value(
-                    "exec dialled", Duration.ofSeconds(20), () -> Optional.ofNullable(server.execs.get(execId)));
+            FakeServer.ExecCall call = startExec(in, script);
             Await.until(
                     "exit frame", Duration.ofSeconds(60), () -> !call.text(0x11).isEmpty() || call.ended);
             return Optional.of(call).filter(c -> c.text(0x11).contains("exit_code"));
         });
         return ended.text(0x02);
+    }
+
+    private FakeServer.ExecCall startExec(Workloads in, String script) {
+        String execId = "exec_" + execs.incrementAndGet();
+        server.send(ToNode.newBuilder()
+                .setOpenExec(OpenExec.newBuilder()
+                        .setExecId(execId)
+                        .setInstanceId(in.id())
+                        .addAllArgv(List.of("/bin/sh", "-c", script))
+                        .setCols(80)
+                        .setRows(24))
+                .build());
+        return Await.value("exec dialled", Duration.ofSeconds(20), () -> Optional.ofNullable(server.execs.get(execId)));
     }
 
     private static List<Path> list(Path parent) throws IOException {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodeId this node
  * @param hostBootId this boot of the host
- * @param epoch rises with each agent start; tells guests which host process they talk to
+ * @param epoch when this agent started, in ms since 1970; tells guests which host process they talk to
  */
 public record NodeServices(
         VmDrivers drivers,

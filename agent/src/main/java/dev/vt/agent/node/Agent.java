@@ -1,6 +1,5 @@
 package dev.vt.agent.node;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.vt.agent.actor.Supervisor;
 import dev.vt.agent.actor.Timeline;
@@ -216,7 +215,7 @@ public final class Agent implements AutoCloseable {
                 ids,
                 identity.nodeId(),
                 ProcessIdentity.currentHostBoot(),
-                nextEpoch());
+                timeline.instant().toEpochMilli());
         this.instances = new Instances(node, supervisor);
         VmDisks disks = new VmDisks(poolOfVms(pools), tools, scratch);
         this.vms = new Vms(node, disks, transfers, options.objects(), outbox, supervisor);
@@ -350,18 +349,6 @@ public final class Agent implements AutoCloseable {
 
     private long planCursor() {
         return planner.cursor();
-    }
-
-    /** Rises with each agent start, so guests and servers can tell one from the next. */
-    private long nextEpoch() {
-        Path file = options.dataDir().resolve("epoch.json");
-        long last = StateFiles.read(
-                        file, bytes -> Json.parse(bytes).path("epoch").asLong())
-                .orElse(0L);
-        ObjectNode json = Json.object();
-        json.put("epoch", last + 1);
-        StateFiles.write(file, Json.bytes(json));
-        return last + 1;
     }
 
     private Inventory inventory() {

@@ -38,8 +38,9 @@ public final class DirPool implements Pool {
     private final Path snapshots;
     private final Path partial;
     private final Space space;
-    private final String method;
-    private final @Nullable String degraded;
+    private final Path root;
+    /** Null until a probe has succeeded. */
+    private volatile @Nullable Boolean sharesBlocks;
 
     /** Room of the file system that the pool is on, asked each time. */
     interface Space {
@@ -48,7 +49,7 @@ public final class DirPool implements Pool {
         long usable() throws IOException;
     }
 
-    /** Opens a pool, making its directories, and probes it. One that does not work is degraded, not refused (ST2). */
+    /** Opens a pool, making its directories, and probes it. One that does not work is degraded until it does, not refused (ST2). */
     public static DirPool open(String name, Path root) {
         return new DirPool(name, root, new Space() {
             @Override
@@ -69,28 +70,41 @@ public final class DirPool implements Pool {
         this.snapshots = root.resolve("snapshots");
         this.partial = root.resolve("partial");
         this.space = space;
-        String found = "copy";
-        String wrong = null;
+        this.root = root;
         try {
-            for (Path directory : List.of(root, devices, snapshots, partial)) {
-                StateFiles.makeDirectory(directory);
-            }
-            found = probe();
+            prepare();
         } catch (IOException | StateFiles.StateException e) {
             log.error("pool does not work pool={}", name, e);
-            wrong = "probe_failed";
         }
-        this.method = found;
-        this.degraded = wrong;
+    }
+
+    private void prepare() throws IOException {
+        for (Path directory : List.of(root, devices, snapshots, partial)) {
+            StateFiles.makeDirectory(directory);
+        }
+        sharesBlocks = probe();
+    }
+
+    /** A disk that was full at the start has room some time. */
+    private boolean works() {
+        if (sharesBlocks == null) {
+            try {
+                prepare();
+                log.info("pool works again pool={}", name);
+            } catch (IOException | StateFiles.StateException e) {
+                log.debug("pool still does not work pool={}", name, e);
+            }
+        }
+        return sharesBlocks != null;
     }
 
     /** Whether blocks can be shared here is found by sharing some. */
-    private String probe() throws IOException {
+    private boolean probe() throws IOException {
         Path source = Files.createTempFile(partial, "probe", SUFFIX);
         Path target = Files.createTempFile(partial, "probe", SUFFIX);
         try {
             Files.write(source, new byte[4096]);
-            return share(source, target) ? "reflink" : "copy";
+            return share(source, target);
         } finally {
             Files.deleteIfExists(source);
             Files.deleteIfExists(target);
@@ -111,6 +125,8 @@ public final class DirPool implements Pool {
 
     @Override
     public Facts facts() {
+        String degraded = works() ? null : "probe_failed";
+        String method = pausesWriters() ? "copy" : "reflink";
         try {
             return new Facts("dir", method, space.total(), space.usable(), degraded);
         } catch (IOException e) {
@@ -121,7 +137,7 @@ public final class DirPool implements Pool {
 
     @Override
     public boolean pausesWriters() {
-        return method.equals("copy");
+        return !Boolean.TRUE.equals(sharesBlocks);
     }
 
     @Override

@@ -54,7 +54,7 @@ class DirPoolTest extends PoolContract {
 
     /** ST2: old volumes work on, nothing new is made. */
     @Test
-    void aPoolWhoseProbeFailsIsDegraded() throws Exception {
+    void aPoolWhoseProbeFailsIsDegradedUntilItWorks() throws Exception {
         create(DirPool.open("default", directory));
         Files.delete(directory.resolve("partial"));
         Files.writeString(directory.resolve("partial"), "in the way");
@@ -63,6 +63,8 @@ class DirPoolTest extends PoolContract {
         assertProblem(Problem.DRIVER_ERROR, () -> pool.draft("vol_b", 1 << 20));
         assertThat(pool.size("vol_0000000000000000000000000a")).isEqualTo(64L << 20);
         assertThat(pool.isFree("vol_0000000000000000000000000a")).isTrue();
+        Files.delete(directory.resolve("partial"));
+        assertThat(pool.facts().degraded()).isNull();
     }
 
     @Test

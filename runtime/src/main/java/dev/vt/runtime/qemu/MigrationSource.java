@@ -226,7 +226,7 @@ final class MigrationSource {
         }
     }
 
-    private boolean isSending() throws IOException {
+    boolean isSending() throws IOException {
         return !List.of("none", "cancelled", "failed", "completed").contains(status());
     }
 

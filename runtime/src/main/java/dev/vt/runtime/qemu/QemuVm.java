@@ -29,11 +29,15 @@ final class QemuVm {
     private static final Logger log = LoggerFactory.getLogger(QemuVm.class);
     private static final Duration QMP_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration LAST_WORDS = Duration.ofMillis(500);
+    private static final String WAITS_FOR_ROOM = "io-error";
 
     private volatile SavedVm saved;
     private volatile Path runDir;
     private final Optional<ProcessIdentity> process;
     private final CountDownLatch exited = new CountDownLatch(1);
+    private final FullDiskWait fullDisk = new FullDiskWait(this);
+    /** Held for the owner's commands, so that none comes between what {@link #retryWrites} asks and does. Taken before this object's lock. */
+    private final Object commands = new Object();
 
     private Phase phase;
     private boolean ending;
@@ -127,7 +131,8 @@ final class QemuVm {
             if (phase != Phase.STOPPED) {
                 phase = switch (status) {
                     case "prelaunch" -> Phase.CREATED;
-                    case "paused", "inmigrate", "postmigrate" -> Phase.PAUSED;
+                    // Whether one that waits for room may go on, its owner knows.
+                    case "paused", "inmigrate", "postmigrate", WAITS_FOR_ROOM -> Phase.PAUSED;
                     default -> Phase.RUNNING;
                 };
             }
@@ -187,7 +192,31 @@ final class QemuVm {
 
     /** A monitor command of the VM's owner. */
     JsonNode execute(String command, ObjectNode arguments) throws IOException {
-        return client().execute(command, arguments, QMP_TIMEOUT);
+        synchronized (commands) {
+            return client().execute(command, arguments, QMP_TIMEOUT);
+        }
+    }
+
+    /**
+     * Lets a guest go on that QEMU has stopped for a full disk; not one that is paused or being sent, which must not run here unasked.
+     *
+     * @return whether it was stopped for that
+     */
+    boolean retryWrites() throws IOException {
+        synchronized (commands) {
+            if (!status(QMP_TIMEOUT).equals(WAITS_FOR_ROOM)) {
+                return false;
+            }
+            controlStale = true;
+            if (phase() == Phase.RUNNING && !new MigrationSource(this).isSending()) {
+                client().execute("cont", QMP_TIMEOUT);
+            }
+            return true;
+        }
+    }
+
+    boolean isMonitored() {
+        return monitor != null;
     }
 
     /** The guest stands still, or goes on, by what was told to the monitor. */
@@ -211,8 +240,10 @@ final class QemuVm {
     }
 
     void run(String command, Phase after) throws IOException {
-        client().execute(command, QMP_TIMEOUT);
-        becomes(after);
+        synchronized (commands) {
+            client().execute(command, QMP_TIMEOUT);
+            becomes(after);
+        }
     }
 
     /** The newest console bytes; QEMU's ring is emptied by reading, so what was read before is kept here. */
@@ -262,6 +293,8 @@ final class QemuVm {
     private void onEvent(String event) {
         if (event.equals("SHUTDOWN") || event.equals("GUEST_PANICKED")) {
             Thread.ofVirtual().name("vm-end " + spec().id()).start(() -> end(event));
+        } else if (event.equals("BLOCK_IO_ERROR")) {
+            fullDisk.onDiskError();
         }
     }
 
