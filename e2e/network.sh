@@ -416,7 +416,7 @@ step_node_gone() {
   # A node that dies with all it has: the edges go on with the others, its instances start elsewhere.
   local victim=4 began n=0
   stop_role KILL agent-$victim
-  ip netns pids "$(host $victim)" | while read -r pid; do kill -9 "$pid"; done
+  { ip netns pids "$(host $victim)"; vm_pids $victim; } | sort -u | while read -r pid; do kill -9 "$pid"; done
   ip -n "$(host $victim)" link set eth0 down
   began=$SECONDS
   until prints offline operator nodes describe node-$victim --json; do

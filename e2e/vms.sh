@@ -156,7 +156,7 @@ ended() { [ "$(operator operations describe "$1" --json | jq -r .item.status)" !
 alone() { [ "$(vmms "$1" "$2")" = 1 ] && [ "$(vmms $((5 - $1)) "$2")" = 0 ] && freed $((5 - $1)); }
 vmms() { # NODE VM: how many processes of the VMM are there
   local pid
-  for pid in $(ip netns pids "$(host "$1")"); do
+  for pid in $(vm_pids "$1"); do
     tr '\0' ' ' 2>/dev/null <"/proc/$pid/cmdline" || true
     echo
   done | grep -c "^qemu-system[^ ]* -name vt-$2 " || true

@@ -39,6 +39,9 @@ stop_vms() {
     --overlay-device "vtw$tag$1") >>"$home/stop.log" 2>&1
 }
 
+# vm_pids NUMBER: the processes of a node's VMs, by their control groups: they are not in its network (ADR 168).
+vm_pids() { cat /sys/fs/cgroup/{,pids/}"vt-vms-vtw$tag$1"/*/cgroup.procs 2>/dev/null || true; }
+
 # run_steps NAME [STEP...]: all steps in order, or the named ones.
 run_steps() {
   local name=$1 steps=("${@:2}") step began

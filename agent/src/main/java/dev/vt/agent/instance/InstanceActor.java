@@ -71,10 +71,15 @@ final class InstanceActor {
     }
 
     /** The newest desire replaces older ones, never waits (runtime.md §1). */
-    void desire(Assignment assignment, boolean named) {
+    void desire(Assignment assignment) {
         mailbox.replace(
                 m -> m instanceof Message.Desire old && old.assignment().generation() <= assignment.generation(),
-                new Message.Desire(assignment, named));
+                new Message.Desire(assignment));
+    }
+
+    /** Takes effect after all that it was told so far, which {@link #record} may not show yet. Never waits. */
+    void absent() {
+        mailbox.replace(Message.Absent.class::isInstance, new Message.Absent());
     }
 
     /** A snapshot for others to look at. */
@@ -444,7 +449,8 @@ final class InstanceActor {
 
     private void handle(Message message) {
         switch (message) {
-            case Message.Desire(Assignment wanted, boolean named) -> onDesire(wanted, named);
+            case Message.Desire(Assignment wanted) -> onDesire(wanted, true);
+            case Message.Absent() -> onAbsent();
             case Message.Marked marked -> onMarked(marked);
             case Message.Booted(BootJob by, GuestChannel channel) -> onBooted(by, channel);
             case Message.JobFailed(BootJob failed, Outcome outcome) -> onJobFailed(failed, outcome);
@@ -481,6 +487,12 @@ final class InstanceActor {
             next = next.withHistory(next.history().rearmed()).withPhase(Phase.ALLOCATED);
         }
         state.save(next);
+    }
+
+    private void onAbsent() {
+        Assignment last = record().desired();
+        DesiredState end = last.desiredState() == DesiredState.STOPPED ? DesiredState.STOPPED : DesiredState.DRAINING;
+        onDesire(new Assignment(id, last.generation(), end, last.drainGraceS(), last.workload()), false);
     }
 
     private void onMarked(Message.Marked marked) {

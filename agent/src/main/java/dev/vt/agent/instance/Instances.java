@@ -101,7 +101,7 @@ public final class Instances {
                         assignment.desiredState(),
                         assignment.drainGraceS(),
                         before);
-        known.actor().desire(complete, true);
+        known.actor().desire(complete);
         return true;
     }
 
@@ -150,23 +150,11 @@ public final class Instances {
         unreadable().stream()
                 .filter(id -> !named.contains(id) && endUnreadable(id))
                 .forEach(id -> reportUnknownStopped(new Assignment(id, 0, DesiredState.STOPPED, 0, null)));
-        for (Running running : actors.values()) {
-            InstanceRecord record = running.actor().record();
-            if (!named.contains(record.id()) && record.named()) {
-                Assignment before = record.desired();
-                running.actor()
-                        .desire(
-                                new Assignment(
-                                        before.instanceId(),
-                                        before.generation(),
-                                        before.desiredState() == DesiredState.STOPPED
-                                                ? DesiredState.STOPPED
-                                                : DesiredState.DRAINING,
-                                        before.drainGraceS(),
-                                        before.workload()),
-                                false);
+        actors.forEach((id, running) -> {
+            if (!named.contains(id)) {
+                running.actor().absent();
             }
-        }
+        });
     }
 
     /**
@@ -179,7 +167,7 @@ public final class Instances {
         if (running == null) {
             return;
         }
-        running.actor().desire(running.actor().record().desired(), false);
+        running.actor().absent();
         if (!running.thread().join(limit)) {
             throw new IllegalStateException("the last run did not end: " + instanceId);
         }

@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** What others tell an instance. */
 sealed interface Message {
-    record Desire(Assignment assignment, boolean named) implements Message {}
+    record Desire(Assignment assignment) implements Message {}
+
+    /** Nobody names it any more, whatever was wanted of it last. */
+    record Absent() implements Message {}
 
     /** A step of the boot is done (runtime.md §14). */
     record Marked(BootJob job, String mark, long atMs) implements Message {}

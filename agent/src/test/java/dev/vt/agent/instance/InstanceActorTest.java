@@ -49,6 +49,16 @@ class InstanceActorTest extends SimulatedInstances {
         assertThat(instances.pause(ID, Duration.ofMinutes(1))).isEmpty();
     }
 
+    /** A VM's actor says both in one breath, when the VM has moved away. */
+    @Test
+    void oneThatHasJustBeenToldToStopIsForgotten() throws Exception {
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        instances.desire(Workloads.of(ID).desired(2, DesiredState.STOPPED));
+        instances.forget(ID, Duration.ofSeconds(20));
+        assertThat(vmPhase()).isEqualTo(VmState.Phase.ABSENT);
+    }
+
     /** An agent that died while it copied a disk left the VM standing still. */
     @Test
     void aVmThatWasLeftStandingStillIsAdoptedAndGoesOn() throws Exception {
