@@ -43,7 +43,7 @@ final class HostStream {
     // ---- for whoever uses the stream; takes the lock
 
     /**
-     * The ACCEPT document.
+     * The ACCEPT document, also of a stream that has failed since: {@link #receive} has what came before that.
      *
      * @throws ChannelException if the other side refuses, or does not answer in time
      */
@@ -59,7 +59,7 @@ final class HostStream {
                 }
                 left = changed.awaitNanos(left);
             }
-            if (failure != null) {
+            if (failure != null && !accepted) {
                 throw failure;
             }
             return acceptance;
@@ -110,7 +110,7 @@ final class HostStream {
             if (next != null) {
                 return Optional.of(next);
             }
-            if (failure != null) {
+            if (failure != null && !endReceived) {
                 throw failure;
             }
             return Optional.empty();

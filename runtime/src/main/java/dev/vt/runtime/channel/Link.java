@@ -34,6 +34,7 @@ final class Link {
     private static final int RESYNCS = 5;
     private static final Duration RESYNC_WINDOW = Duration.ofMinutes(1);
     private static final Duration SYNC_RETRY = Duration.ofSeconds(5);
+    private static final Duration LAST_WORDS = Duration.ofSeconds(3);
     private static final int PINGS_MISSED = 3;
     /** Bytes before a HELLO; a frame that was cut leaves less than 64 KiB. */
     private static final int MAX_GARBAGE = 1 << 20;
@@ -228,10 +229,26 @@ final class Link {
                 }
             }
         } catch (IOException e) {
+            awaitEndOfInput();
             fail(new ChannelException(ChannelException.Kind.LOST, "write", "cannot write to the guest", e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             fail(new ChannelException(ChannelException.Kind.CLOSED, "interrupted", "the writer was interrupted", e));
+        }
+    }
+
+    /** A guest that is gone takes nothing more, but its last lines may be unread yet; after them the reader ends the link. */
+    private void awaitEndOfInput() {
+        lock.lock();
+        try {
+            long left = LAST_WORDS.toNanos();
+            while (state != State.CLOSED && left > 0) {
+                left = changed.awaitNanos(left);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            lock.unlock();
         }
     }
 

@@ -37,10 +37,9 @@ final class MessageExchange {
         message.reset();
     }
 
-    /** Nobody will answer what was asked. */
+    /** No more answers will come. Those that have come are kept: who asked may not have run since. */
     void drop() {
         awaitedAcks.clear();
-        acks.clear();
     }
 
     /** A frame of full length says that another follows. */
@@ -123,22 +122,27 @@ final class MessageExchange {
             long id = nextMessageId++;
             awaitedAcks.add(id);
             send(document.put("id", id));
-            while (!acks.containsKey(id)) {
-                link.requireAlive();
-                if (left <= 0 || !awaitedAcks.contains(id)) {
-                    awaitedAcks.remove(id);
-                    throw new ChannelException(
-                            ChannelException.Kind.LOST,
-                            "no_answer",
-                            "no answer to " + document.path("type").asText());
-                }
-                left = link.changed.awaitNanos(left);
-            }
-            awaitedAcks.remove(id);
-            JsonNode answer = acks.remove(id);
-            return answer == null ? Json.object() : answer;
+            return awaitAnswer(id, document.path("type").asText(), left);
         } finally {
             link.lock.unlock();
+        }
+    }
+
+    private JsonNode awaitAnswer(long id, String type, long timeoutNanos) throws InterruptedException {
+        try {
+            for (long left = timeoutNanos; ; left = link.changed.awaitNanos(left)) {
+                JsonNode answer = acks.get(id);
+                if (answer != null) {
+                    return answer;
+                }
+                link.requireAlive();
+                if (left <= 0 || !awaitedAcks.contains(id)) {
+                    throw new ChannelException(ChannelException.Kind.LOST, "no_answer", "no answer to " + type);
+                }
+            }
+        } finally {
+            awaitedAcks.remove(id);
+            acks.remove(id);
         }
     }
 
