@@ -67,6 +67,7 @@ public final class AgentProcess implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx256m",
+                "--enable-native-access=ALL-UNNAMED",
                 "-Dvt.logLevel=INFO",
                 "-cp",
                 System.getProperty("java.class.path"),
