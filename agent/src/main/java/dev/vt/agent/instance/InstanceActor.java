@@ -2,7 +2,6 @@ package dev.vt.agent.instance;
 
 import dev.vt.agent.actor.Mailbox;
 import dev.vt.agent.instance.Outcome.PlatformFailure;
-import dev.vt.agent.log.LogOrigin;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
@@ -13,14 +12,12 @@ import dev.vt.runtime.channel.GuestMetrics;
 import dev.vt.runtime.channel.GuestStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,17 +42,11 @@ final class InstanceActor {
     private final NodeServices node;
     private final Mailbox<Message> mailbox;
     private final InstanceState state;
-    private final BootListener listener;
-    private final Holdings holdings;
+    private final Boots boots;
     private final GuestLink link;
     private final HealthChecks health;
     private final Standstill standstill;
 
-    /** The full boot under way; while there is one, nobody else touches the VM. */
-    private @Nullable BootJob job;
-
-    private Instant startedBy = Instant.MAX;
-    private @Nullable Instant vmExitedAt;
     private volatile boolean finished;
 
     InstanceActor(NodeServices node, InstanceRecord initial) {
@@ -63,11 +54,10 @@ final class InstanceActor {
         this.node = node;
         this.mailbox = new Mailbox<>(16, node.timeline());
         this.state = new InstanceState(node, mailbox, initial);
-        this.listener = new BootListener(node, mailbox, state);
-        this.holdings = new Holdings(id, node);
-        this.link = new GuestLink(id, () -> newJob(record().requireBoot().bootId(), true));
         this.health = new HealthChecks(node.probe(), mailbox);
         this.standstill = new Standstill(id, this::driver);
+        this.boots = new Boots(node, mailbox, state, health, standstill);
+        this.link = boots.link();
     }
 
     /** The newest desire replaces older ones, never waits (runtime.md §1). */
@@ -93,7 +83,7 @@ final class InstanceActor {
     }
 
     Optional<GuestMetrics> metrics() {
-        return listener.metrics();
+        return boots.metrics();
     }
 
     /** Holds the VM still; it goes on at the time given, or when the instance shall stop, at the latest. */
@@ -154,7 +144,7 @@ final class InstanceActor {
             return; // it failed, and was closed before it could start anew
         }
         try {
-            resume();
+            new Recovery(node, state, boots).run();
             while (!finished) {
                 while (advance()) {
                     // Each step may make another one possible.
@@ -181,17 +171,12 @@ final class InstanceActor {
     }
 
     private void letGo() {
-        BootJob booting = job;
-        if (booting != null) {
-            booting.cancel();
-        }
+        boots.job().ifPresent(BootJob::cancel);
         link.end();
         if (standstill.isOn()) {
             goOn();
         }
-        if (booting != null) {
-            booting.awaitEnd();
-        }
+        boots.job().ifPresent(BootJob::awaitEnd);
     }
 
     private VmDriver driver() {
@@ -202,88 +187,11 @@ final class InstanceActor {
         return node.timeline().instant();
     }
 
-    /** The table of RT10. */
-    private void resume() {
-        vmExitedAt = null;
-        job = null;
-        state.reportAgain();
-        InstanceRecord known = record();
-        if (known.phase() != Phase.STOPPED) {
-            holdings.take(known.workload());
-        }
-        VmState vm = driver().state(id);
-        if (known.phase().hasVm()) {
-            resumeBoot(known, vm);
-        } else if (vm.phase() == VmState.Phase.RUNNING && known.boot() == null && known.wantsToRun()) {
-            // The plan names it and its file is lost: what runs is what is wanted, for workloads never change (K2).
-            Boot running = Boot.begun(vm.bootId(), 1, node.hostBootId(), now().toEpochMilli());
-            state.save(known.withBoot(running).withPhase(Phase.BOOTING));
-            adopt(running);
-        } else if (vm.phase() != VmState.Phase.ABSENT) {
-            log.warn("vm without a boot is removed instance={} phase={}", id, known.phase());
-            cleanUp();
-        } else {
-            // Volumes are told, and an agent that was killed then may not have let them hear it.
-            node.volumes().release(id);
-        }
-    }
-
-    private void resumeBoot(InstanceRecord known, VmState vm) {
-        Boot boot = known.requireBoot();
-        boolean same = vm.phase() != VmState.Phase.ABSENT && vm.bootId().equals(boot.bootId());
-        if (known.phase() == Phase.MOVING) {
-            if (same) {
-                adopt(boot);
-            }
-        } else if (same && vm.phase() == VmState.Phase.PAUSED && known.phase() != Phase.BOOTING) {
-            if (known.phase() != Phase.PAUSED) {
-                // An agent that died while it copied a volume left it so.
-                driver().resume(id);
-            }
-            adopt(boot);
-        } else if (same && vm.phase() == VmState.Phase.RUNNING) {
-            if (known.phase() == Phase.PAUSED) {
-                state.save(known.withPhase(Phase.READY));
-            }
-            adopt(boot);
-        } else {
-            log.info("vm of instance is gone instance={} boot={} phase={}", id, boot.bootId(), known.phase());
-            boolean rebooted = !boot.hostBootId().equals(node.hostBootId());
-            if (rebooted && !known.phase().isEnding()) {
-                cleanUp();
-                state.save(known.withPhase(Phase.ALLOCATED));
-            } else {
-                endBoot();
-            }
-        }
-    }
-
-    /** Takes over a VM that is there; its channel is reopened first of all. */
-    private void adopt(Boot boot) {
-        InstanceRecord known = record();
-        log.info("instance adopted instance={} boot={} phase={}", id, boot.bootId(), known.phase());
-        long overhead = driver().selfTest().overheadBytes();
-        node.memory().takeAnyway(id, known.workload().resources().memoryBytes() + overhead);
-        watch(boot.bootId());
-        if (!known.phase().standsStill()) {
-            link.reopenNow(now());
-        }
-        startedBy = now().plus(BootDeadlines.started(driver().selfTest(), known.workload()));
-        if (known.phase().isRunning()) {
-            // The last agent may not have come to say it.
-            node.volumes().started(id);
-            health.begin(now());
-        }
-    }
-
     /** Does the next thing; false if there is none now. */
     private boolean advance() {
         InstanceRecord known = record();
-        BootJob running = job;
-        if (running != null) {
-            if (!known.wantsToRun() && !running.isCancelled()) {
-                running.cancel();
-            }
+        if (boots.job().isPresent()) {
+            boots.job().filter(job -> !known.wantsToRun() && !job.isCancelled()).ifPresent(BootJob::cancel);
             return false;
         }
         if (known.phase() == Phase.MOVING) {
@@ -294,13 +202,14 @@ final class InstanceActor {
             goOn();
             return true;
         }
-        Instant exitedAt = vmExitedAt;
-        if (exitedAt != null && known.phase().hasVm() && (!link.isUp() || !now.isBefore(exitedAt.plus(LAST_STATUS)))) {
-            endBoot();
+        if (boots.vmExitedAt().isPresent()
+                && known.phase().hasVm()
+                && (!link.isUp() || !now.isBefore(lastStatusBy()))) {
+            boots.end();
             return true;
         }
         return switch (known.phase()) {
-            case ALLOCATED, PREPARING -> known.wantsToRun() ? beginBoot() : endUnbooted();
+            case ALLOCATED, PREPARING -> advanceUnbooted(known);
             case BACKOFF, FAILED -> advanceWaiting(known, now);
             case BOOTING -> advanceBooting(known, now);
             case STARTING, READY, UNREADY -> advanceRunning(known, now);
@@ -312,16 +221,22 @@ final class InstanceActor {
         };
     }
 
-    private boolean advanceWaiting(InstanceRecord known, Instant now) {
-        if (!known.wantsToRun()) {
-            return endUnbooted();
+    private boolean advanceUnbooted(InstanceRecord known) {
+        if (known.wantsToRun()) {
+            boots.begin();
+        } else {
+            boots.endUnbooted();
         }
+        return true;
+    }
+
+    private boolean advanceWaiting(InstanceRecord known, Instant now) {
         boolean due = known.history().nextAttempt().map(at -> !now.isBefore(at)).orElse(false);
-        return due && beginBoot();
+        return (due || !known.wantsToRun()) && advanceUnbooted(known);
     }
 
     private boolean advanceBooting(InstanceRecord known, Instant now) {
-        if (known.wantsToRun() && now.isBefore(startedBy)) {
+        if (known.wantsToRun() && now.isBefore(boots.startedBy())) {
             link.reopenIfDue(now);
             return false;
         }
@@ -331,7 +246,7 @@ final class InstanceActor {
             state.save(known.withBoot(boot.withOutcome(new PlatformFailure("driver_start_failed", "boot_timeout"))));
         }
         driver().kill(id);
-        endBoot();
+        boots.end();
         return true;
     }
 
@@ -400,7 +315,7 @@ final class InstanceActor {
         if (!now.isBefore(stopDeadline(known, now))) {
             log.warn("guest did not stop in time, killing it instance={}", id);
             driver().kill(id);
-            endBoot();
+            boots.end();
             return true;
         }
         link.stop(known.stopGrace());
@@ -418,45 +333,16 @@ final class InstanceActor {
         return false;
     }
 
-    private boolean beginBoot() {
-        if (driver().state(id).phase() != VmState.Phase.ABSENT) {
-            cleanUp();
-        }
-        InstanceRecord known = record();
-        Boot last = known.boot();
-        int number = last == null ? 1 : last.number() + 1;
-        Boot boot = Boot.begun(node.ids().next("boot"), number, node.hostBootId(), now().toEpochMilli());
-        History history = last == null ? known.history() : known.history().restarted();
-        vmExitedAt = null;
-        health.end();
-        state.save(known.withBoot(boot).withHistory(history).withPhase(Phase.PREPARING));
-        BootJob next = newJob(boot.bootId(), false);
-        job = next;
-        next.start();
-        return true;
-    }
-
-    private BootJob newJob(String bootId, boolean reopen) {
-        return new BootJob(node, record().workload(), bootId, reopen, listener);
-    }
-
-    private boolean endUnbooted() {
-        cleanUp();
-        InstanceRecord known = record();
-        state.save(known.withHistory(known.history().withNoAttempt()).withPhase(Phase.STOPPED));
-        return true;
-    }
-
     private void handle(Message message) {
         switch (message) {
             case Message.Desire(Assignment wanted) -> onDesire(wanted, true);
             case Message.Absent() -> onAbsent();
-            case Message.Marked marked -> onMarked(marked);
-            case Message.Booted(BootJob by, GuestChannel channel) -> onBooted(by, channel);
-            case Message.JobFailed(BootJob failed, Outcome outcome) -> onJobFailed(failed, outcome);
-            case Message.Guest(String bootId, GuestStatus status) -> onGuest(bootId, status);
-            case Message.ChannelLost(BootJob opener) -> onChannelLost(opener);
-            case Message.VmExited(String bootId) -> onVmExited(bootId);
+            case Message.Marked marked -> boots.onMarked(marked);
+            case Message.Booted(BootJob by, GuestChannel channel) -> boots.onBooted(by, channel);
+            case Message.JobFailed(BootJob failed, Outcome outcome) -> boots.onJobFailed(failed, outcome);
+            case Message.Guest(String bootId, GuestStatus status) -> boots.onGuest(bootId, status);
+            case Message.ChannelLost(BootJob opener) -> boots.onChannelLost(opener);
+            case Message.VmExited(String bootId) -> boots.onVmExited(bootId);
             case Message.Probed probed -> onProbed(probed);
             case Message.Pause(Instant until, var answer) -> answer.complete(holdStill(until));
             case Message.Resume(Standstill.Hold hold, var answer) ->
@@ -495,105 +381,6 @@ final class InstanceActor {
         onDesire(new Assignment(id, last.generation(), end, last.drainGraceS(), last.workload()), false);
     }
 
-    private void onMarked(Message.Marked marked) {
-        if (marked.job() != job) {
-            return;
-        }
-        InstanceRecord known = record();
-        InstanceRecord next = known.withBoot(known.requireBoot().marked(marked.mark(), marked.atMs()));
-        if (marked.mark().equals("devices")) {
-            state.save(next.withPhase(Phase.BOOTING));
-        } else {
-            state.note(next);
-        }
-    }
-
-    private void onBooted(BootJob by, GuestChannel channel) {
-        if (by == job) {
-            job = null;
-            startedBy = now().plus(BootDeadlines.started(driver().selfTest(), record().workload()));
-            watch(by.bootId());
-        } else if (link.isReopenedBy(by)) {
-            log.info("channel reopened instance={} boot={}", id, by.bootId());
-        } else {
-            channel.close();
-            return;
-        }
-        link.opened(by, channel);
-        if (by.isChannelLost()) {
-            onChannelLost(by);
-        }
-    }
-
-    private void onJobFailed(BootJob failed, Outcome outcome) {
-        if (link.isReopenedBy(failed)) {
-            link.reopenFailed(now());
-            return;
-        }
-        if (failed != job) {
-            return;
-        }
-        job = null;
-        InstanceRecord known = record();
-        if (known.phase() == Phase.PREPARING || known.phase() == Phase.BOOTING) {
-            Boot boot = known.requireBoot();
-            if (boot.outcome() == null && !failed.isCancelled()) {
-                state.note(known.withBoot(boot.withOutcome(outcome)));
-            }
-            endBoot();
-        }
-    }
-
-    private void onChannelLost(BootJob opener) {
-        Phase phase = record().phase();
-        if (link.lost(opener) && phase.hasVm() && !phase.standsStill() && vmExitedAt == null) {
-            link.reopenLater(now());
-        }
-    }
-
-    private void onVmExited(String bootId) {
-        Boot boot = record().boot();
-        if (boot != null && boot.bootId().equals(bootId) && vmExitedAt == null) {
-            vmExitedAt = now();
-        }
-    }
-
-    private void onGuest(String bootId, GuestStatus status) {
-        InstanceRecord known = record();
-        Boot boot = known.boot();
-        if (boot == null || !boot.bootId().equals(bootId) || !known.phase().hasVm()) {
-            return;
-        }
-        switch (status) {
-            case GuestStatus.ConfigApplied() -> {}
-            case GuestStatus.Started(Map<String, Long> marks) -> onStarted(known, marks);
-            case GuestStatus.Exited(int code, Optional<Integer> signal, boolean oom, String detail) ->
-                remember(known, boot, new Outcome.Exited(code, signal.orElse(null), oom, detail));
-            case GuestStatus.Failed(String reason, String detail, String message) -> {
-                log.warn("guest failed instance={} reason={} detail={} message={}", id, reason, detail, message);
-                remember(known, boot, new PlatformFailure(GuestReasons.reason(reason), GuestReasons.detail(detail)));
-            }
-        }
-    }
-
-    private void remember(InstanceRecord known, Boot boot, Outcome outcome) {
-        if (boot.outcome() == null) {
-            state.save(known.withBoot(boot.withOutcome(outcome)));
-        }
-    }
-
-    private void onStarted(InstanceRecord known, Map<String, Long> guestMarks) {
-        if (known.phase() != Phase.BOOTING) {
-            return;
-        }
-        InstanceRecord started = known.started(now().toEpochMilli(), guestMarks);
-        state.save(started);
-        node.volumes().started(id);
-        Boot boot = started.requireBoot();
-        log.info("instance started instance={} boot={} marks={}", id, boot.bootId(), boot.marks());
-        health.begin(now());
-    }
-
     private void onProbed(Message.Probed probed) {
         InstanceRecord known = record();
         Instant now = now();
@@ -616,8 +403,8 @@ final class InstanceActor {
 
     private Optional<Standstill.Hold> holdStill(Instant until) {
         InstanceRecord known = record();
-        boolean possible = job == null
-                && vmExitedAt == null
+        boolean possible = boots.job().isEmpty()
+                && boots.vmExitedAt().isEmpty()
                 && !standstill.isOn()
                 && known.phase().isRunning()
                 && known.wantsToRun();
@@ -649,7 +436,7 @@ final class InstanceActor {
             return;
         }
         log.warn("vm went with its machine while it moved, it boots anew vm={}", id);
-        cleanUp();
+        boots.cleanUp();
         state.save(record().withPhase(Phase.ALLOCATED));
     }
 
@@ -658,100 +445,26 @@ final class InstanceActor {
         if (!known.phase().hasVm()) {
             return false;
         }
-        cleanUp();
-        holdings.releaseForGood();
+        boots.cleanUp();
+        boots.holdings().releaseForGood();
         boolean gone = driver().state(id).phase() == VmState.Phase.ABSENT;
         state.save(known.withHistory(known.history().withNoAttempt()).withPhase(Phase.STOPPED));
         return gone;
     }
 
-    /** The VM has ended, or must: nothing of it stays, then the restart policy decides. */
-    private void endBoot() {
-        InstanceRecord known = record();
-        Boot boot = known.requireBoot();
-        Outcome outcome = boot.end(driver().outOfMemory(id));
-        cleanUp();
-        boolean asked = !known.wantsToRun() && boot.outcome() == null;
-        LogOrigin origin = LogOrigin.of(known.workload(), node.nodeId());
-        node.logs().system(origin, boot.bootId(), asked ? "stopped" : outcome.describe());
-        if (known.wantsToRun()) {
-            restart(known, boot, outcome);
-            return;
-        }
-        History history = known.history().withNoAttempt();
-        if (boot.outcome() != null) {
-            history = history.ended(outcome);
-        }
-        state.save(known.withHistory(history.withReason("", "")).withPhase(Phase.STOPPED));
-        log.info("instance stopped instance={} boot={}", id, boot.bootId());
-    }
-
-    private void restart(InstanceRecord known, Boot boot, Outcome outcome) {
-        RestartPolicy.Decision decision = RestartPolicy.decide(
-                known.workload().lifecycle(), known.history(), outcome, boot.readyFor(now()), now(), node.random());
-        log.info(
-                "instance ended instance={} boot={} reason={} detail={} then={}",
-                id,
-                boot.bootId(),
-                outcome.reason(),
-                outcome.detail(),
-                decision.getClass().getSimpleName());
-        switch (decision) {
-            case RestartPolicy.Decision.Complete(History history) -> {
-                holdings.releaseForGood();
-                state.save(known.withHistory(history).withPhase(Phase.STOPPED));
-            }
-            case RestartPolicy.Decision.Retry(History history) ->
-                state.save(known.withHistory(history).withPhase(Phase.BACKOFF));
-            case RestartPolicy.Decision.Fail(History history, String reason, String detail) ->
-                state.save(known.withHistory(history.withReason(reason, detail)).withPhase(Phase.FAILED));
-        }
-    }
-
-    private void cleanUp() {
-        link.end();
-        health.end();
-        standstill.forget();
-        startedBy = Instant.MAX;
-        vmExitedAt = null;
-        holdings.releaseBoot(record().workload());
-        if (!record().wantsToRun()) {
-            holdings.releaseForGood();
-        }
-    }
-
-    private void watch(String bootId) {
-        Thread.ofVirtual().name("watch/" + id).start(() -> {
-            try {
-                while (!driver().awaitExit(id, Duration.ofMinutes(1))) {
-                    if (mailbox.isClosed()) {
-                        return;
-                    }
-                }
-                mailbox.put(new Message.VmExited(bootId));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
-    }
-
     /** When to look again if nothing happens. */
     private Instant deadline() {
         InstanceRecord known = record();
-        if (job != null || known.phase() == Phase.MOVING) {
+        if (boots.job().isPresent() || known.phase() == Phase.MOVING) {
             return Instant.MAX;
         }
         // A guest that stands still answers nobody: its channel waits until it goes on.
         Instant reopen = known.phase().standsStill() ? Instant.MAX : link.nextReopen();
-        Instant next = min(reopen, standstill.until());
-        Instant exitedAt = vmExitedAt;
-        if (exitedAt != null) {
-            next = min(next, exitedAt.plus(LAST_STATUS));
-        }
+        Instant next = min(min(reopen, standstill.until()), lastStatusBy());
         return switch (known.phase()) {
             case ALLOCATED, PREPARING, MOVING, STOPPED -> Instant.MAX;
             case BACKOFF, FAILED -> known.history().nextAttempt().orElse(Instant.MAX);
-            case BOOTING -> min(next, startedBy);
+            case BOOTING -> min(next, boots.startedBy());
             case STARTING, READY, UNREADY -> {
                 Instant probe = standstill.isOn() ? Instant.MAX : health.nextProbe(known);
                 yield min(next, min(probe, HealthChecks.readyUnchecked(known)));
@@ -760,6 +473,11 @@ final class InstanceActor {
             case DRAINING -> min(next, known.requireBoot().stopAt(now()));
             case STOPPING -> min(next, stopDeadline(known, now()));
         };
+    }
+
+    /** Until when the channel of a VM that has ended may still bring how it ended. */
+    private Instant lastStatusBy() {
+        return boots.vmExitedAt().map(at -> at.plus(LAST_STATUS)).orElse(Instant.MAX);
     }
 
     private static Instant stopDeadline(InstanceRecord known, Instant now) {

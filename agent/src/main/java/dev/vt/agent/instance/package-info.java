@@ -12,7 +12,8 @@
  * What must survive a crash is in {@link dev.vt.agent.instance.InstanceRecord}, saved before anything depends on it.
  *
  * <p>The actor decides; each thing it looks after has a class that only its thread uses: the record and what servers know of it
- * ({@link dev.vt.agent.instance.InstanceState}), what the instance holds on the node ({@link dev.vt.agent.instance.Holdings}), the channel to its
+ * ({@link dev.vt.agent.instance.InstanceState}), its boots ({@link dev.vt.agent.instance.Boots}, which
+ * {@link dev.vt.agent.instance.Recovery} takes up after a restart), what the instance holds on the node ({@link dev.vt.agent.instance.Holdings}), the channel to its
  * guest ({@link dev.vt.agent.instance.GuestLink}), its health ({@link dev.vt.agent.instance.HealthChecks}), and whether somebody holds its VM
  * still ({@link dev.vt.agent.instance.Standstill}). Other threads tell it a {@link dev.vt.agent.instance.Message}.
  *

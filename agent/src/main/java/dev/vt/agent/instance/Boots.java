@@ -1,0 +1,312 @@
+package dev.vt.agent.instance;
+
+import dev.vt.agent.actor.Mailbox;
+import dev.vt.agent.instance.Outcome.PlatformFailure;
+import dev.vt.agent.log.LogOrigin;
+import dev.vt.runtime.VmDriver;
+import dev.vt.runtime.VmState;
+import dev.vt.runtime.channel.GuestChannel;
+import dev.vt.runtime.channel.GuestMetrics;
+import dev.vt.runtime.channel.GuestStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The boots of one instance, one at a time: each is begun or adopted, told what its job and its guest say, and ended. When, says
+ * {@link InstanceActor}, whose thread uses it; any thread may ask for {@link #metrics}.
+ */
+final class Boots {
+    private static final Logger log = LoggerFactory.getLogger(Boots.class);
+
+    private final String id;
+    private final NodeServices node;
+    private final Mailbox<Message> mailbox;
+    private final InstanceState state;
+    private final HealthChecks health;
+    private final Standstill standstill;
+    private final BootListener listener;
+    private final Holdings holdings;
+    private final GuestLink link;
+
+    private @Nullable BootJob job;
+    private Instant startedBy = Instant.MAX;
+    private @Nullable Instant vmExitedAt;
+
+    Boots(
+            NodeServices node,
+            Mailbox<Message> mailbox,
+            InstanceState state,
+            HealthChecks health,
+            Standstill standstill) {
+        this.id = state.record().id();
+        this.node = node;
+        this.mailbox = mailbox;
+        this.state = state;
+        this.health = health;
+        this.standstill = standstill;
+        this.listener = new BootListener(node, mailbox, state);
+        this.holdings = new Holdings(id, node);
+        this.link = new GuestLink(id, () -> newJob(state.record().requireBoot().bootId(), true));
+    }
+
+    GuestLink link() {
+        return link;
+    }
+
+    Holdings holdings() {
+        return holdings;
+    }
+
+    Optional<GuestMetrics> metrics() {
+        return listener.metrics();
+    }
+
+    /** The full boot under way; while there is one, nobody else touches the VM. */
+    Optional<BootJob> job() {
+        return Optional.ofNullable(job);
+    }
+
+    /** When a guest that has not started its workload is given up. */
+    Instant startedBy() {
+        return startedBy;
+    }
+
+    /** When the VM of this boot was seen to have ended. */
+    Optional<Instant> vmExitedAt() {
+        return Optional.ofNullable(vmExitedAt);
+    }
+
+    /** The actor starts, maybe anew: what it knew of a job and a VM is of before. */
+    void reset() {
+        vmExitedAt = null;
+        job = null;
+    }
+
+    void begin() {
+        if (driver().state(id).phase() != VmState.Phase.ABSENT) {
+            cleanUp();
+        }
+        InstanceRecord known = state.record();
+        Boot last = known.boot();
+        int number = last == null ? 1 : last.number() + 1;
+        Boot boot = Boot.begun(node.ids().next("boot"), number, node.hostBootId(), now().toEpochMilli());
+        History history = last == null ? known.history() : known.history().restarted();
+        vmExitedAt = null;
+        health.end();
+        state.save(known.withBoot(boot).withHistory(history).withPhase(Phase.PREPARING));
+        BootJob next = newJob(boot.bootId(), false);
+        job = next;
+        next.start();
+    }
+
+    /** Takes over a VM that is there; its channel is reopened first of all. */
+    void adopt(Boot boot) {
+        InstanceRecord known = state.record();
+        log.info("instance adopted instance={} boot={} phase={}", id, boot.bootId(), known.phase());
+        long overhead = driver().selfTest().overheadBytes();
+        node.memory().takeAnyway(id, known.workload().resources().memoryBytes() + overhead);
+        watch(boot.bootId());
+        if (!known.phase().standsStill()) {
+            link.reopenNow(now());
+        }
+        startedBy = now().plus(BootDeadlines.started(driver().selfTest(), known.workload()));
+        if (known.phase().isRunning()) {
+            // The last agent may not have come to say it.
+            node.volumes().started(id);
+            health.begin(now());
+        }
+    }
+
+    private BootJob newJob(String bootId, boolean reopen) {
+        return new BootJob(node, state.record().workload(), bootId, reopen, listener);
+    }
+
+    void onMarked(Message.Marked marked) {
+        if (marked.job() != job) {
+            return;
+        }
+        InstanceRecord known = state.record();
+        InstanceRecord next = known.withBoot(known.requireBoot().marked(marked.mark(), marked.atMs()));
+        if (marked.mark().equals("devices")) {
+            state.save(next.withPhase(Phase.BOOTING));
+        } else {
+            state.note(next);
+        }
+    }
+
+    void onBooted(BootJob by, GuestChannel channel) {
+        if (by == job) {
+            job = null;
+            startedBy = now().plus(BootDeadlines.started(
+                    driver().selfTest(), state.record().workload()));
+            watch(by.bootId());
+        } else if (link.isReopenedBy(by)) {
+            log.info("channel reopened instance={} boot={}", id, by.bootId());
+        } else {
+            channel.close();
+            return;
+        }
+        link.opened(by, channel);
+        if (by.isChannelLost()) {
+            onChannelLost(by);
+        }
+    }
+
+    void onJobFailed(BootJob failed, Outcome outcome) {
+        if (link.isReopenedBy(failed)) {
+            link.reopenFailed(now());
+            return;
+        }
+        if (failed != job) {
+            return;
+        }
+        job = null;
+        InstanceRecord known = state.record();
+        if (known.phase() == Phase.PREPARING || known.phase() == Phase.BOOTING) {
+            Boot boot = known.requireBoot();
+            if (boot.outcome() == null && !failed.isCancelled()) {
+                state.note(known.withBoot(boot.withOutcome(outcome)));
+            }
+            end();
+        }
+    }
+
+    void onChannelLost(BootJob opener) {
+        Phase phase = state.record().phase();
+        if (link.lost(opener) && phase.hasVm() && !phase.standsStill() && vmExitedAt == null) {
+            link.reopenLater(now());
+        }
+    }
+
+    void onVmExited(String bootId) {
+        Boot boot = state.record().boot();
+        if (boot != null && boot.bootId().equals(bootId) && vmExitedAt == null) {
+            vmExitedAt = now();
+        }
+    }
+
+    void onGuest(String bootId, GuestStatus status) {
+        InstanceRecord known = state.record();
+        Boot boot = known.boot();
+        if (boot == null || !boot.bootId().equals(bootId) || !known.phase().hasVm()) {
+            return;
+        }
+        switch (status) {
+            case GuestStatus.ConfigApplied() -> {}
+            case GuestStatus.Started(Map<String, Long> marks) -> onStarted(known, marks);
+            case GuestStatus.Exited(int code, Optional<Integer> signal, boolean oom, String detail) ->
+                remember(known, boot, new Outcome.Exited(code, signal.orElse(null), oom, detail));
+            case GuestStatus.Failed(String reason, String detail, String message) -> {
+                log.warn("guest failed instance={} reason={} detail={} message={}", id, reason, detail, message);
+                remember(known, boot, new PlatformFailure(GuestReasons.reason(reason), GuestReasons.detail(detail)));
+            }
+        }
+    }
+
+    private void remember(InstanceRecord known, Boot boot, Outcome outcome) {
+        if (boot.outcome() == null) {
+            state.save(known.withBoot(boot.withOutcome(outcome)));
+        }
+    }
+
+    private void onStarted(InstanceRecord known, Map<String, Long> guestMarks) {
+        if (known.phase() != Phase.BOOTING) {
+            return;
+        }
+        InstanceRecord started = known.started(now().toEpochMilli(), guestMarks);
+        state.save(started);
+        node.volumes().started(id);
+        Boot boot = started.requireBoot();
+        log.info("instance started instance={} boot={} marks={}", id, boot.bootId(), boot.marks());
+        health.begin(now());
+    }
+
+    /** The VM has ended, or must: nothing of it stays, then the restart policy decides. */
+    void end() {
+        InstanceRecord known = state.record();
+        Boot boot = known.requireBoot();
+        Outcome outcome = boot.end(driver().outOfMemory(id));
+        cleanUp();
+        boolean asked = !known.wantsToRun() && boot.outcome() == null;
+        LogOrigin origin = LogOrigin.of(known.workload(), node.nodeId());
+        node.logs().system(origin, boot.bootId(), asked ? "stopped" : outcome.describe());
+        if (known.wantsToRun()) {
+            restart(known, boot, outcome);
+            return;
+        }
+        History history = known.history().withNoAttempt();
+        if (boot.outcome() != null) {
+            history = history.ended(outcome);
+        }
+        state.save(known.withHistory(history.withReason("", "")).withPhase(Phase.STOPPED));
+        log.info("instance stopped instance={} boot={}", id, boot.bootId());
+    }
+
+    private void restart(InstanceRecord known, Boot boot, Outcome outcome) {
+        RestartPolicy.Decision decision = RestartPolicy.decide(
+                known.workload().lifecycle(), known.history(), outcome, boot.readyFor(now()), now(), node.random());
+        log.info(
+                "instance ended instance={} boot={} reason={} detail={} then={}",
+                id,
+                boot.bootId(),
+                outcome.reason(),
+                outcome.detail(),
+                decision.getClass().getSimpleName());
+        switch (decision) {
+            case RestartPolicy.Decision.Complete(History history) -> {
+                holdings.releaseForGood();
+                state.save(known.withHistory(history).withPhase(Phase.STOPPED));
+            }
+            case RestartPolicy.Decision.Retry(History history) ->
+                state.save(known.withHistory(history).withPhase(Phase.BACKOFF));
+            case RestartPolicy.Decision.Fail(History history, String reason, String detail) ->
+                state.save(known.withHistory(history.withReason(reason, detail)).withPhase(Phase.FAILED));
+        }
+    }
+
+    void endUnbooted() {
+        cleanUp();
+        InstanceRecord known = state.record();
+        state.save(known.withHistory(known.history().withNoAttempt()).withPhase(Phase.STOPPED));
+    }
+
+    void cleanUp() {
+        link.end();
+        health.end();
+        standstill.forget();
+        startedBy = Instant.MAX;
+        vmExitedAt = null;
+        holdings.releaseBoot(state.record().workload());
+        if (!state.record().wantsToRun()) {
+            holdings.releaseForGood();
+        }
+    }
+
+    private void watch(String bootId) {
+        Thread.ofVirtual().name("watch/" + id).start(() -> {
+            try {
+                while (!driver().awaitExit(id, Duration.ofMinutes(1))) {
+                    if (mailbox.isClosed()) {
+                        return;
+                    }
+                }
+                mailbox.put(new Message.VmExited(bootId));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    private VmDriver driver() {
+        return node.driver(id, state.record().desired().workload());
+    }
+
+    private Instant now() {
+        return node.timeline().instant();
+    }
+}
