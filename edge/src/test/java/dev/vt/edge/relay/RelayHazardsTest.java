@@ -90,10 +90,7 @@ class RelayHazardsTest {
             List<Socket> stalled = new ArrayList<>();
             try {
                 for (int i = 0; i < 20; i++) {
-                    Socket socket = new Socket();
-                    socket.setReceiveBufferSize(4096);
-                    socket.connect(new InetSocketAddress(RelayFixture.LOOPBACK, port));
-                    stalled.add(socket);
+                    stalled.add(connectWithBuffer(4096));
                 }
                 assertThat(all.await(20, TimeUnit.SECONDS)).isTrue();
                 long before = -1;
@@ -121,6 +118,15 @@ class RelayHazardsTest {
         }
     }
 
+    /** Set before the connection is made, tcp(7): a buffer that shrinks later may leave the sender to its timers, for minutes. */
+    private Socket connectWithBuffer(int receiveBytes) throws IOException {
+        Socket socket = new Socket();
+        socket.setReceiveBufferSize(receiveBytes);
+        socket.setSoTimeout(10_000);
+        socket.connect(new InetSocketAddress(RelayFixture.LOOPBACK, port));
+        return socket;
+    }
+
     /** What the relay's sockets between clients at a port and a backend hold, by ss(8): received and not read, written and not acknowledged. */
     private static long bufferedByKernel(int port, int backend) throws IOException {
         Process ss = new ProcessBuilder("ss", "-Htnm", "( sport = :" + port + " or dport = :" + backend + " )")
@@ -141,8 +147,7 @@ class RelayHazardsTest {
         new Random(7).nextBytes(sent);
         try (TestBackend flood = new TestBackend((socket, in, out) -> out.write(sent))) {
             edge.apply(Tables.revision(1).tcp("rt_a", port, flood.port()));
-            try (Socket slow = RelayFixture.connect(port)) {
-                slow.setReceiveBufferSize(1 << 14);
+            try (Socket slow = connectWithBuffer(1 << 14)) {
                 InputStream in = slow.getInputStream();
                 byte[] got = new byte[sent.length];
                 int at = 0;
