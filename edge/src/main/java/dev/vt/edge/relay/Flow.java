@@ -118,6 +118,7 @@ final class Flow {
             return nothingRead(n);
         }
         bytes += n;
+        from.afterRead(loop, bytes);
         int flags = 0;
         if (n < MOST_HELD) {
             changing = 0;
@@ -132,7 +133,6 @@ final class Flow {
         } else if (++changing >= BULK_AFTER) {
             bulk = true;
             changing = 0;
-            from.sendsBulk(loop);
         }
         to.beforeWrite(loop, false, n);
         int written = sockets.write(to.fd(), scratch, 0, n, flags);

@@ -16,6 +16,9 @@ final class Side {
     /** Bytes that a near peer may send ahead; the kernel takes twice this, for what it needs itself. */
     private static final int MOST_UNREAD = 1 << 16;
 
+    /** Bytes; the kernel leaves a receive buffer as it is until more than this was read within one round trip. */
+    private static final int FEW_MESSAGES = 1 << 13;
+
     /** In microseconds. So much ahead lets a peer at this distance send 64 MB each second. */
     private static final int NEAR = 1000;
 
@@ -32,6 +35,7 @@ final class Side {
     private boolean finished;
     private boolean urgent;
     private boolean failing;
+    private boolean bufferSettled;
     private boolean delaying;
 
     Side(Connection connection, boolean client, int fd) {
@@ -118,10 +122,17 @@ final class Side {
     }
 
     /**
-     * The peer sends more than a few messages. The kernel would take in megabytes of it ahead of a receiver that stalls; only one that is far
-     * needs that much on its way.
+     * Of a peer that sends more than a few messages the kernel would take in megabytes ahead of a receiver that stalls; only one that is far
+     * needs that much on its way. The bound comes before the kernel has made the buffer grow: one that shrinks drops what the peer was told it
+     * may send, and the peer waits 200 ms for its timer.
+     *
+     * @param total bytes that were read from it so far
      */
-    void sendsBulk(EventLoop loop) {
+    void afterRead(EventLoop loop, long total) {
+        if (bufferSettled || total < FEW_MESSAGES) {
+            return;
+        }
+        bufferSettled = true;
         int roundTrip = loop.sockets().roundTrip(fd);
         if (roundTrip >= 0 && roundTrip <= NEAR) {
             loop.sockets().boundUnread(fd, MOST_UNREAD);

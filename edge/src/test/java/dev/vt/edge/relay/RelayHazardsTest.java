@@ -15,7 +15,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,11 +62,7 @@ class RelayHazardsTest {
             edge.apply(Tables.revision(1).tcp("rt_a", port, alive.port()));
             try (Socket client = RelayFixture.connect(port)) {
                 assertThat(client.getInputStream().read()).isEqualTo('A');
-                Process ss = new ProcessBuilder(
-                                "ss", "-Htno", "sport = :" + port, "and", "dport = :" + client.getLocalPort())
-                        .redirectErrorStream(true)
-                        .start();
-                assertThat(new String(ss.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                assertThat(ss("-Htno", "sport = :" + port + " and dport = :" + client.getLocalPort()))
                         .containsPattern("timer:\\(keepalive,(5\\dsec|1min)");
             }
         }
@@ -118,6 +113,33 @@ class RelayHazardsTest {
         }
     }
 
+    /** F3: a buffer that has grown cannot be bounded later without a loss. These answers are each too short to count as bulk. */
+    @Test
+    void f3ANearSendersBufferIsBoundedBeforeItGrows() throws Exception {
+        byte[] answer = new byte[2 * CHUNK - 1];
+        try (TestBackend answering = new TestBackend((socket, in, out) -> {
+            while (in.read() >= 0) {
+                out.write(answer);
+            }
+        })) {
+            edge.apply(Tables.revision(1).tcp("rt_a", port, answering.port()));
+            try (Socket client = RelayFixture.connect(port)) {
+                for (int i = 0; i < 200; i++) {
+                    client.getOutputStream().write('?');
+                    client.getInputStream().skipNBytes(answer.length);
+                }
+                assertThat(ss("-Htnm", "dport = :" + answering.port())).contains(",rb" + 2 * CHUNK + ",");
+            }
+        }
+    }
+
+    private static String ss(String options, String filter) throws IOException {
+        Process ss = new ProcessBuilder("ss", options, filter)
+                .redirectErrorStream(true)
+                .start();
+        return new String(ss.getInputStream().readAllBytes(), US_ASCII);
+    }
+
     /** Set before the connection is made, tcp(7): a buffer that shrinks later may leave the sender to its timers, for minutes. */
     private Socket connectWithBuffer(int receiveBytes) throws IOException {
         Socket socket = new Socket();
@@ -129,10 +151,7 @@ class RelayHazardsTest {
 
     /** What the relay's sockets between clients at a port and a backend hold, by ss(8): received and not read, written and not acknowledged. */
     private static long bufferedByKernel(int port, int backend) throws IOException {
-        Process ss = new ProcessBuilder("ss", "-Htnm", "( sport = :" + port + " or dport = :" + backend + " )")
-                .redirectErrorStream(true)
-                .start();
-        String sockets = new String(ss.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        String sockets = ss("-Htnm", "( sport = :" + port + " or dport = :" + backend + " )");
         return Pattern.compile("skmem:\\(r(\\d+),.*?,w(\\d+),")
                 .matcher(sockets)
                 .results()
