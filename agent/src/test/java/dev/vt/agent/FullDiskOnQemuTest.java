@@ -40,9 +40,7 @@ class FullDiskOnQemuTest extends QemuNodeWithVolumes {
     @Test
     void aGuestWaitsWhileItsNodesDiskIsFullAndLosesNothing() throws Exception {
         mountSmallDisk("data");
-        Workloads one = images.workload(writer(1).id()).mounts(mount(A, UUID_A, "/data", false));
-        plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE)), one.running(1));
-        server.awaitStatus(one.id(), "ready", BOOT);
+        Workloads one = readyWithoutHealthCheck();
         String boot = run(one, BOOT_ID);
 
         leaveFree(1 << 20);
@@ -76,9 +74,7 @@ class FullDiskOnQemuTest extends QemuNodeWithVolumes {
     @Test
     void aGuestThatIsPausedWhileItWaitsDoesNotGoOnWhenThereIsRoom() throws Exception {
         mountSmallDisk("data/volumes");
-        Workloads one = images.workload(writer(1).id()).mounts(mount(A, UUID_A, "/data", false));
-        plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE)), one.running(1));
-        server.awaitStatus(one.id(), "ready", BOOT);
+        Workloads one = readyWithoutHealthCheck();
         String boot = run(one, BOOT_ID);
         leaveFree(1 << 20);
         CompletableFuture<String> sum = CompletableFuture.supplyAsync(() -> run(one, WRITE.formatted("first")));
@@ -115,6 +111,13 @@ class FullDiskOnQemuTest extends QemuNodeWithVolumes {
 
         assertThat(server.awaitStatus(one.id(), "ready", BOOT).getBootId()).isNotEqualTo(boot);
         assertThat(run(one, "busybox md5sum < /data/first")).isEqualTo(synced);
+    }
+
+    private Workloads readyWithoutHealthCheck() {
+        Workloads one = images.workload(writer(1).id()).mounts(mount(A, UUID_A, "/data", false));
+        plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE)), one.running(1));
+        server.awaitStatus(one.id(), "ready", BOOT);
+        return one;
     }
 
     private void mountSmallDisk(String at) throws IOException {
