@@ -22,7 +22,7 @@ paths:
               properties:
                 values:
                   type: object
-                  propertyNames: { pattern: "^[A-Z_][A-Z0-9_]{0,127}$" }
+                  propertyNames: { pattern: "^[A-Za-z_][A-Za-z0-9_.-]{0,127}$" }
                   additionalProperties: { $ref: "#/components/schemas/SecretValue" }
                 if_version: { type: integer, minimum: 0, description: Only if this is the current number. }
       responses:
@@ -40,7 +40,7 @@ paths:
               properties:
                 set:
                   type: object
-                  propertyNames: { pattern: "^[A-Z_][A-Z0-9_]{0,127}$" }
+                  propertyNames: { pattern: "^[A-Za-z_][A-Za-z0-9_.-]{0,127}$" }
                   additionalProperties:
                     oneOf: [{ $ref: "#/components/schemas/SecretValue" }, { type: "null" }]
                 if_version: { type: integer, minimum: 0, description: Only if this is the current number. }
@@ -108,7 +108,7 @@ paths:
               type: object
               required: [key]
               properties:
-                key: { type: string, pattern: "^[A-Z_][A-Z0-9_]{0,127}$" }
+                key: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_.-]{0,127}$" }
                 value: { $ref: "#/components/schemas/SecretValue" }
                 generate: { type: integer, minimum: 16, maximum: 1024, description: "Random bytes, as base64url text." }
                 show_once: { type: boolean, description: Answer the generated value in this answer only. }

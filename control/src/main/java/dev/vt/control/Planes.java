@@ -192,7 +192,8 @@ final class Planes {
                     edge.maxConnectionsPerRoute(),
                     edge.maxConnectionsPerClient(),
                     edge.newConnectionsPerClient(),
-                    seconds(edge.drain()));
+                    seconds(edge.drain()),
+                    null);
         }
 
         private static int millis(Duration time) {
@@ -220,6 +221,7 @@ final class Planes {
                             : route.definition().maxConnections(),
                     route.definition().terminateOnDelete() ? true : null,
                     route.definition().ipv4().equals("off") ? null : ipv4,
+                    null,
                     backends.stream()
                             .map(backend ->
                                     new EdgeTable.Backend(backend.instanceId(), backend.address(), backend.port()))

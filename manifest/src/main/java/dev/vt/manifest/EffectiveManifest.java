@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param processes by name
  * @param volumes sorted by name
  * @param routes sorted by hostname and port; null: the manifest has no {@code routes} key and leaves routes alone (M2)
+ * @param releaseCommand null: a deploy starts its rollout immediately
  */
 public record EffectiveManifest(
         String hash,
         String pullPolicy,
         SortedMap<String, ProcessSpec> processes,
         List<VolumeSpec> volumes,
-        @Nullable List<RouteSpec> routes) {
+        @Nullable List<RouteSpec> routes,
+        @Nullable ReleaseCommand releaseCommand) {
     public EffectiveManifest {
         processes = java.util.Collections.unmodifiableSortedMap(new TreeMap<>(processes));
         volumes = List.copyOf(volumes);
@@ -48,9 +50,10 @@ public record EffectiveManifest(
      * @param listenPort port of the edge
      * @param process target process type
      * @param port target port number
-     * @param kind {@code tls_passthrough} or {@code tcp_raw}
+     * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
      * @param proxyProtocol {@code off} or {@code v2}
      * @param ipv4 {@code off}, {@code also} or {@code required}
+     * @param pathPrefix only of an {@code http} route, with no trailing slash; null: every path
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record RouteSpec(
@@ -62,7 +65,8 @@ public record EffectiveManifest(
             String proxyProtocol,
             boolean backendExpectsProxyProtocol,
             String ipv4,
-            boolean allowNoSni) {}
+            boolean allowNoSni,
+            @Nullable String pathPrefix) {}
 
     static EffectiveManifest of(ObjectNode document) {
         SortedMap<String, ProcessSpec> processes = new TreeMap<>();
@@ -77,7 +81,8 @@ public record EffectiveManifest(
                 document.path("image").path("pull_policy").asText(),
                 processes,
                 list(document.path("volumes"), VolumeSpec.class),
-                document.has("routes") ? list(document.path("routes"), RouteSpec.class) : null);
+                document.has("routes") ? list(document.path("routes"), RouteSpec.class) : null,
+                ReleaseCommand.of(document.path("deploy"), processes));
     }
 
     static <T> List<T> list(JsonNode array, Class<T> type) {

@@ -42,7 +42,15 @@ public final class Manifest {
         ObjectNode hashed = document.deepCopy();
         hashed.remove("app");
         hashed.withObject("/image").remove("ref");
+        hashed.path("processes").forEach(process -> ((ObjectNode) process).remove(Normalizer.EXPLICIT_TERM));
         return Digests.ofJson(hashed);
+    }
+
+    /** The processes that name TERM as their stop signal, sorted. The hash does not tell them from those that name none. */
+    public List<String> processesWithExplicitTerm() {
+        return processNames().stream()
+                .filter(name -> normalized.path("processes").path(name).has(Normalizer.EXPLICIT_TERM))
+                .toList();
     }
 
     public Optional<String> imageRef() {

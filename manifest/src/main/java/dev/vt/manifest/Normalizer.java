@@ -34,10 +34,22 @@ import org.jspecify.annotations.Nullable;
 final class Normalizer {
     private static final List<String> INHERITED = List.of("workdir", "user", "prestart_timeout_seconds");
 
+    /**
+     * Marks a process whose manifest names TERM, which then wins over the image's STOPSIGNAL. TERM is also the stored default, and
+     * both forms have always had the same hash, so the mark is not hashed.
+     */
+    static final String EXPLICIT_TERM = "stop_signal_explicit";
+
     private Normalizer() {}
 
     static ObjectNode normalize(Table valid) {
-        return complete((ObjectNode) convert(valid, ManifestSchema.ROOT));
+        ObjectNode document = (ObjectNode) convert(valid, ManifestSchema.ROOT);
+        for (JsonNode process : document.path("processes")) {
+            if (process.path("stop").path("signal").asText().equals("TERM")) {
+                ((ObjectNode) process).put(EXPLICIT_TERM, true);
+            }
+        }
+        return complete(document);
     }
 
     /** Fills defaults in, resolves and sorts; changes the argument. Idempotent. */
@@ -171,6 +183,12 @@ final class Normalizer {
             if (!hostname.isEmpty()) {
                 object.put("hostname", Hostnames.normalize(hostname).orElseThrow());
             }
+            String prefix = RouteRules.normalPrefix(object.path("path_prefix").asText());
+            if (prefix.isEmpty()) {
+                object.remove("path_prefix");
+            } else {
+                object.put("path_prefix", prefix);
+            }
             resolvePort(
                     object,
                     document.path("processes").path(object.path("process").asText()));
@@ -178,7 +196,8 @@ final class Normalizer {
         sort(
                 owner.get("routes"),
                 Comparator.comparing((JsonNode route) -> route.path("hostname").asText())
-                        .thenComparingInt(route -> route.path("listen_port").asInt()));
+                        .thenComparingInt(route -> route.path("listen_port").asInt())
+                        .thenComparing(route -> route.path("path_prefix").asText()));
     }
 
     private static void environments(ObjectNode document) {

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * One process type of an environment, with what it inherits from {@code env} and {@code deploy} resolved.
  *
  * @param command null: the image's entrypoint and cmd
+ * @param args null: the image's cmd, or nothing after {@code command}
+ * @param schedule null: the process has instances that keep running
+ * @param scheduleTimeoutSeconds time limit of one scheduled run
+ * @param stopSignalFromImage the manifest names no signal, so the image's STOPSIGNAL wins over {@code stop.signal}
  * @param workdir null: the image's
  * @param user null: the image's
  * @param vars {@code env.vars} and the process's own, which win
@@ -27,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public record ProcessSpec(
         String name,
         @Nullable List<String> command,
+        @Nullable List<String> args,
+        @Nullable CronSchedule schedule,
+        int scheduleTimeoutSeconds,
         @Nullable String workdir,
         @Nullable String user,
         SortedMap<String, String> vars,
@@ -38,10 +45,16 @@ public record ProcessSpec(
         @Nullable Health health,
         List<Mount> mounts,
         boolean secretsRequired,
+        boolean secretsEnv,
+        boolean secretsFiles,
         Stop stop,
+        boolean stopSignalFromImage,
         Placement placement,
         Rollout deploy) {
+    private static final int DEFAULT_SCHEDULE_TIMEOUT_SECONDS = 3600;
+
     public ProcessSpec {
+        args = args == null ? null : List.copyOf(args);
         command = command == null ? null : List.copyOf(command);
         vars = Collections.unmodifiableSortedMap(new TreeMap<>(vars));
         prestart = List.copyOf(prestart);
@@ -134,6 +147,9 @@ public record ProcessSpec(
         if (command != null) {
             out.set("command", Json.toTree(command));
         }
+        if (args != null) {
+            out.set("args", Json.toTree(args));
+        }
         if (workdir != null) {
             out.put("workdir", workdir);
         }
@@ -170,9 +186,16 @@ public record ProcessSpec(
         }
         ObjectNode rollout = deploy.deepCopy();
         process.path("deploy").properties().forEach(entry -> rollout.set(entry.getKey(), entry.getValue()));
+        rollout.remove(ReleaseCommand.KEYS);
+        Stop stop = Json.convert(process.path("stop"), Stop.class);
         return new ProcessSpec(
                 name,
                 process.has("command") ? strings(process.get("command")) : null,
+                process.has("args") ? strings(process.get("args")) : null,
+                process.has("schedule")
+                        ? CronSchedule.parse(process.get("schedule").asText())
+                        : null,
+                process.path("schedule_timeout_seconds").asInt(DEFAULT_SCHEDULE_TIMEOUT_SECONDS),
                 process.has("workdir") ? process.get("workdir").asText() : null,
                 process.has("user") ? process.get("user").asText() : null,
                 vars,
@@ -184,7 +207,10 @@ public record ProcessSpec(
                 process.has("health") ? Json.convert(process.get("health"), Health.class) : null,
                 EffectiveManifest.list(process.path("mounts"), Mount.class),
                 process.path("secrets").path("required").asBoolean(),
-                Json.convert(process.path("stop"), Stop.class),
+                process.path("secrets").path("env").asBoolean(),
+                process.path("secrets").path("files").asBoolean(),
+                stop,
+                stop.signal().equals("TERM") && !process.has(Normalizer.EXPLICIT_TERM),
                 Json.convert(process.path("placement"), Placement.class),
                 Json.convert(rollout, Rollout.class));
     }

@@ -5,6 +5,7 @@ import static dev.vt.manifest.FindingCode.E_HOSTNAME;
 import static dev.vt.manifest.FindingCode.E_MISSING_KEY;
 import static dev.vt.manifest.FindingCode.E_PROCESS_UNKNOWN;
 import static dev.vt.manifest.FindingCode.E_ROUTE_PROXY_ACK;
+import static dev.vt.manifest.FindingCode.E_VALUE;
 import static dev.vt.manifest.FindingCode.W_NO_HEALTH;
 
 import dev.vt.manifest.toml.TomlNode;
@@ -13,17 +14,25 @@ import dev.vt.manifest.toml.TomlNode.Table;
 import dev.vt.manifest.toml.TomlNode.Text;
 import dev.vt.manifest.toml.TomlNode.Whole;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Rules of the {@code routes} list: targets that exist, names that are names, no two routes for one connection. */
 final class RouteRules {
+    private static final Pattern DOT_SEGMENT = Pattern.compile("/\\.\\.?(?:/|$)");
+
     private final Fields root;
     private final Map<String, Table> processes;
     private final Findings findings;
 
     /** By port: {@code *} for a raw route, which owns the port, or the hostnames of the others. */
     private final Map<Long, Map<String, Place>> taken = new HashMap<>();
+
+    /** By {@code hostname:port}: the path prefixes of HTTP routes. */
+    private final Map<String, Set<String>> prefixes = new HashMap<>();
 
     RouteRules(Fields root, Map<String, Table> processes, Findings findings) {
         this.root = root;
@@ -34,12 +43,26 @@ final class RouteRules {
     void check() {
         for (Fields route : root.elements("routes")) {
             target(route);
-            boolean raw = route.text("kind").map(Text::value).orElse("").equals("tcp_raw");
+            String kind = route.text("kind").map(Text::value).orElse("");
+            boolean raw = kind.equals("tcp_raw");
+            boolean http = kind.equals("http");
             Optional<String> hostname = hostname(route, raw);
-            if (raw || hostname.isPresent()) {
+            if (http) {
+                httpKeys(route);
+            } else {
+                route.any("path_prefix")
+                        .ifPresent(prefix -> findings.add(E_VALUE, prefix.at(), "needs kind = \"http\""));
+            }
+            if (http && hostname.isPresent()) {
+                takenPath(route, hostname.orElseThrow());
+            } else if (raw || hostname.isPresent()) {
                 taken(route, raw ? "*" : hostname.orElseThrow());
             }
-            if (route.text("proxy_protocol").map(Text::value).orElse("off").equals("v2")
+            if (!http
+                    && route.text("proxy_protocol")
+                            .map(Text::value)
+                            .orElse("off")
+                            .equals("v2")
                     && !route.isTrue("backend_expects_proxy_protocol")) {
                 Place at = route.any("proxy_protocol").map(TomlNode::at).orElse(route.at());
                 findings.add(
@@ -48,6 +71,50 @@ final class RouteRules {
                         "needs backend_expects_proxy_protocol = true: without it the process would take the header for data");
             }
         }
+    }
+
+    /** Removes the trailing slash; the prefix that matches every path becomes empty. */
+    static String normalPrefix(String prefix) {
+        return prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix;
+    }
+
+    private void httpKeys(Fields route) {
+        route.text("path_prefix")
+                .filter(prefix -> DOT_SEGMENT.matcher(prefix.value()).find())
+                .ifPresent(prefix -> findings.add(E_VALUE, prefix.at(), "must not have . or .. as a segment"));
+        route.text("proxy_protocol")
+                .filter(value -> !value.value().equals("off"))
+                .ifPresent(value -> findings.add(
+                        E_VALUE,
+                        value.at(),
+                        "is not for http routes, which pass the client's address in X-Forwarded-For; remove it"));
+        route.text("ipv4")
+                .filter(value -> !value.value().equals("off"))
+                .ifPresent(
+                        value -> findings.add(
+                                E_VALUE,
+                                value.at(),
+                                "is not for http routes, which are always served on the edges' shared IPv4 addresses; remove it"));
+        route.any("allow_no_sni")
+                .filter(value -> route.isTrue("allow_no_sni"))
+                .ifPresent(value -> findings.add(E_VALUE, value.at(), "is not for http routes; remove it"));
+    }
+
+    /** HTTP routes share a hostname and port if their prefixes differ. */
+    private void takenPath(Fields route, String hostname) {
+        String prefix = normalPrefix(route.text("path_prefix").map(Text::value).orElse(""));
+        Set<String> used = prefixes.computeIfAbsent(hostname + ":" + listenPort(route), key -> new HashSet<>());
+        if (used.isEmpty()) {
+            taken(route, hostname);
+        }
+        if (!used.add(prefix)) {
+            findings.add(
+                    E_DUPLICATE, route.at(), "two routes for " + hostname + prefix + " on port " + listenPort(route));
+        }
+    }
+
+    private static long listenPort(Fields route) {
+        return route.whole("listen_port").map(Whole::value).orElse(443L);
     }
 
     private void target(Fields route) {
@@ -96,7 +163,7 @@ final class RouteRules {
     }
 
     private void taken(Fields route, String name) {
-        long port = route.whole("listen_port").map(Whole::value).orElse(443L);
+        long port = listenPort(route);
         Map<String, Place> names = taken.computeIfAbsent(port, p -> new HashMap<>());
         boolean clash = names.containsKey(name) || names.containsKey("*") || (name.equals("*") && !names.isEmpty());
         if (clash) {

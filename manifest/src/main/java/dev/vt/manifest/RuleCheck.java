@@ -49,6 +49,7 @@ final class RuleCheck {
         rules.rollout(rules.root.sub("deploy"), rules.root.sub("deploy"));
         rules.volumes();
         rules.processes.forEach((name, process) -> rules.process(new Fields(process)));
+        new TaskRules(rules.root, rules.processes, findings).check();
         new RouteRules(rules.root, rules.processes, findings).check();
     }
 

@@ -25,7 +25,7 @@ final class SecretForms {
             form("a URL with a password", "\\b[a-zA-Z][a-zA-Z0-9+.-]{0,30}://[^/?#\\s:@]{0,256}:[^/?#\\s@]{1,256}@"));
 
     private static final Pattern CREDENTIAL_NAME = Pattern.compile(
-            "(?:^|.*_)(?:PASSWORD|PASSWD|PASSPHRASE|SECRET|TOKEN|APIKEY|API_KEY|ACCESS_KEY|PRIVATE_KEY|SECRET_KEY|CREDENTIALS?|PWD)(?:_.*|$)");
+            "(?i)(?:^|.*[_.-])(?:PASSWORD|PASSWD|PASSPHRASE|SECRET|TOKEN|APIKEY|API_KEY|ACCESS_KEY|PRIVATE_KEY|SECRET_KEY|CREDENTIALS?|PWD)(?:[_.-].*|$)");
 
     private SecretForms() {}
 

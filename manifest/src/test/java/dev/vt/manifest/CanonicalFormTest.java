@@ -36,7 +36,7 @@ class CanonicalFormTest {
             Manifest terse = Fixtures.valid(Fixtures.bytes(file));
             Table spelled = (Table) PlainValues.spelledOut(terse.normalized(), ManifestSchema.ROOT);
             String toml = ShuffledToml.of(spelled, new Random(1));
-            assertThat(text(Fixtures.valid(toml))).as(toml).isEqualTo(text(terse));
+            assertThat(Fixtures.valid(toml).hash()).as(toml).isEqualTo(terse.hash());
         }
     }
 

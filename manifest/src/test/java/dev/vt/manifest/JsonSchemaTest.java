@@ -31,6 +31,8 @@ class JsonSchemaTest {
     /** Fixtures whose error has such a code but joins two keys. */
     private static final Set<String> JOINED = Set.of(
             "E_OVERRIDE-merged.toml",
+            "E_VALUE-http-routes.toml",
+            "E_VALUE-tasks.toml",
             "E_RANGE-health-timeout.toml",
             "E_RANGE-max-below-min.toml",
             "E_RANGE-rollout.toml",

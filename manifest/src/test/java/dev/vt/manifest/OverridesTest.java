@@ -41,7 +41,15 @@ class OverridesTest {
         assertRefusedExcept(
                 below("processes"),
                 "environments.prod.processes.web.",
-                Set.of("vars", "resources", "scaling", "placement", "deploy", "health"));
+                Set.of(
+                        "vars",
+                        "schedule",
+                        "schedule_timeout_seconds",
+                        "resources",
+                        "scaling",
+                        "placement",
+                        "deploy",
+                        "health"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupSpecHash {
     private static final List<String> PROCESS_KEYS = List.of(
             "command",
+            "args",
             "workdir",
             "user",
             "vars",

@@ -61,10 +61,11 @@ public record EdgeTable(
             @Nullable Integer maxConnectionsPerRoute,
             @Nullable Integer maxConnectionsPerClient,
             @Nullable Integer newConnectionsPerClient,
-            @Nullable Integer drainSeconds) {}
+            @Nullable Integer drainSeconds,
+            @Nullable Integer httpPort) {}
 
     /**
-     * @param kind {@code tls_passthrough} or {@code tcp_raw}
+     * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
      * @param hostname A-label form; absent for {@code tcp_raw}
      * @param proxyProtocol {@code off} or {@code v2}
      * @param proxyTlvs of {@code authority, unique_id, route_id, crc32c}
@@ -72,6 +73,7 @@ public record EdgeTable(
      * @param maxConnections open ones on this edge, if fewer than the cluster allows (F5); absent: as many
      * @param terminateOnDelete true: open connections end with the route (C5)
      * @param ipv4 address of the environment at which the route is served too (network.md A7); absent: over IPv6 only
+     * @param pathPrefix only of an {@code http} route, such as {@code /api}; absent: every path
      * @param backends the ready ones, sorted by instance id (B1, B2)
      */
     @JsonNaming(SnakeCaseStrategy.class)
@@ -90,6 +92,7 @@ public record EdgeTable(
             @Nullable Integer maxConnections,
             @Nullable Boolean terminateOnDelete,
             @Nullable String ipv4,
+            @Nullable String pathPrefix,
             List<Backend> backends) {
         public Route {
             proxyTlvs = List.copyOf(proxyTlvs);
@@ -124,6 +127,7 @@ public record EdgeTable(
                     balance,
                     maxConnections,
                     terminateOnDelete,
+                    null,
                     null,
                     backends);
         }

@@ -130,7 +130,7 @@ final class DeployHandlers {
                 .done();
         ReleaseImage image = images.resolve(call.org(), reference);
         String appId = Objects.requireNonNull(env.row().appId());
-        Optional<Release> known = releases.findSame(appId, image.digest(), manifest.hash());
+        Optional<Release> known = releases.findSame(appId, image, manifest);
         DeployPlan plan = known.map(release -> writer.plan(env, release, only))
                 .orElseGet(
                         () -> writer.plan(env, null, "v" + releases.nextNumber(appId), image.digest(), manifest, only));

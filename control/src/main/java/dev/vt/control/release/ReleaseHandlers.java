@@ -99,7 +99,7 @@ final class ReleaseHandlers {
     private void attempt(Draft draft, App app, ReleaseCommand.Create command) {
         String digest = command.image().digest();
         String hash = command.manifest().hash();
-        Optional<Release> same = releases.findSame(app.id(), digest, hash);
+        Optional<Release> same = releases.findSame(app.id(), command.image(), command.manifest());
         String id = same.map(Release::id).orElseGet(() -> draft.newId("rel"));
         ReleaseDecider.Facts facts = new ReleaseDecider.Facts(
                 same.<ReleaseState>map(r -> new ReleaseState.Released(r.number(), digest, hash))
@@ -115,7 +115,10 @@ final class ReleaseHandlers {
         if (created) {
             draft.target(key, 0)
                     .require(new Precondition.Alive(app.key()), ErrorCode.NOT_FOUND, "the app is gone")
-                    .race(new Precondition.Claim("release_content:" + app.id(), digest + "/" + hash, key))
+                    .race(new Precondition.Claim(
+                            "release_content:" + app.id(),
+                            ReleaseContent.key(command.image(), command.manifest()),
+                            key))
                     .race(new Precondition.Claim(
                             "release_number:" + app.id(), Integer.toString(facts.nextNumber()), key))
                     .created()

@@ -4,6 +4,7 @@ import dev.vt.control.feature.StateReader;
 import dev.vt.control.http.OrgScope;
 import dev.vt.control.http.Refusals;
 import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.Manifest;
 import java.util.Optional;
 
 /** What other nouns may know of releases. Thread-safe. */
@@ -28,15 +29,18 @@ public final class Releases {
     }
 
     /** The app's release of this content: there is at most one. */
-    public Optional<Release> findSame(String appId, String imageDigest, String manifestHash) {
+    public Optional<Release> findSame(String appId, ReleaseImage image, Manifest manifest) {
+        String content = ReleaseContent.key(image, manifest);
         return state.read(handle -> handle.createQuery("""
                         SELECT * FROM releases
-                        WHERE app_id = :app AND image_digest = :digest AND manifest_hash = :hash""")
+                        WHERE app_id = :app AND image_digest = :digest AND manifest_hash = :hash ORDER BY number""")
                 .bind("app", appId)
-                .bind("digest", imageDigest)
-                .bind("hash", manifestHash)
+                .bind("digest", image.digest())
+                .bind("hash", manifest.hash())
                 .map((row, context) -> Release.of(row))
-                .findOne());
+                .filter(release ->
+                        ReleaseContent.key(release.image(), release.manifest()).equals(content))
+                .findFirst());
     }
 
     /** The number the app's next release gets. */

@@ -104,6 +104,7 @@ public final class Tables {
                 last.maxConnections(),
                 last.terminateOnDelete(),
                 ipv4,
+                null,
                 last.backends()));
     }
 

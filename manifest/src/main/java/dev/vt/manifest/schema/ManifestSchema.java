@@ -15,11 +15,12 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Schema v1 of {@code vt.toml} (manifest.md §1), in the order {@code fmt} writes it. Its defaults never change. */
+/** Schema v1 of {@code vt.toml} (manifest.md §1), in the order {@code fmt} writes it. Its defaults never change, and a key that is added has none, so that existing manifests keep their hashes. */
 public final class ManifestSchema {
     public static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
-    public static final Pattern VARIABLE = Pattern.compile("[A-Z_][A-Z0-9_]{0,127}");
+    public static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]{0,127}");
 
     /** An OCI reference; a digest must be SHA-256. */
     public static final Pattern IMAGE_REF = Pattern.compile(
@@ -33,6 +34,8 @@ public final class ManifestSchema {
     private static final String LABEL_KEY = "[a-z0-9](?:[a-z0-9._/-]{0,61}[a-z0-9])?";
 
     private static final Shape ARGV = new ListShape(text(1, 65_536), 1, 256);
+    private static final Shape ARGUMENTS = new ListShape(text(0, 65_536), 0, 256);
+    private static final Shape TASK_SECONDS = new WholeShape(1, 86_400);
     private static final Shape VARS = new MapShape("variable", VARIABLE, text(0, 65_536), 0, 512);
     private static final Shape SECONDS_600 = new WholeShape(1, 600);
     private static final Shape WORKDIR = formed(1, 1024, "/.*", "an absolute path");
@@ -181,15 +184,20 @@ public final class ManifestSchema {
                     table(
                             key("required", new FlagShape(), "No secrets, no start.")
                                     .or(false),
+                            key("env", new FlagShape(), "Also pass each secret as an environment variable."),
+                            key("files", new FlagShape(), "Also write each secret to /run/secrets/NAME."),
                             unsupported(
                                     "path", "the secrets file is always /run/secrets/platform.env; link to it there")),
-                    "The secrets file.")
+                    "How the process receives secrets.")
             .or(Map.of());
 
     private static final KnownKey STOP = key(
                     "stop",
                     table(
-                            key("signal", choice("TERM", "INT", "QUIT", "HUP"), "Asks the command to end.")
+                            key(
+                                            "signal",
+                                            choice("TERM", "INT", "QUIT", "HUP"),
+                                            "Asks the command to exit; if not set, the image's STOPSIGNAL is used when it has one.")
                                     .or("TERM"),
                             key("grace_seconds", new WholeShape(0, 300), "Until it is killed.")
                                     .or(10)),
@@ -222,7 +230,7 @@ public final class ManifestSchema {
                     "Which nodes.")
             .or(Map.of());
 
-    private static final Shape ROLLOUT = table(
+    private static final TableShape ROLLOUT = table(
             key("max_surge", new WholeShape(0, 10), "Instances above the wanted number.")
                     .or(1),
             key("max_unavailable", new WholeShape(0, 10), "Instances below it.").or(0),
@@ -234,10 +242,28 @@ public final class ManifestSchema {
                     .or(0),
             key("auto_rollback", new FlagShape(), "A failed deploy starts a rollback.")
                     .or(false));
-    private static final KnownKey DEPLOY =
-            key("deploy", ROLLOUT, "How a deploy proceeds.").or(Map.of());
+    private static final KnownKey DEPLOY = key(
+                    "deploy",
+                    extended(
+                            ROLLOUT,
+                            key(
+                                    "release_command",
+                                    new ListShape(text(1, 65_536), 0, 256),
+                                    "Runs once in the new release before the rollout, which it must pass; replaces the image's CMD."),
+                            key(
+                                    "release_process",
+                                    PROCESS_NAME,
+                                    "Process whose settings release_command uses; by default web, or the first."),
+                            key("release_timeout_seconds", TASK_SECONDS, "Time limit of release_command; 600.")),
+                    "How a deploy proceeds.")
+            .or(Map.of());
     private static final KnownKey PROCESS_DEPLOY =
             key("deploy", ROLLOUT, "As [deploy], and wins over it.").partial();
+
+    private static final KnownKey SCHEDULE =
+            key("schedule", text(1, 256), "Cron expression, in UTC; the process then runs as a task at these times.");
+    private static final KnownKey SCHEDULE_TIMEOUT =
+            key("schedule_timeout_seconds", TASK_SECONDS, "Time limit of one scheduled run; 3600.");
 
     private static final KnownKey PROCESSES = key(
                     "processes",
@@ -246,6 +272,12 @@ public final class ManifestSchema {
                             NAME,
                             table(
                                     key("command", ARGV, "argv; else the image's entrypoint and cmd."),
+                                    key(
+                                            "args",
+                                            ARGUMENTS,
+                                            "Replaces the image's CMD and keeps its ENTRYPOINT; follows command if that is set."),
+                                    SCHEDULE,
+                                    SCHEDULE_TIMEOUT,
                                     WORKDIR_KEY,
                                     USER_KEY,
                                     VARS_KEY,
@@ -302,6 +334,10 @@ public final class ManifestSchema {
             new ListShape(
                     table(
                             key("hostname", text(1, 1024), "DNS name; needed unless tcp_raw."),
+                            key(
+                                    "path_prefix",
+                                    formed(1, 256, "(?:/[A-Za-z0-9._~@:+-]+)*/?", "a path such as /api"),
+                                    "Only of an http route: serves this path and those below it."),
                             key("listen_port", new WholeShape(1, 65_535), "Port of the edge.")
                                     .or(443),
                             key("process", PROCESS_NAME, "Target.").mandatory(),
@@ -310,10 +346,8 @@ public final class ManifestSchema {
                             key(
                                             "kind",
                                             new ChoiceShape(
-                                                    List.of("tls_passthrough", "tcp_raw"),
-                                                    Map.of(
-                                                            "http_terminate",
-                                                            "terminate TLS in the process and use tls_passthrough")),
+                                                    List.of("tls_passthrough", "tcp_raw", "http"),
+                                                    Map.of("http_terminate", "use kind = \"http\"")),
                                             "How connections are matched.")
                                     .or("tls_passthrough"),
                             key("proxy_protocol", choice("off", "v2"), "PROXY header to the process.")
@@ -385,7 +419,8 @@ public final class ManifestSchema {
     private ManifestSchema() {}
 
     private static TableShape processOverrides() {
-        List<KnownKey> allowed = List.of(VARS_KEY, RESOURCES, SCALING, HEALTH, PLACEMENT, PROCESS_DEPLOY);
+        List<KnownKey> allowed =
+                List.of(VARS_KEY, SCHEDULE, SCHEDULE_TIMEOUT, RESOURCES, SCALING, HEALTH, PLACEMENT, PROCESS_DEPLOY);
         return new TableShape(
                 allowed.stream().map(KnownKey::partial).toList(),
                 namesExcept(PROCESSES, allowed.stream().map(KnownKey::name).toArray(String[]::new)));
@@ -410,6 +445,11 @@ public final class ManifestSchema {
 
     private static TableShape table(KnownKey... keys) {
         return new TableShape(List.of(keys), List.of());
+    }
+
+    private static TableShape extended(TableShape table, KnownKey... more) {
+        return new TableShape(
+                Stream.concat(table.keys().stream(), Stream.of(more)).toList(), List.of());
     }
 
     private static Shape text(int minLength, int maxLength) {

@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
  */
 public final class SecretBundle implements AutoCloseable {
     public static final String HEADER = "# VT_SECRETS_V1";
-    public static final Pattern KEY = Pattern.compile("[A-Z_][A-Z0-9_]{0,127}");
+    public static final Pattern KEY = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]{0,127}");
+    public static final String KEY_RULE =
+            "a key starts with a letter or _ and has up to 128 letters, digits, _, . and -";
     public static final int MAX_KEYS = 256;
     public static final int MAX_CANONICAL_BYTES = 256 << 10;
     public static final int MAX_PLAIN_BYTES = 8 << 10;

@@ -182,8 +182,9 @@ final class SecretFileParser {
     private boolean isKey(int start, int end) {
         for (int i = start; i < end; i++) {
             byte c = file[i];
-            boolean letter = (c >= 'A' && c <= 'Z') || c == '_';
-            if (!letter && (i == start || c < '0' || c > '9')) {
+            boolean letter = (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || c == '_';
+            boolean inner = (c >= '0' && c <= '9') || c == '.' || c == '-';
+            if (!letter && (i == start || !inner)) {
                 return false;
             }
         }

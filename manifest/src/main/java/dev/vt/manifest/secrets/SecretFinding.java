@@ -38,7 +38,7 @@ public record SecretFinding(Code code, int line, @Nullable String key) {
             case HEADER -> "must start with the line \"" + SecretBundle.HEADER + "\"";
             case UNSUPPORTED_VERSION -> "has a newer format than this program knows";
             case LINE_ENDING -> "has a carriage return that ends no line";
-            case KEY -> "must be KEY=VALUE with a key of up to 128 of A-Z, 0-9 and _, not starting with a digit";
+            case KEY -> "must be KEY=VALUE; " + SecretBundle.KEY_RULE;
             case DUPLICATE_KEY -> "has the key a second time";
             case CONTROL_CHAR -> "has a control character; write the value as base64:";
             case BASE64 -> "is not canonical base64 (RFC 4648 §4)";

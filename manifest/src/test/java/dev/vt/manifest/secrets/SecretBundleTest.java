@@ -32,7 +32,7 @@ class SecretBundleTest {
                 "# VT_SECRETS_V01|HEADER:1",
                 "# VT_SECRETS_V2|UNSUPPORTED_VERSION:1",
                 "''|HEADER:1",
-                "# VT_SECRETS_V1\\na=1|KEY:2",
+                "# VT_SECRETS_V1\\n.a=1|KEY:2",
                 "# VT_SECRETS_V1\\nA B=1|KEY:2",
                 "# VT_SECRETS_V1\\n A=1|KEY:2",
                 "# VT_SECRETS_V1\\n1A=1|KEY:2",
@@ -45,7 +45,7 @@ class SecretBundleTest {
                 "# VT_SECRETS_V1\\nA=base64:YR==|BASE64:2:A",
                 "# VT_SECRETS_V1\\nA=base64:Y Q=|BASE64:2:A",
                 "\\ufeff# VT_SECRETS_V1\\nA=1|BOM:1",
-                "# VT_SECRETS_V1\\nB=base64:!\\na=1\\nC=1\\nC=1|BASE64:2:B KEY:3 DUPLICATE_KEY:5:C",
+                "# VT_SECRETS_V1\\nB=base64:!\\n.a=1\\nC=1\\nC=1|BASE64:2:B KEY:3 DUPLICATE_KEY:5:C",
             })
     void whatIsWrongIsNamedByLineAndKeyNeverByValue(String file, String expected) {
         assertThat(findings(unescaped(file).getBytes(StandardCharsets.UTF_8))).isEqualTo(expected);

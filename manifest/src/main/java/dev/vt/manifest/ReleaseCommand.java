@@ -1,0 +1,34 @@
+package dev.vt.manifest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The command that must succeed in a new release before its rollout starts.
+ *
+ * @param argv replaces the image's cmd
+ * @param process the process whose variables, secrets, user and resources the command gets
+ */
+public record ReleaseCommand(List<String> argv, String process, int timeoutSeconds) {
+    static final List<String> KEYS = List.of("release_command", "release_process", "release_timeout_seconds");
+
+    private static final int DEFAULT_TIMEOUT_SECONDS = 600;
+
+    public ReleaseCommand {
+        argv = List.copyOf(argv);
+    }
+
+    /** Returns null if the table has no command, or an empty one, by which an environment turns it off. */
+    static @Nullable ReleaseCommand of(JsonNode deploy, SortedMap<String, ProcessSpec> processes) {
+        List<String> argv = EffectiveManifest.list(deploy.path("release_command"), String.class);
+        if (argv.isEmpty()) {
+            return null;
+        }
+        return new ReleaseCommand(
+                argv,
+                deploy.path("release_process").asText(processes.containsKey("web") ? "web" : processes.firstKey()),
+                deploy.path("release_timeout_seconds").asInt(DEFAULT_TIMEOUT_SECONDS));
+    }
+}
