@@ -41,6 +41,7 @@ import dev.vt.cli.network.OverlayMatrixCommand;
 import dev.vt.cli.platform.NamedCommands;
 import dev.vt.cli.platform.RouteCommands;
 import dev.vt.cli.platform.SecretsCommands;
+import dev.vt.cli.platform.SecretsImportCommand;
 import dev.vt.cli.platform.VolumeCommands;
 import dev.vt.cli.platform.VolumeJobCommands;
 import dev.vt.cli.platform.VolumeMoveCommands;
@@ -271,7 +272,7 @@ final class CommandTree {
         group(root, "secrets", "Secret variables of an environment; only the workload sees their values", group -> {
             group.addSubcommand("set", make(new SecretsCommands.SetValues()));
             group.addSubcommand("unset", make(new SecretsCommands.Unset()));
-            group.addSubcommand("import", make(new SecretsCommands.Import()));
+            group.addSubcommand("import", make(new SecretsImportCommand()));
             group.addSubcommand("list", make(new SecretsCommands.ListNames()));
             group.addSubcommand("versions", make(new SecretsCommands.Versions()));
             group.addSubcommand("status", make(new SecretsCommands.Status()));

@@ -148,7 +148,7 @@ final class TenantGoldens extends GoldenCases {
         both("secrets-set-prompt", "secrets set TOKEN");
         // SE10
         both("secrets-set-argument", "secrets set DATABASE_URL=postgres");
-        both("secrets-set-key", "secrets set database-url=-");
+        both("secrets-set-key", "secrets set database/url=-");
         both(
                 "secrets-set-conflict",
                 "secrets set A=@secret.txt --if-version 1",
@@ -169,7 +169,11 @@ final class TenantGoldens extends GoldenCases {
         both(
                 "secrets-import",
                 "secrets import --from -",
-                api -> secretsChanged(api, "PUT " + E + "/secrets", "secrets.import"));
+                two.andThen(api -> secretsChanged(api, "PUT " + E + "/secrets", "secrets.import")));
+        both(
+                "secrets-import-merge",
+                "secrets import - --merge",
+                api -> secretsChanged(api, "PATCH " + E + "/secrets", "secrets.set"));
         both("secrets-import-no-file", "secrets import --from nosuch.env");
         both("secrets-import-invalid", "secrets import --from bad.env");
         both(

@@ -13,10 +13,7 @@ import dev.vt.cli.output.Text;
 import dev.vt.cli.work.EnvWait;
 import dev.vt.cli.work.WaitOptions;
 import dev.vt.manifest.secrets.SecretBundle;
-import java.io.Console;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -30,13 +27,20 @@ import picocli.CommandLine.Parameters;
 
 /** Secrets of an environment: values go in by prompt, standard input or file, and never come out (secrets.md §6, C6). */
 public final class SecretsCommands {
+    private static final String RAW = "keep the newline at the end of a single line from standard input";
+
     private SecretsCommands() {}
 
     private static String path(Session session) {
         return session.target().envPath() + "/secrets";
     }
 
-    private static Doc change(Session session, String method, String path, Map<String, ?> body, String activity) {
+    static Doc bundle(Session session) {
+        return session.api()
+                .get(path(session), "reading secrets of " + session.target().label());
+    }
+
+    static Doc change(Session session, String method, String path, Map<String, ?> body, String activity) {
         return session.change(
                 method,
                 path(session) + path,
@@ -49,7 +53,7 @@ public final class SecretsCommands {
         return EnvWait.finish(session, wait, receipt(session, sentence, answer));
     }
 
-    private static Receipt receipt(Session session, String sentence, Doc answer) {
+    static Receipt receipt(Session session, String sentence, Doc answer) {
         String env = session.target().env().str("name");
         return new Receipt(
                 sentence,
@@ -60,7 +64,7 @@ public final class SecretsCommands {
     }
 
     /** A value as the API takes it. */
-    private static Map<String, Object> value(byte[] bytes) {
+    static Map<String, Object> value(byte[] bytes) {
         return Map.of("base64", Base64.getEncoder().encodeToString(bytes));
     }
 
@@ -72,6 +76,9 @@ public final class SecretsCommands {
                 paramLabel = "KEY",
                 description = "KEY asks for the value, KEY=@file reads a file, KEY=- or a last - reads standard input")
         private List<String> keys;
+
+        @Option(names = "--raw", description = RAW)
+        private boolean raw;
 
         @Option(names = "--if-version", paramLabel = "N", description = "only if this is the current version")
         private @Nullable Integer ifVersion;
@@ -87,10 +94,8 @@ public final class SecretsCommands {
                 String key = equals < 0 ? argument : argument.substring(0, equals);
                 String source = equals < 0 ? "" : argument.substring(equals + 1);
                 if (!SecretBundle.KEY.matcher(key).matches()) {
-                    throw new CliException(CliError.usage(
-                            "invalid_argument",
-                            "a key has A-Z, 0-9 and _, and begins with a letter or _",
-                            "vt secrets set DATABASE_URL"));
+                    throw new CliException(
+                            CliError.usage("invalid_argument", SecretBundle.KEY_RULE, "vt secrets set DATABASE_URL"));
                 }
                 if (equals >= 0 && !source.startsWith("@") && !source.equals("-")) {
                     throw new CliException(CliError.usage(
@@ -120,22 +125,11 @@ public final class SecretsCommands {
             return all;
         }
 
-        private static byte[] read(Session session, String key, String source) throws IOException {
+        private byte[] read(Session session, String key, String source) throws IOException {
             if (source.startsWith("@")) {
-                return Files.readAllBytes(session.shell().workingDirectory().resolve(source.substring(1)));
+                return SecretInput.file(session, key, source.substring(1), raw);
             }
-            if (source.equals("-")) {
-                return session.shell().in().readAllBytes();
-            }
-            Console console = session.interactive() ? System.console() : null;
-            if (console == null) {
-                throw new CliException(CliError.usage(
-                        "confirmation_required",
-                        "no terminal to ask for the value of " + key,
-                        "printf %s VALUE | vt secrets set " + key + "=-"));
-            }
-            char[] typed = console.readPassword("%s: ", key);
-            return typed == null ? new byte[0] : new String(typed).getBytes(StandardCharsets.UTF_8);
+            return source.equals("-") ? SecretInput.standardInput(session, raw) : SecretInput.prompt(session, key);
         }
     }
 
@@ -165,40 +159,6 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "import", description = "replace all variables by those of a file")
-    @SuppressWarnings("NullAway.Init")
-    public static final class Import extends VtCommand {
-        @Option(
-                names = "--from",
-                required = true,
-                paramLabel = "FILE",
-                description = "dotenv, export lines or the delivery format; - reads standard input")
-        private String from;
-
-        @Option(names = "--if-version", paramLabel = "N", description = "only if this is the current version")
-        private @Nullable Integer ifVersion;
-
-        @Mixin
-        private WaitOptions wait;
-
-        @Override
-        protected int run(Session session) throws IOException {
-            Map<String, byte[]> entries = SecretsFile.read(session, from);
-            Map<String, Object> values = new LinkedHashMap<>();
-            entries.forEach((key, bytes) -> values.put(key, value(bytes)));
-            Map<String, Object> body = new LinkedHashMap<>(Map.of("values", values));
-            if (ifVersion != null) {
-                body.put("if_version", ifVersion);
-            }
-            Doc answer = change(session, "PUT", "", body, "importing secrets");
-            return finish(
-                    session,
-                    wait,
-                    "imported " + values.size() + (values.size() == 1 ? " variable" : " variables"),
-                    answer);
-        }
-    }
-
     @Command(name = "confirm", description = "state that the environment needs no secrets, so that it can be deployed")
     public static final class ConfirmNone extends VtCommand {
         @Option(
@@ -220,8 +180,7 @@ public final class SecretsCommands {
     public static final class ListNames extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc bundle = session.api()
-                    .get(path(session), "reading secrets of " + session.target().label());
+            Doc bundle = bundle(session);
             List<Doc> keys = bundle.list("keys");
             if (session.globals().isJson()) {
                 session.print("vt.secret/v1", "items", keys);
@@ -261,8 +220,7 @@ public final class SecretsCommands {
     public static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc bundle = session.api()
-                    .get(path(session), "reading secrets of " + session.target().label());
+            Doc bundle = bundle(session);
             List<Doc> instances = session.api().list(session.target().envPath() + "/instances", "listing instances");
             if (session.globals().isJson()) {
                 session.print("vt.secrets_status/v1", "item", Map.of("bundle", bundle, "instances", instances));
@@ -311,6 +269,9 @@ public final class SecretsCommands {
         @Option(names = "--stdin", description = "read the new value from standard input")
         private boolean stdin;
 
+        @Option(names = "--raw", description = RAW)
+        private boolean raw;
+
         @Option(
                 names = "--generate",
                 paramLabel = "N",
@@ -331,6 +292,9 @@ public final class SecretsCommands {
             if (stdin == (generate != null)) {
                 throw usage("give exactly one of --stdin and --generate");
             }
+            if (raw && !stdin) {
+                throw usage("--raw goes with --stdin");
+            }
             if (showOnce && generate == null) {
                 throw usage("--show-once goes with --generate");
             }
@@ -339,7 +303,7 @@ public final class SecretsCommands {
                 body.put("generate", generate);
                 body.put("show_once", showOnce);
             } else {
-                body.put("value", value(session.shell().in().readAllBytes()));
+                body.put("value", value(SecretInput.standardInput(session, raw)));
             }
             if (ifVersion != null) {
                 body.put("if_version", ifVersion);
@@ -464,8 +428,7 @@ public final class SecretsCommands {
     public static final class Render extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc bundle = session.api()
-                    .get(path(session), "reading secrets of " + session.target().label());
+            Doc bundle = bundle(session);
             if (session.globals().isJson()) {
                 session.print("vt.secrets_file/v1", "items", bundle.list("keys"));
                 return 0;

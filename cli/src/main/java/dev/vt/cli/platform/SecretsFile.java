@@ -3,23 +3,27 @@ package dev.vt.cli.platform;
 import dev.vt.cli.core.CliError;
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
+import dev.vt.cli.output.Text;
+import dev.vt.manifest.dotenv.Dotenv;
+import dev.vt.manifest.dotenv.DotenvException;
 import dev.vt.manifest.secrets.SecretBundle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads dotenv files, {@code export} lines and the delivery format (secrets.md §1); errors name lines and keys, never values. */
+/** Reads a {@code .env} file or a file in the delivery format. Errors and warnings name lines and keys, never values. */
 final class SecretsFile {
+    private static final int MAX_BYTES = 1 << 20;
+
     private SecretsFile() {}
 
+    /** @param from a path, or {@code -} for standard input */
     static Map<String, byte[]> read(Session session, String from) throws IOException {
-        byte[] bytes = from.equals("-")
-                ? session.shell().in().readAllBytes()
-                : Files.readAllBytes(session.shell().workingDirectory().resolve(from));
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        return text.stripLeading().startsWith(SecretBundle.HEADER) ? delivered(bytes) : parse(text);
+        byte[] bytes = SecretInput.readBounded(session, from, MAX_BYTES);
+        // A byte order mark must not turn the delivery format into a .env file, whose values are not decoded.
+        String start = new String(bytes, StandardCharsets.UTF_8).replaceAll("[\\x00\uFEFF\uFFFD]", "");
+        return start.stripLeading().startsWith(SecretBundle.HEADER) ? delivered(bytes) : dotenv(session, bytes);
     }
 
     private static Map<String, byte[]> delivered(byte[] file) {
@@ -30,48 +34,26 @@ final class SecretsFile {
                 yield entries;
             }
             case SecretBundle.Result.Rejected(var findings) ->
-                throw invalid(findings.getFirst().line(), findings.getFirst().message());
+                throw invalid(findings.getFirst().line(), findings.getFirst().message(), "correct the file");
         };
     }
 
-    static Map<String, byte[]> parse(String text) {
-        Map<String, byte[]> entries = new TreeMap<>();
-        int number = 0;
-        for (String raw : text.split("\r?\n", -1)) {
-            number++;
-            String line = raw.strip();
-            if (line.isBlank() || line.startsWith("#")) {
-                continue;
-            }
-            if (line.startsWith("export ")) {
-                line = line.substring(7).stripLeading();
-            }
-            int equals = line.indexOf('=');
-            String key = equals < 0 ? line : line.substring(0, equals);
-            if (equals < 0 || !SecretBundle.KEY.matcher(key).matches()) {
-                throw invalid(number, "expected KEY=VALUE with a key of A-Z, 0-9 and _");
-            }
-            byte[] value = unquote(line.substring(equals + 1)).getBytes(StandardCharsets.UTF_8);
-            if (entries.put(key, value) != null) {
-                throw invalid(number, "key " + key + " stands twice");
-            }
+    private static Map<String, byte[]> dotenv(Session session, byte[] file) {
+        Dotenv dotenv;
+        try {
+            dotenv = Dotenv.parse(file);
+        } catch (DotenvException e) {
+            throw invalid(e.line(), String.valueOf(e.getMessage()), e.fix());
         }
+        dotenv.warnings()
+                .forEach(warning ->
+                        session.err().println("warning: line " + warning.line() + ": " + Text.safe(warning.message())));
+        Map<String, byte[]> entries = new TreeMap<>();
+        dotenv.values().forEach((key, value) -> entries.put(key, value.getBytes(StandardCharsets.UTF_8)));
         return entries;
     }
 
-    private static String unquote(String value) {
-        if (value.length() >= 2 && value.startsWith("\"") && value.endsWith("\"")) {
-            return value.substring(1, value.length() - 1)
-                    .replace("\\n", "\n")
-                    .replace("\\\"", "\"")
-                    .replace("\\\\", "\\");
-        }
-        return value.length() >= 2 && value.startsWith("'") && value.endsWith("'")
-                ? value.substring(1, value.length() - 1)
-                : value;
-    }
-
-    private static CliException invalid(int line, String message) {
-        return new CliException(CliError.usage("secrets_invalid", "line " + line + ": " + message, "correct the file"));
+    private static CliException invalid(int line, String message, String fix) {
+        return new CliException(CliError.usage("secrets_invalid", "line " + line + ": " + message, fix));
     }
 }

@@ -1,0 +1,94 @@
+package dev.vt.cli.platform;
+
+import dev.vt.cli.core.Session;
+import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Confirm;
+import dev.vt.cli.output.Receipt;
+import dev.vt.cli.work.EnvWait;
+import dev.vt.cli.work.WaitOptions;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code vt secrets import}: replaces an environment's secrets with those of a file, or merges the file into them. */
+@Command(name = "import", description = "replace all variables with those of a .env file, or add them with --merge")
+@SuppressWarnings("NullAway.Init")
+public final class SecretsImportCommand extends VtCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "a .env file or a file in the delivery format; - reads standard input")
+    private @Nullable String file;
+
+    @Option(names = "--from", paramLabel = "FILE", description = "the same as FILE")
+    private @Nullable String from;
+
+    @Option(names = "--merge", description = "keep the variables that the file does not have")
+    private boolean merge;
+
+    @Option(names = "--if-version", paramLabel = "N", description = "only if this is the current version")
+    private @Nullable Integer ifVersion;
+
+    @Mixin
+    private WaitOptions wait;
+
+    @Override
+    protected int run(Session session) throws IOException {
+        String source = file == null ? from : file;
+        if (source == null || file != null && from != null) {
+            throw usage("name one file, as in: vt secrets import .env");
+        }
+        Map<String, Object> values = new LinkedHashMap<>();
+        SecretsFile.read(session, source).forEach((key, bytes) -> values.put(key, SecretsCommands.value(bytes)));
+        return EnvWait.finish(session, wait, merge ? merge(session, values) : replace(session, values));
+    }
+
+    private Receipt merge(Session session, Map<String, Object> values) {
+        if (values.isEmpty()) {
+            throw usage("the file has no variables to merge");
+        }
+        Doc answer = SecretsCommands.change(session, "PATCH", "", body("set", values, ifVersion), "importing secrets");
+        return SecretsCommands.receipt(session, "merged " + count(values.size()), answer);
+    }
+
+    private Receipt replace(Session session, Map<String, Object> values) {
+        Doc current = SecretsCommands.bundle(session);
+        List<String> removed = current.list("keys").stream()
+                .map(key -> key.str("name"))
+                .filter(name -> !values.containsKey(name))
+                .toList();
+        String names = String.join(", ", removed);
+        Integer expected = ifVersion;
+        // Scripts have always been able to import without --yes, so only a terminal is asked. An empty file is usually
+        // a failed export.
+        boolean ask = session.interactive() || values.isEmpty();
+        if (!removed.isEmpty() && ask && !session.globals().yes) {
+            session.err().println("The file does not have " + names + ". Add --merge to keep existing variables.");
+            Confirm.typing(session, "yes", "remove " + count(removed.size()));
+            expected = ifVersion == null ? (int) current.number("number") : ifVersion;
+        }
+        Doc answer = SecretsCommands.change(session, "PUT", "", body("values", values, expected), "importing secrets");
+        Receipt receipt = SecretsCommands.receipt(session, "imported " + count(values.size()), answer);
+        if (removed.isEmpty()) {
+            return receipt;
+        }
+        return receipt.withWarnings(List.of(
+                "removed " + names + ", which the file does not have; --merge keeps existing variables, and version "
+                        + current.number("number") + " still has them"));
+    }
+
+    private static Map<String, Object> body(String member, Map<String, Object> values, @Nullable Integer ifVersion) {
+        return ifVersion == null ? Map.of(member, values) : Map.of(member, values, "if_version", ifVersion);
+    }
+
+    private static String count(int variables) {
+        return variables + (variables == 1 ? " variable" : " variables");
+    }
+}
