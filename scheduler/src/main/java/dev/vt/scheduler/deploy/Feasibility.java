@@ -1,0 +1,106 @@
+package dev.vt.scheduler.deploy;
+
+import dev.vt.scheduler.view.LabelTerm;
+import dev.vt.scheduler.view.NodeState;
+import dev.vt.scheduler.view.NodeView;
+import dev.vt.scheduler.view.Reasons;
+import dev.vt.scheduler.view.Resources;
+import dev.vt.scheduler.view.SchedulerConfig;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Pure: whether any node could run a process if it were idle, online and active. Current load and health are deliberately
+ * ignored, because they change while a deploy waits.
+ */
+public final class Feasibility {
+    private Feasibility() {}
+
+    /** @param architectures of the image; empty: any */
+    public record Demand(String processType, List<String> architectures, List<LabelTerm> require, Resources resources) {
+        public Demand {
+            architectures = List.copyOf(architectures);
+            require = List.copyOf(require);
+        }
+    }
+
+    /** @param reason the code of {@link Reasons} that the scheduler would block the process with */
+    public record Obstacle(String reason, String cause, String fix) {}
+
+    /** Empty if a node fits, and also if the cluster has no node yet: the deploy then waits for the first one. */
+    public static Optional<Obstacle> check(Demand demand, List<NodeView> all, SchedulerConfig config) {
+        List<NodeView> nodes =
+                all.stream().filter(node -> node.state() != NodeState.REVOKED).toList();
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        List<NodeView> left = nodes.stream()
+                .filter(node -> demand.architectures().isEmpty()
+                        || demand.architectures().contains(node.arch()))
+                .toList();
+        if (left.isEmpty()) {
+            return Optional.of(architecture(demand, nodes));
+        }
+        for (LabelTerm term : demand.require()) {
+            left = left.stream().filter(node -> term.holds(node.labels())).toList();
+            if (left.isEmpty()) {
+                return Optional.of(label(demand, term, nodes));
+            }
+        }
+        ToLongFunction<NodeView> memory = node -> config.allocatable(node.physical())
+                        .memoryBytes()
+                - node.drivers().stream().mapToLong(config::overheadBytes).min().orElse(0);
+        long wantedMemory = demand.resources().memoryBytes();
+        List<NodeView> large = left.stream()
+                .filter(node -> memory.applyAsLong(node) >= wantedMemory)
+                .toList();
+        if (large.isEmpty()) {
+            return Optional.of(size(demand, Reasons.NO_CAPACITY_MEMORY, "memory", wantedMemory, largest(left, memory)));
+        }
+        long disk = largest(large, node -> config.allocatable(node.physical()).diskBytes());
+        long wantedDisk = demand.resources().diskBytes();
+        return disk < wantedDisk
+                ? Optional.of(size(demand, Reasons.NO_CAPACITY_DISK, "disk", wantedDisk, disk))
+                : Optional.empty();
+    }
+
+    private static long largest(List<NodeView> nodes, ToLongFunction<NodeView> size) {
+        return Math.max(0, nodes.stream().mapToLong(size).max().orElse(0));
+    }
+
+    private static Obstacle architecture(Demand demand, List<NodeView> nodes) {
+        List<String> available =
+                nodes.stream().map(NodeView::arch).distinct().sorted().toList();
+        return new Obstacle(
+                Reasons.NO_NODE_DRIVER,
+                "the image is built for " + String.join(" and ", demand.architectures()) + " only, but the nodes are "
+                        + String.join(" and ", available),
+                "build the image for the nodes: docker build --platform linux/" + available.getFirst() + " .");
+    }
+
+    private static Obstacle label(Demand demand, LabelTerm term, List<NodeView> nodes) {
+        boolean alone = nodes.stream().noneMatch(node -> term.holds(node.labels()));
+        return new Obstacle(
+                Reasons.NO_NODE_MATCHES,
+                "process " + demand.processType() + " requires "
+                        + (alone
+                                ? term + ", which no node matches"
+                                : demand.require().stream()
+                                                .map(LabelTerm::toString)
+                                                .collect(Collectors.joining(" and "))
+                                        + ", which no node that can run the image matches"),
+                "change processes." + demand.processType()
+                        + ".placement.require in vt.toml, or ask an operator to label a node");
+    }
+
+    private static Obstacle size(Demand demand, String reason, String resource, long wanted, long largest) {
+        return new Obstacle(
+                reason,
+                "process " + demand.processType() + " needs " + (wanted >> 20) + " MiB of " + resource
+                        + ", but the largest eligible node offers " + (largest >> 20) + " MiB",
+                "lower processes." + demand.processType() + ".resources." + resource
+                        + " in vt.toml, or ask an operator to add a larger node");
+    }
+}
