@@ -363,6 +363,7 @@ final class Nouns {
                         routes,
                         secrets,
                         fleet.volumes,
+                        fleet.placement.feasibility(),
                         images,
                         system));
     }

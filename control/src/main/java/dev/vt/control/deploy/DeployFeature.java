@@ -8,6 +8,7 @@ import dev.vt.control.feature.Reconciler;
 import dev.vt.control.feature.StateReader;
 import dev.vt.control.feature.SystemMutations;
 import dev.vt.control.http.Endpoint;
+import dev.vt.control.placement.DeployFeasibility;
 import dev.vt.control.release.ImageLookup;
 import dev.vt.control.release.Releases;
 import dev.vt.control.route.Routes;
@@ -34,9 +35,10 @@ public final class DeployFeature implements Feature {
             Routes routes,
             Secrets secrets,
             Volumes volumes,
+            DeployFeasibility feasibility,
             ImageLookup images,
             SystemMutations system) {
-        DeployWriter writer = new DeployWriter(deploys, desired, scales, routes, secrets, volumes);
+        DeployWriter writer = new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility);
         Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
         this.autoRollback = new AutoRollback(deploys, envs, releases, rollbacks, system);

@@ -132,8 +132,7 @@ final class DeployHandlers {
         String appId = Objects.requireNonNull(env.row().appId());
         Optional<Release> known = releases.findSame(appId, image, manifest);
         DeployPlan plan = known.map(release -> writer.plan(env, release, only))
-                .orElseGet(
-                        () -> writer.plan(env, null, "v" + releases.nextNumber(appId), image.digest(), manifest, only));
+                .orElseGet(() -> writer.plan(env, null, "v" + releases.nextNumber(appId), image, manifest, only));
         return Reply.ok(json(env, known.map(Release::id).orElse(null), plan, head));
     }
 

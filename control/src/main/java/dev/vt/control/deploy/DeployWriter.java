@@ -5,6 +5,7 @@ import dev.vt.control.desired.DesiredReleases;
 import dev.vt.control.env.Env;
 import dev.vt.control.feature.Change;
 import dev.vt.control.feature.Draft;
+import dev.vt.control.placement.DeployFeasibility;
 import dev.vt.control.release.Release;
 import dev.vt.control.release.ReleaseImage;
 import dev.vt.control.route.Routes;
@@ -46,15 +47,23 @@ final class DeployWriter {
     private final Routes routes;
     private final Secrets secrets;
     private final Volumes volumes;
+    private final DeployFeasibility feasibility;
 
     DeployWriter(
-            Deploys deploys, DesiredReleases desired, Scales scales, Routes routes, Secrets secrets, Volumes volumes) {
+            Deploys deploys,
+            DesiredReleases desired,
+            Scales scales,
+            Routes routes,
+            Secrets secrets,
+            Volumes volumes,
+            DeployFeasibility feasibility) {
         this.deploys = deploys;
         this.desired = desired;
         this.scales = scales;
         this.routes = routes;
         this.secrets = secrets;
         this.volumes = volumes;
+        this.feasibility = feasibility;
     }
 
     DeployPlan plan(Env env, Release release, Set<String> only) {
@@ -63,8 +72,7 @@ final class DeployWriter {
 
     /** @param back whether it is a rollback */
     private DeployPlan plan(Env env, Release release, Set<String> only, boolean back) {
-        return plan(
-                env, release.id(), "v" + release.number(), release.image().digest(), release.manifest(), only, back);
+        return plan(env, release.id(), "v" + release.number(), release.image(), release.manifest(), only, back);
     }
 
     /** @throws ProblemException what the manifest asks for and this server or this tenant cannot have */
@@ -72,25 +80,25 @@ final class DeployWriter {
             Env env,
             @Nullable String releaseId,
             String label,
-            String imageDigest,
+            ReleaseImage image,
             Manifest manifest,
             Set<String> only) {
-        return plan(env, releaseId, label, imageDigest, manifest, only, false);
+        return plan(env, releaseId, label, image, manifest, only, false);
     }
 
     private DeployPlan plan(
             Env env,
             @Nullable String releaseId,
             String label,
-            String imageDigest,
+            ReleaseImage image,
             Manifest manifest,
             Set<String> only,
             boolean back) {
         EffectiveManifest effective = manifest.effective(env.name());
         checkProcesses(effective, only);
         checkSupported(effective);
-        return DeployPlanner.plan(
-                new DeployPlanner.Target(releaseId, label, imageDigest, effective),
+        DeployPlan plan = DeployPlanner.plan(
+                new DeployPlanner.Target(releaseId, label, image.digest(), effective),
                 new DeployPlanner.Present(
                         env.id(),
                         desired.of(env.id()),
@@ -100,6 +108,14 @@ final class DeployWriter {
                         volumes.present(env.id())),
                 only,
                 back);
+        Map<String, Integer> replicas = replicas(env, effective, plan);
+        feasibility.require(
+                plan.sets().stream()
+                        .filter(name -> replicas.getOrDefault(name, 0) > 0)
+                        .flatMap(name -> effective.process(name).stream())
+                        .toList(),
+                architectures(image));
+        return plan;
     }
 
     private static void checkProcesses(EffectiveManifest effective, Set<String> only) {
@@ -181,7 +197,7 @@ final class DeployWriter {
                 draft,
                 env,
                 plan.volumes(),
-                new Volumes.Deployed(effective, architectures(release), replicas(env, effective, plan), id));
+                new Volumes.Deployed(effective, architectures(release.image()), replicas(env, effective, plan), id));
         routes.apply(draft, env, plan.routes(), id);
         supersede(draft, env, plan, id);
         plan.changes().stream()
@@ -190,8 +206,8 @@ final class DeployWriter {
                 .forEach(draft::change);
     }
 
-    private static List<String> architectures(Release release) {
-        return release.image().platforms().stream()
+    private static List<String> architectures(ReleaseImage image) {
+        return image.platforms().stream()
                 .filter(platform -> platform.os().equals("linux"))
                 .map(ReleaseImage.PlatformDigest::arch)
                 .toList();

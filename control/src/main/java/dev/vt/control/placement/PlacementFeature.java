@@ -23,6 +23,7 @@ public final class PlacementFeature implements Feature {
     private final NodePlans nodePlans;
     private final EnvMembers members;
     private final VmPlacements vms;
+    private final DeployFeasibility feasibility;
     private final NodeTenants tenants;
     private final GroupStatuses statuses;
     private final PlacementHandlers handlers;
@@ -46,6 +47,7 @@ public final class PlacementFeature implements Feature {
         this.nodePlans = new NodePlans(state, processes);
         this.members = new EnvMembers(processes);
         this.vms = new VmPlacements(state, snapshots, settings);
+        this.feasibility = new DeployFeasibility(state, snapshots, settings);
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);
         this.handlers = new PlacementHandlers(mutations, state, envs, instances, statuses);
@@ -67,6 +69,11 @@ public final class PlacementFeature implements Feature {
     /** Nodes for VMs; for whoever starts them. */
     public VmPlacements vms() {
         return vms;
+    }
+
+    /** Whether any node could run a process; for planning deploys. */
+    public DeployFeasibility feasibility() {
+        return feasibility;
     }
 
     /** The instances of nodes; for whoever deletes a node. */

@@ -316,9 +316,9 @@ class PlacementTest {
     /** The scheduler and the capacity precondition act on the same revision, at once. */
     @Test
     void theReserveInTheConfigurationDecidesWhatFits_C4() {
-        join(4_096);
         configure(0, "{\"document\": {\"scheduler\": {\"reserved_memory_bytes\": 4294967296}}}");
         shop.deployed("one", Shop.MANIFEST);
+        join(4_096);
         until("blocked", () -> process().toString().contains("no_capacity_memory"));
 
         configure(1, "{\"document\": {}}");
