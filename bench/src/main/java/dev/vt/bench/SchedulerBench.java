@@ -185,7 +185,8 @@ public final class SchedulerBench {
                     NOW.minusSeconds(3_600),
                     NOW.minusSeconds(3_500),
                     NOW.minusSeconds(3_500),
-                    0));
+                    0,
+                    false));
         }
         return instances;
     }

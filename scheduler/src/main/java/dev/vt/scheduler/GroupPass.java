@@ -74,7 +74,7 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
         return spec != null && spec.hash().equals(instance.specHash());
     }
 
-    /** Ended as its restart policy allows: not replaced, counts as ready (K9). */
+    /** Ended as its restart policy allows: not replaced, and counts as ready unless it exited with an error. */
     final boolean completed(InstanceView instance) {
         return instance.status() == InstanceStatus.STOPPED
                 && spec != null
@@ -84,7 +84,7 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
 
     final boolean countsAsReady(InstanceView instance) {
         if (completed(instance)) {
-            return true;
+            return !instance.exitedWithError();
         }
         if (instance.status() != InstanceStatus.READY || instance.readySince() == null || spec == null) {
             return false;

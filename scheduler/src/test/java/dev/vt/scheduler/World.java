@@ -215,7 +215,8 @@ final class World {
                     allocatedAt,
                     firstReadyAt,
                     readySince,
-                    grace);
+                    grace,
+                    false);
         }
 
         boolean finished() {

@@ -258,7 +258,7 @@ final class SnapshotReader {
     private static Map<GroupKey, List<InstanceView>> instances(Handle handle, String envId) {
         Map<GroupKey, List<InstanceView>> out = new HashMap<>();
         handle.createQuery("""
-                        SELECT d.*, s.status, s.reason_code AS status_reason, s.first_ready_at, s.ready_since
+                        SELECT d.*, s.status, s.reason_code AS status_reason, s.first_ready_at, s.ready_since, s.exit_code
                         FROM instances_desired d JOIN instances_status s ON s.id = d.id
                         WHERE NOT d.finished AND (:env = '' OR d.env_id = :env) ORDER BY d.id""")
                 .bind("env", envId)
@@ -287,7 +287,8 @@ final class SnapshotReader {
                 AggregateRow.instant(row, "created_at"),
                 AggregateRow.nullableInstant(row, "first_ready_at"),
                 AggregateRow.nullableInstant(row, "ready_since"),
-                row.getInt("drain_grace_seconds"));
+                row.getInt("drain_grace_seconds"),
+                row.getString("status").equals(InstanceStatus.STOPPED.word()) && row.getInt("exit_code") != 0);
     }
 
     private record Failed(String instanceId, String nodeId, String specHash, Instant at, String reason) {}

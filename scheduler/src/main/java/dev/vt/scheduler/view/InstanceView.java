@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param firstReadyAt null: was never ready
  * @param readySince null: is not ready now
  * @param drainGraceSeconds granted when it was told to drain
+ * @param exitedWithError its node reported it stopped with an exit code other than 0
  */
 public record InstanceView(
         String id,
@@ -31,7 +32,8 @@ public record InstanceView(
         Instant allocatedAt,
         @Nullable Instant firstReadyAt,
         @Nullable Instant readySince,
-        int drainGraceSeconds) {
+        int drainGraceSeconds,
+        boolean exitedWithError) {
     public InstanceView {
         volumeIds = List.copyOf(volumeIds);
     }
