@@ -154,7 +154,17 @@ components:
         deploy_id: { $ref: "#/components/schemas/NullableText" }
         group_spec_hash: { $ref: "#/components/schemas/NullableText" }
         wanted: { type: integer, minimum: 0 }
-        ready: { type: integer, minimum: 0, description: Of the desired release. }
+        ready: { type: integer, minimum: 0, description: Of the desired release. An instance that has exited is not ready. }
+        completed: { type: integer, minimum: 0, description: Exited with code 0 and not restarted by the restart policy. }
+        failure:
+          type: object
+          description: Present if the process does not start, or exited with an error and is not restarted.
+          required: [instance_id, reason_code, detail, exit_code]
+          properties:
+            instance_id: { $ref: "#/components/schemas/Id" }
+            reason_code: { type: string }
+            detail: { type: string }
+            exit_code: { type: [integer, "null"] }
         old: { type: integer, minimum: 0, description: Of another release or specification. }
         starting: { type: integer, minimum: 0 }
         reason_code: { $ref: "#/components/schemas/NullableText" }

@@ -15,6 +15,7 @@ import dev.vt.scheduler.Gap;
 import dev.vt.scheduler.deploy.DeployProgress;
 import dev.vt.scheduler.deploy.DeployStatus;
 import dev.vt.scheduler.deploy.DeployView;
+import dev.vt.scheduler.deploy.StartCheck;
 import dev.vt.scheduler.view.FailureView;
 import dev.vt.scheduler.view.GroupKey;
 import dev.vt.scheduler.view.GroupView;
@@ -139,7 +140,7 @@ final class DeployController implements Reconciler {
         }
         Duration wait =
                 wakeAt.map(at -> Duration.between(now, at).plusMillis(1)).orElse(PERIOD);
-        // min_ready_seconds makes an instance count without an event.
+        // min_ready_seconds and the grace periods of a start pass without an event.
         Duration most = open.isEmpty() ? PERIOD : Duration.ofSeconds(2);
         return wait.isNegative() || wait.isZero() ? Duration.ofMillis(200) : wait.compareTo(most) < 0 ? wait : most;
     }
@@ -172,7 +173,7 @@ final class DeployController implements Reconciler {
         reading.groups().values().stream()
                 .filter(facts -> deploy.id().equals(facts.deployId()))
                 .forEach(facts -> processTypes.add(facts.key().processType()));
-        List<GroupStatus> all = statuses.of(reading);
+        List<GroupStatus> all = statuses.of(handle, reading);
         List<DeployView.Target> targets = new ArrayList<>();
         for (String processType : processTypes) {
             GroupKey key = new GroupKey(deploy.envId(), processType);
@@ -202,12 +203,13 @@ final class DeployController implements Reconciler {
         Optional<Gap> gap = status.flatMap(GroupStatus::gap);
         boolean stalled =
                 gap.map(Gap::reason).filter(Reasons.ROLLOUT_STALLED::equals).isPresent();
+        Optional<StartCheck> starts = group.flatMap(view -> StartChecks.read(handle, view));
         return new DeployView.Target(
                 processType,
                 superseded,
                 desiredSet,
                 status.map(GroupStatus::wanted).orElse(0),
-                status.map(GroupStatus::ready).orElse(0),
+                status.map(each -> each.ready() + each.completed()).orElse(0),
                 status.map(GroupStatus::old).orElse(0),
                 group.flatMap(view -> lastProgress(handle, view)),
                 stalled ? group.map(DeployController::newestFailure) : Optional.empty(),
@@ -216,7 +218,9 @@ final class DeployController implements Reconciler {
                         .map(spec -> spec.rollout())
                         .orElse(RolloutRules.DEFAULT)
                         .progressTimeoutSeconds(),
-                gap.map(Gap::reason).filter(Reasons.DRAIN_FIRST::equals).isPresent());
+                gap.map(Gap::reason).filter(Reasons.DRAIN_FIRST::equals).isPresent(),
+                starts.flatMap(check -> check.failure(deploy.statusSince(), clock.instant())),
+                starts.flatMap(check -> check.startingUntil(deploy.statusSince())));
     }
 
     private static String newestFailure(GroupView group) {
@@ -249,6 +253,9 @@ final class DeployController implements Reconciler {
                         Json.object().put("status", transition.status().word());
                 if (!transition.message().isEmpty()) {
                     payload.put("message", transition.message());
+                }
+                if (!transition.detail().isEmpty()) {
+                    payload.put("detail", transition.detail());
                 }
                 draft.append(new NewEvent(key, "deploy.status_changed", deploy.owner(), payload)
                         .correlatedWith(deploy.id()));

@@ -5,6 +5,7 @@ import dev.vt.kernel.IdSource;
 import dev.vt.scheduler.Gap;
 import dev.vt.scheduler.Plan;
 import dev.vt.scheduler.Planner;
+import dev.vt.scheduler.deploy.StartFailure;
 import dev.vt.scheduler.view.DesiredState;
 import dev.vt.scheduler.view.GroupKey;
 import dev.vt.scheduler.view.GroupSpec;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,10 +46,10 @@ public final class GroupStatuses {
 
     /** By process type; groups that are gone for good are left out. */
     public List<GroupStatus> ofEnv(String envId) {
-        return of(state.read(handle -> snapshots.env(handle, envId)));
+        return state.read(handle -> of(handle, snapshots.env(handle, envId)));
     }
 
-    List<GroupStatus> of(Reading reading) {
+    List<GroupStatus> of(Handle handle, Reading reading) {
         Instant now = clock.instant().isAfter(reading.logTime()) ? clock.instant() : reading.logTime();
         Plan plan = planner.plan(reading.snapshot(), settings.get(), now, THROWN_AWAY);
         Map<GroupKey, Gap> gaps = new HashMap<>();
@@ -57,20 +59,26 @@ public final class GroupStatuses {
             if (group.spec() == null && group.instances().isEmpty()) {
                 continue;
             }
-            out.add(status(reading, group, Optional.ofNullable(gaps.get(group.key())), now));
+            out.add(status(handle, reading, group, Optional.ofNullable(gaps.get(group.key())), now));
         }
         return out;
     }
 
-    private static GroupStatus status(Reading reading, GroupView group, Optional<Gap> gap, Instant now) {
+    private static GroupStatus status(Handle handle, Reading reading, GroupView group, Optional<Gap> gap, Instant now) {
         GroupFacts facts = reading.groups().get(group.key());
         int ready = 0;
+        int completed = 0;
+        int exited = 0;
         int old = 0;
         int starting = 0;
         for (InstanceView instance : group.instances()) {
             boolean matching = group.spec() != null && group.spec().hash().equals(instance.specHash());
             boolean wanted = matching && instance.desired() == DesiredState.RUNNING;
-            if (wanted && countsAsReady(group.spec(), instance, now)) {
+            if (wanted && instance.status() == InstanceStatus.STOPPED) {
+                boolean finished = group.spec() != null && group.spec().restart() != RestartPolicy.ALWAYS;
+                completed += finished && !instance.exitedWithError() ? 1 : 0;
+                exited += finished && instance.exitedWithError() ? 1 : 0;
+            } else if (wanted && countsAsReady(group.spec(), instance, now)) {
                 ready++;
             } else if (wanted && instance.status() != InstanceStatus.FAILED) {
                 starting++;
@@ -78,24 +86,32 @@ public final class GroupStatuses {
                 old++;
             }
         }
+        Optional<StartFailure> failure = ready + completed >= group.wanted()
+                ? Optional.empty()
+                : StartChecks.read(handle, group).flatMap(check -> check.failure(Instant.EPOCH, now));
+        if (exited > 0 && failure.isPresent()) {
+            // The scheduler has nothing left to do for such an instance, so its own reason would suggest progress.
+            StartFailure why = failure.get();
+            gap = Optional.of(
+                    new Gap(group.key(), why.reason(), why.detail(), true, group.wanted(), ready, ready + starting));
+        }
         return new GroupStatus(
                 group.key(),
                 group.wanted(),
                 ready,
+                completed,
                 old,
                 starting,
                 facts == null ? null : facts.releaseId(),
                 facts == null ? null : facts.deployId(),
                 group.spec() == null ? null : group.spec().hash(),
-                gap);
+                gap,
+                failure);
     }
 
     private static boolean countsAsReady(@Nullable GroupSpec spec, InstanceView instance, Instant now) {
         if (spec == null) {
             return false;
-        }
-        if (instance.status() == InstanceStatus.STOPPED) {
-            return spec.restart() != RestartPolicy.ALWAYS;
         }
         return instance.readySince() != null
                 && !instance.readySince()

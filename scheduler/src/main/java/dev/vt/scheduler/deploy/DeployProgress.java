@@ -18,8 +18,13 @@ public final class DeployProgress {
 
     /**
      * @param message why, for people and programs; empty: nothing to add
+     * @param detail one sentence with the cause of a failure; otherwise empty
      */
-    public record Transition(DeployStatus status, String message) {}
+    public record Transition(DeployStatus status, String message, String detail) {
+        public Transition(DeployStatus status, String message) {
+            this(status, message, "");
+        }
+    }
 
     /** The transitions that are due, in order; none for a terminal state. A deploy whose target holds takes two at once. */
     public static List<Transition> due(DeployView deploy, Instant now) {
@@ -70,8 +75,13 @@ public final class DeployProgress {
 
     private static Optional<Transition> failure(List<DeployView.Target> targets, Instant rollingSince, Instant now) {
         for (DeployView.Target target : targets) {
+            if (target.startFailure().isPresent() && !target.reached()) {
+                StartFailure failure = target.startFailure().get();
+                return failed("start_failed:" + failure.reason(), target, "did not start: " + failure.detail());
+            }
             if (target.retryLimit().isPresent() && !target.reached()) {
-                return failed("retry_limit:" + target.retryLimit().get());
+                String reason = target.retryLimit().get();
+                return failed("retry_limit:" + reason, target, "failed too often; the last reason was " + reason);
             }
         }
         // Progress of any group keeps the deploy going; the timeout is of the whole.
@@ -83,18 +93,27 @@ public final class DeployProgress {
         }
         for (DeployView.Target target : targets) {
             if (!target.reached() && target.blocked().isPresent()) {
-                return failed("blocked:" + target.blocked().get());
+                String reason = target.blocked().get();
+                return failed("blocked:" + reason, target, "could not be placed on a node: " + reason);
             }
         }
-        return failed("progress_timeout");
+        DeployView.Target late =
+                targets.stream().filter(target -> !target.reached()).findFirst().orElseThrow();
+        return failed(
+                "progress_timeout",
+                late,
+                "made no progress for " + late.progressTimeoutSeconds() + " s; " + late.matchingReady() + " of "
+                        + late.wanted() + " instances are ready");
     }
 
     private static Instant deadline(DeployView.Target target, Instant rollingSince) {
         Instant last = target.lastProgress().filter(rollingSince::isBefore).orElse(rollingSince);
-        return last.plusSeconds(target.progressTimeoutSeconds());
+        Instant timeout = last.plusSeconds(target.progressTimeoutSeconds());
+        return target.startingUntil().filter(timeout::isBefore).orElse(timeout);
     }
 
-    private static Optional<Transition> failed(String message) {
-        return Optional.of(new Transition(DeployStatus.FAILED, message));
+    private static Optional<Transition> failed(String message, DeployView.Target target, String what) {
+        return Optional.of(
+                new Transition(DeployStatus.FAILED, message, "process " + target.processType() + " " + what));
     }
 }

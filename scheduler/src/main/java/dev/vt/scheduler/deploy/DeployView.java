@@ -28,6 +28,8 @@ public record DeployView(String id, DeployStatus status, Instant statusSince, Li
      * @param blocked the reason, if nothing can be placed
      * @param progressTimeoutSeconds of the effective manifest
      * @param drainsFirst a surge does not fit; said in the message
+     * @param startFailure evidence that the process does not start
+     * @param startingUntil until when an instance may still be starting; the progress timeout does not apply before
      */
     public record Target(
             String processType,
@@ -40,7 +42,9 @@ public record DeployView(String id, DeployStatus status, Instant statusSince, Li
             Optional<String> retryLimit,
             Optional<String> blocked,
             int progressTimeoutSeconds,
-            boolean drainsFirst) {
+            boolean drainsFirst,
+            Optional<StartFailure> startFailure,
+            Optional<Instant> startingUntil) {
         boolean reached() {
             return matchingReady >= wanted && oldLeft == 0;
         }

@@ -51,8 +51,24 @@ class DeployProgressTest {
         }
 
         DeployView.Target target() {
+            return target(Optional.empty(), Optional.empty());
+        }
+
+        DeployView.Target target(Optional<StartFailure> failure, Optional<Instant> startingUntil) {
             return new DeployView.Target(
-                    "web", superseded, desiredSet, 2, ready, old, progress, retryLimit, blocked, 600, drainsFirst);
+                    "web",
+                    superseded,
+                    desiredSet,
+                    2,
+                    ready,
+                    old,
+                    progress,
+                    retryLimit,
+                    blocked,
+                    600,
+                    drainsFirst,
+                    failure,
+                    startingUntil);
         }
     }
 
@@ -111,6 +127,35 @@ class DeployProgressTest {
                 .isEmpty();
         assertThat(due(DeployStatus.ROLLING, 600, T.rolling(0, 2).blockedBy("no_capacity_memory")))
                 .containsExactly("failed blocked:no_capacity_memory");
+    }
+
+    @Test
+    void aFailedStartFailsImmediatelyWithItsCause() {
+        StartFailure failure = new StartFailure("inst_1", "exited", "instance inst_1 exited with code 1", 1);
+        DeployView view = new DeployView(
+                "dep_1",
+                DeployStatus.ROLLING,
+                BEGIN,
+                List.of(T.rolling(0, 2).target(Optional.of(failure), Optional.empty())));
+        assertThat(DeployProgress.due(view, BEGIN))
+                .containsExactly(new Transition(
+                        DeployStatus.FAILED,
+                        "start_failed:exited",
+                        "process web did not start: instance inst_1 exited with code 1"));
+    }
+
+    @Test
+    void theProgressTimeoutDoesNotCutAStartupTimeoutShort() {
+        Instant startup = BEGIN.plusSeconds(700);
+        DeployView view = new DeployView(
+                "dep_1",
+                DeployStatus.ROLLING,
+                BEGIN,
+                List.of(T.rolling(0, 0).target(Optional.empty(), Optional.of(startup))));
+        assertThat(DeployProgress.due(view, startup.minusSeconds(1))).isEmpty();
+        assertThat(DeployProgress.due(view, startup))
+                .extracting(Transition::message)
+                .containsExactly("progress_timeout");
     }
 
     @Test
