@@ -250,7 +250,7 @@ final class DeployGoldens extends GoldenCases {
                 change("delete", "route", "old.example.com:443", "", true));
     }
 
-    private static StubApi deployable(StubApi api) {
+    static StubApi deployable(StubApi api) {
         return api.on("GET " + E + "/secrets", Things.secrets(2))
                 .on("POST " + E + "/plan", Things.plan(changes()))
                 .on(
@@ -264,7 +264,7 @@ final class DeployGoldens extends GoldenCases {
                                 "release=" + RELEASE_12));
     }
 
-    private static StubApi deployed(StubApi api) {
+    static StubApi deployed(StubApi api) {
         return api.on("POST " + E + "/deploys", 202, deployAnswer());
     }
 

@@ -30,6 +30,7 @@ abstract class GoldenCases {
                 new LocalGoldens(),
                 new TenantGoldens(),
                 new DeployGoldens(),
+                new OutcomeGoldens(),
                 new InstanceGoldens(),
                 new VolumeGoldens(),
                 new VmGoldens(),

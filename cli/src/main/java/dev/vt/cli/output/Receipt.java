@@ -16,30 +16,40 @@ import org.jspecify.annotations.Nullable;
  * @param sentence past tense, without a full stop
  * @param target {@code acme/web/shop@prod}, or empty
  * @param answer the server's {@code {resource, receipt}}
- * @param outcome of waiting: succeeded, failed or timeout; null without waiting
+ * @param outcome of waiting; null without waiting
  * @param reasons for the outcome
+ * @param urls of the environment's HTTP routes
  */
 public record Receipt(
         String sentence,
         String target,
         Doc answer,
         String idempotencyKey,
-        @Nullable String outcome,
+        @Nullable Outcome outcome,
         List<String> reasons,
         List<String> warnings,
+        List<Url> urls,
         List<Next> next) {
 
     public Receipt {
         reasons = List.copyOf(reasons);
         warnings = List.copyOf(warnings);
+        urls = List.copyOf(urls);
         next = List.copyOf(next);
     }
 
     /** @param command one that parses in this program (C19) */
     public record Next(String label, String command) {}
 
+    /** @param note why it does not answer yet; empty if it does */
+    public record Url(String url, String note) {
+        public String text() {
+            return note.isEmpty() ? url : url + " (" + note + ")";
+        }
+    }
+
     public Receipt(String sentence, String target, Doc answer, String idempotencyKey, List<Next> next) {
-        this(sentence, target, answer, idempotencyKey, null, List.of(), List.of(), next);
+        this(sentence, target, answer, idempotencyKey, null, List.of(), next);
     }
 
     public Receipt(
@@ -47,22 +57,30 @@ public record Receipt(
             String target,
             Doc answer,
             String idempotencyKey,
-            @Nullable String outcome,
+            @Nullable Outcome outcome,
             List<String> warnings,
             List<Next> next) {
-        this(sentence, target, answer, idempotencyKey, outcome, List.of(), warnings, next);
+        this(sentence, target, answer, idempotencyKey, outcome, List.of(), warnings, List.of(), next);
     }
 
-    public Receipt withOutcome(String result, List<String> why) {
-        return new Receipt(sentence, target, answer, idempotencyKey, result, why, warnings, next);
+    public Receipt withSentence(String text) {
+        return new Receipt(text, target, answer, idempotencyKey, outcome, reasons, warnings, urls, next);
+    }
+
+    public Receipt withOutcome(Outcome result, List<String> why) {
+        return new Receipt(sentence, target, answer, idempotencyKey, result, why, warnings, urls, next);
     }
 
     public Receipt withWarnings(List<String> lines) {
-        return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, lines, next);
+        return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, lines, urls, next);
+    }
+
+    public Receipt withUrls(List<Url> routes) {
+        return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, warnings, routes, next);
     }
 
     public Receipt withNext(List<Next> commands) {
-        return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, warnings, commands);
+        return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, warnings, urls, commands);
     }
 
     /** For a session's streams and format. */
@@ -80,32 +98,46 @@ public record Receipt(
             out.println(answer.at("resource.id").text().orElseGet(() -> receipt.str("wait.id")));
             return;
         }
-        String word = switch (receipt.str("status")) {
-            case "unchanged" -> "SAME";
-            case "replayed" -> "AGAIN";
-            default -> "OK";
-        };
-        out.println(pad(word, 6) + Text.safe(sentence));
+        out.println(pad(headline(receipt), 6) + Text.safe(sentence));
         line(out, "target", target);
         receipt.get("ids").members().forEach((kind, id) -> line(out, kind, String.valueOf(id)));
         for (Doc change : receipt.list("changes")) {
             line(out, "change", changeLine(change));
         }
-        line(
-                out,
-                "outcome",
-                outcome == null ? "" : outcome + (reasons.isEmpty() ? "" : ": " + String.join("; ", reasons)));
+        line(out, "outcome", outcome == null ? "" : outcome.describe(reasons));
+        urls.forEach(url -> line(out, "url", url.text()));
         warnings.forEach(warning -> line(out, "warning", warning));
         line(out, "event", receipt.str("event_id"));
         line(out, "request", receipt.str("request_id"));
         next.forEach(command -> line(out, "next", command.command()));
     }
 
+    private String headline(Doc receipt) {
+        if (outcome != null && outcome != Outcome.SUCCEEDED) {
+            return outcome.headline();
+        }
+        return switch (receipt.str("status")) {
+            case "unchanged" -> "SAME";
+            case "replayed" -> "AGAIN";
+            default -> Outcome.SUCCEEDED.headline();
+        };
+    }
+
     private void printJson(PrintStream out, Doc receipt) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>(receipt.members());
         fields.put("target", targetParts());
         fields.put("idempotency_key", idempotencyKey);
-        fields.put("outcome", outcome);
+        fields.put("outcome", outcome == null ? null : outcome.category());
+        if (outcome != null) {
+            fields.put("result", outcome.result());
+        }
+        if (!urls.isEmpty()) {
+            fields.put(
+                    "urls",
+                    urls.stream()
+                            .map(url -> Map.of("url", url.url(), "note", url.note()))
+                            .toList());
+        }
         fields.put("reasons", reasons);
         fields.put("warnings", warnings);
         List<Object> commands = new ArrayList<>();

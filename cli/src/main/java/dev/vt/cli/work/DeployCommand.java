@@ -222,6 +222,7 @@ public final class DeployCommand extends VtCommand {
                 answer,
                 session.idempotencyKey(),
                 next);
-        return DeployWait.finish(session, wait, receipt, deployId);
+        return DeployWait.finish(
+                session, wait, receipt, deployId, "deploy of " + app + " v" + release.str("number") + " to " + name);
     }
 }

@@ -2,55 +2,110 @@ package dev.vt.cli.work;
 
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
-import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Outcome;
 import dev.vt.cli.output.Receipt;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Waits for the end of a deploy or a rollback. */
+/** Waits for the end of a deploy or a rollback, and of the automatic rollback that follows a failure. */
 public final class DeployWait {
-    private static final int LOG_LINES = 20;
+    private final Session session;
+    private final String deployId;
+    private Doc deploy = Doc.NULL;
+    private List<Doc> processes = List.of();
 
-    private DeployWait() {}
+    private DeployWait(Session session, String deployId) {
+        this.session = session;
+        this.deployId = deployId;
+    }
 
-    /** Prints the receipt, after waiting if that was asked for, and gives the exit code. */
-    public static int finish(Session session, WaitOptions options, Receipt receipt, String deployId) {
+    /**
+     * Prints the receipt, after waiting if that was requested, and returns the exit code.
+     *
+     * @param receipt with the sentence for success
+     * @param subject for example {@code deploy of shop v12 to prod}
+     */
+    public static int finish(Session session, WaitOptions options, Receipt receipt, String deployId, String subject) {
         if (!options.isWanted()) {
-            receipt.print(session);
+            boolean unchanged = receipt.answer().str("receipt.status").equals("unchanged");
+            (unchanged ? receipt : receipt.withSentence("started the " + subject))
+                    .withUrls(RouteUrls.read(session))
+                    .print(session);
             return 0;
         }
         Waiting.Result result = follow(
                 session, options, deployId, receipt.answer().at("receipt").number("event_id"));
-        Receipt done = receipt;
-        if (result.outcome() == Waiting.Outcome.FAILED) {
-            done = receipt.withNext(afterFailure(session, receipt.next()));
-            printLogs(session);
-        }
-        return EnvWait.print(session, done, result, "the deploy goes on");
+        Receipt done = switch (result.outcome()) {
+            case SUCCEEDED -> receipt.withUrls(RouteUrls.read(session));
+            case FAILED -> receipt.withSentence("the " + subject + " failed").withNext(afterFailure(session, receipt));
+            case ROLLED_BACK ->
+                receipt.withSentence("the " + subject + " failed; the previous release runs again")
+                        .withNext(without(afterFailure(session, receipt), "rollback"));
+            case SUPERSEDED ->
+                receipt.withSentence("the " + subject + " was replaced by a newer deploy")
+                        .withNext(without(receipt.next(), "rollback"));
+            case TIMEOUT, INTERRUPTED -> receipt.withSentence("the " + subject + " has not finished; it continues");
+        };
+        return EnvWait.print(session, done, result);
     }
 
+    /** After a failure, prints the last log lines to standard error. */
     static Waiting.Result follow(Session session, WaitOptions options, String deployId, long afterEvent) {
-        return Waiting.follow(session, options, afterEvent, () -> look(session, deployId));
+        Instant deadline = session.shell().clock().instant().plus(options.limit());
+        DeployWait wait = new DeployWait(session, deployId);
+        Waiting.Result result = Waiting.follow(session, options, deadline, afterEvent, wait::look);
+        if (result.outcome() != Outcome.FAILED) {
+            return result;
+        }
+        FailureLogs.print(session, wait.processes, wait.deploy.str("release_id"));
+        try {
+            return wait.followRollback(options, deadline, result);
+        } catch (CliException unreadable) {
+            // The failure is certain and must be reported, whatever became of a rollback.
+            return result;
+        }
     }
 
-    private static Waiting.Look look(Session session, String deployId) {
-        Doc deploy =
-                session.api().get(session.target().orgPath() + "/deploys/" + deployId, "reading deploy " + deployId);
-        List<Doc> processes = session.api().list(session.target().envPath() + "/processes", "reading processes");
-        Waiting.Outcome outcome = switch (deploy.str("status")) {
-            case "succeeded" -> Waiting.Outcome.SUCCEEDED;
-            case "failed", "superseded" -> Waiting.Outcome.FAILED;
+    private Waiting.Result followRollback(WaitOptions options, Instant deadline, Waiting.Result failure) {
+        Optional<String> id = AutomaticRollback.after(session, deploy).map(rollback -> rollback.str("id"));
+        if (id.isEmpty()) {
+            return failure;
+        }
+        Outcome outcome = Waiting.follow(session, options, deadline, 0, new DeployWait(session, id.get())::look)
+                .outcome();
+        String state = switch (outcome) {
+            case SUCCEEDED -> "succeeded";
+            case FAILED, ROLLED_BACK -> "failed too";
+            case SUPERSEDED -> "was superseded";
+            case TIMEOUT, INTERRUPTED -> "has not finished";
+        };
+        return new Waiting.Result(
+                outcome == Outcome.SUCCEEDED ? Outcome.ROLLED_BACK : Outcome.FAILED,
+                Stream.concat(failure.reasons().stream(), Stream.of("rollback " + id.get() + " " + state))
+                        .toList());
+    }
+
+    private Waiting.Look look() {
+        deploy = session.api().get(session.target().orgPath() + "/deploys/" + deployId, "reading deploy " + deployId);
+        processes = session.api().list(session.target().envPath() + "/processes", "reading processes");
+        Outcome outcome = switch (deploy.str("status")) {
+            case "succeeded" -> Outcome.SUCCEEDED;
+            case "failed" -> Outcome.FAILED;
+            case "superseded" -> Outcome.SUPERSEDED;
             default -> null;
         };
-        List<Doc> instances = outcome == Waiting.Outcome.SUCCEEDED
+        List<Doc> instances = outcome == Outcome.SUCCEEDED
                 ? List.of()
                 : session.api().list(session.target().envPath() + "/instances", "reading instances");
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("deploy", "deploy " + deployId + " " + deploy.str("status"));
-        Waiting.processLines(
+        Processes.addProgress(
                 processes,
                 instances.stream()
                         .filter(instance ->
@@ -58,41 +113,33 @@ public final class DeployWait {
                         .toList(),
                 lines);
         return new Waiting.Look(
-                outcome, reasons(deploy), lines, Map.of("deploy", deploy.str("status"), "processes", processes));
+                outcome,
+                reasons(outcome == null),
+                lines,
+                Map.of("deploy", deploy.str("status"), "processes", processes));
     }
 
-    private static List<String> reasons(Doc deploy) {
-        List<String> reasons = new ArrayList<>();
-        if (!deploy.str("message").isEmpty()) {
-            reasons.add(deploy.str("message"));
-        } else if (!deploy.str("reason_code").isEmpty()) {
-            reasons.add(deploy.str("reason_code"));
-        }
-        return reasons;
+    /** The deploy's own cause; while it is in progress, what its processes are waiting for. */
+    private List<String> reasons(boolean inProgress) {
+        String code = deploy.str("message").isEmpty() ? deploy.str("reason_code") : deploy.str("message");
+        Stream<String> pending = inProgress ? processes.stream().map(Processes::explanation) : Stream.empty();
+        return Stream.concat(Stream.of(code, deploy.str("detail")), pending)
+                .filter(reason -> !reason.isEmpty())
+                .toList();
     }
 
-    private static List<Receipt.Next> afterFailure(Session session, List<Receipt.Next> others) {
+    private static List<Receipt.Next> afterFailure(Session session, Receipt receipt) {
         String env = " --env " + session.target().env().str("name");
         List<Receipt.Next> next = new ArrayList<>();
         next.add(new Receipt.Next("logs", "vt logs" + env));
         next.add(new Receipt.Next("rollback", "vt rollback" + env));
-        others.stream()
-                .filter(other -> !List.of("logs", "rollback", "wait").contains(other.label()))
-                .forEach(next::add);
+        next.addAll(without(receipt.next(), "logs", "rollback"));
         return next;
     }
 
-    private static void printLogs(Session session) {
-        try {
-            session.api()
-                    .get(
-                            ApiClient.path(
-                                    session.target().envPath() + "/logs", "tail_lines", Integer.toString(LOG_LINES)),
-                            "reading logs")
-                    .list("items")
-                    .forEach(record -> session.err().println(LogLine.of(record, true)));
-        } catch (CliException unreadable) {
-            session.err().println("-- no logs: " + unreadable.error().message());
-        }
+    private static List<Receipt.Next> without(List<Receipt.Next> commands, String... labels) {
+        return commands.stream()
+                .filter(command -> !List.of(labels).contains(command.label()))
+                .toList();
     }
 }

@@ -2,16 +2,23 @@ package dev.vt.cli.work;
 
 import dev.vt.cli.core.Session;
 import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Outcome;
 import dev.vt.cli.output.Receipt;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Waits until every process type of the environment has what it wants and nothing old. */
+/** Waits until every process type of the environment has converged, or one of them has failed. */
 public final class EnvWait {
-    private EnvWait() {}
+    private final Session session;
+    private List<Doc> processes = List.of();
 
-    /** Prints the receipt, after waiting if that was asked for, and gives the exit code. */
+    private EnvWait(Session session) {
+        this.session = session;
+    }
+
+    /** Prints the receipt, after waiting if that was requested, and returns the exit code. */
     public static int finish(Session session, WaitOptions options, Receipt receipt) {
         if (!options.isWanted()) {
             receipt.print(session);
@@ -19,43 +26,50 @@ public final class EnvWait {
         }
         Waiting.Result result =
                 follow(session, options, receipt.answer().at("receipt").number("event_id"));
-        return print(session, receipt, result, "the rollout goes on");
+        String but = switch (result.outcome()) {
+            case SUCCEEDED -> "";
+            case FAILED, ROLLED_BACK, SUPERSEDED -> ", but the rollout failed";
+            case TIMEOUT, INTERRUPTED -> ", but the rollout has not finished; it continues";
+        };
+        return print(session, receipt.withSentence(receipt.sentence() + but), result);
     }
 
+    /** After a failure, prints the last log lines to standard error. */
     static Waiting.Result follow(Session session, WaitOptions options, long afterEvent) {
-        return Waiting.follow(session, options, afterEvent, () -> look(session));
+        Instant deadline = session.shell().clock().instant().plus(options.limit());
+        EnvWait wait = new EnvWait(session);
+        Waiting.Result result = Waiting.follow(session, options, deadline, afterEvent, wait::look);
+        if (result.outcome() == Outcome.FAILED) {
+            FailureLogs.print(session, wait.processes, "");
+        }
+        return result;
     }
 
-    /** The receipt with the outcome; after Ctrl-C without one, and with a word on what goes on. */
-    static int print(Session session, Receipt receipt, Waiting.Result result, String goesOn) {
-        if (result.outcome() == Waiting.Outcome.INTERRUPTED) {
-            session.err().println("interrupted: " + goesOn);
-            receipt.print(session);
-        } else {
-            boolean done = result.outcome() != Waiting.Outcome.TIMEOUT;
-            receipt.withNext(receipt.next().stream()
-                            .filter(next -> !done || !next.label().equals("wait"))
-                            .toList())
-                    .withOutcome(result.outcome().word(), result.reasons())
-                    .print(session);
-        }
+    /** Prints the receipt with the outcome, and returns the exit code. */
+    static int print(Session session, Receipt receipt, Waiting.Result result) {
+        boolean unfinished = result.outcome() == Outcome.TIMEOUT || result.outcome() == Outcome.INTERRUPTED;
+        receipt.withNext(receipt.next().stream()
+                        .filter(next -> unfinished || !next.label().equals("wait"))
+                        .toList())
+                .withOutcome(result.outcome(), result.reasons())
+                .print(session);
         return result.outcome().exitCode();
     }
 
-    private static Waiting.Look look(Session session) {
+    private Waiting.Look look() {
         String env = session.target().envPath();
-        List<Doc> processes = session.api().list(env + "/processes", "reading processes");
-        List<Doc> open = processes.stream()
-                .filter(item -> item.number("ready") != item.number("wanted") || item.number("old") != 0)
-                .toList();
+        processes = session.api().list(env + "/processes", "reading processes");
+        List<Doc> open =
+                processes.stream().filter(item -> !Processes.converged(item)).toList();
         List<Doc> instances = open.isEmpty() ? List.of() : session.api().list(env + "/instances", "reading instances");
         Map<String, String> lines = new LinkedHashMap<>();
-        Waiting.processLines(processes, instances, lines);
+        Processes.addProgress(processes, instances, lines);
+        boolean failed = !open.isEmpty() && open.stream().allMatch(Processes::failed);
         return new Waiting.Look(
-                open.isEmpty() ? Waiting.Outcome.SUCCEEDED : null,
+                open.isEmpty() ? Outcome.SUCCEEDED : failed ? Outcome.FAILED : null,
                 open.stream()
-                        .filter(item -> !item.str("reason_code").isEmpty())
-                        .map(item -> item.str("process_type") + " " + item.str("reason_code"))
+                        .map(Processes::explanation)
+                        .filter(reason -> !reason.isEmpty())
                         .toList(),
                 lines,
                 Map.of("processes", processes));

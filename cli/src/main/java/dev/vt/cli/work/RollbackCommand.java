@@ -67,7 +67,12 @@ public final class RollbackCommand extends VtCommand {
                 List.of(
                         new Receipt.Next("wait", "vt wait deploy " + id),
                         new Receipt.Next("status", "vt status --env " + env.str("name"))));
-        return DeployWait.finish(session, wait, receipt, id);
+        return DeployWait.finish(
+                session,
+                wait,
+                receipt,
+                id,
+                "rollback of " + session.target().app().str("name") + " to " + version + " in " + env.str("name"));
     }
 
     private static String previous(List<Doc> deploys) {

@@ -12,8 +12,8 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt status}: desired and actual of an environment on one page, with the reason for each gap (C1). */
-@Command(name = "status", description = "show what an environment shall be, what it is, and why they differ")
+/** {@code vt status}: the desired and actual state of an environment, with the reason for each difference. */
+@Command(name = "status", description = "show the desired and actual state of an environment, and why they differ")
 public final class StatusCommand extends VtCommand {
     @Option(names = "--watch", description = "show it again every two seconds until Ctrl-C")
     private boolean watch;
@@ -36,13 +36,15 @@ public final class StatusCommand extends VtCommand {
         String path = session.target().envPath();
         List<Doc> processes = session.api().list(path + "/processes", "reading processes");
         List<Doc> instances = session.api().list(path + "/instances", "reading instances").stream()
-                .filter(item -> !"stopped".equals(item.str("status")))
+                .filter(item -> !stopped(item) || item.str("desired.state").equals("running"))
                 .sorted(Comparator.comparing((Doc item) -> item.str("process_type"))
                         .thenComparing(item -> item.str("id")))
                 .toList();
         List<Doc> endpoints = session.api().list(path + "/endpoints", "reading endpoints");
         if (session.globals().isIds()) {
-            instances.forEach(instance -> session.out().println(instance.str("id")));
+            instances.stream()
+                    .filter(item -> !stopped(item))
+                    .forEach(instance -> session.out().println(instance.str("id")));
             return;
         }
         List<Doc> deploys = session.api()
@@ -64,7 +66,17 @@ public final class StatusCommand extends VtCommand {
         deploys.forEach(deploy -> session.out()
                 .println("deploy " + deploy.str("id") + " " + deploy.str("status")
                         + (deploy.str("message").isEmpty() ? "" : " (" + Text.safe(deploy.str("message")) + ")")));
-        session.out().println();
+        RouteUrls.of(endpoints).forEach(url -> session.out().println("url " + Text.safe(url.text())));
+        printProcesses(session, processes);
+        printInstances(session, instances);
+        printEndpoints(session, endpoints);
+    }
+
+    private static boolean stopped(Doc instance) {
+        return instance.str("status").equals("stopped");
+    }
+
+    private static void printProcesses(Session session, List<Doc> processes) {
         Table table = new Table("PROCESS", "WANTED", "READY", "OLD", "RELEASE", "REASON");
         processes.forEach(item -> table.row(
                 item.str("process_type"),
@@ -72,26 +84,50 @@ public final class StatusCommand extends VtCommand {
                 item.str("ready"),
                 item.str("old"),
                 item.str("release_id"),
-                item.str("reason_code")));
+                Processes.reason(item)));
+        session.out().println();
         table.print(session.out(), session.width());
-        if (!instances.isEmpty()) {
-            session.out().println();
-            Table rows = new Table("INSTANCE", "PROCESS", "STATUS", "REASON", "NODE", "ADDRESS");
-            instances.forEach(item -> rows.row(
-                    item.str("id"),
-                    item.str("process_type"),
-                    item.str("status"),
-                    item.str("reason_code"),
-                    item.str("node_id"),
-                    item.str("overlay_ipv6")));
-            rows.print(session.out(), session.width());
+        processes.stream()
+                .filter(item -> item.flag("blocked") || Processes.failed(item))
+                .forEach(item -> note(session, Processes.explanation(item)));
+    }
+
+    private static void printInstances(Session session, List<Doc> instances) {
+        if (instances.isEmpty()) {
+            return;
         }
-        if (!endpoints.isEmpty()) {
-            session.out().println();
-            Table rows = new Table("ENDPOINT", "STATE", "REASON");
-            endpoints.forEach(item -> rows.row(
-                    item.str("hostname") + ":" + item.str("listen_port"), item.str("state"), item.str("reason_code")));
-            rows.print(session.out(), session.width());
+        Table table = new Table("INSTANCE", "PROCESS", "STATUS", "REASON", "NODE", "ADDRESS");
+        instances.forEach(item -> table.row(
+                item.str("id"),
+                item.str("process_type"),
+                item.str("status"),
+                Processes.instanceReason(item),
+                item.str("node_id"),
+                item.str("overlay_ipv6")));
+        session.out().println();
+        table.print(session.out(), session.width());
+        instances.stream()
+                .filter(item -> !Processes.instanceDetail(item).isEmpty())
+                .forEach(item -> note(
+                        session,
+                        item.str("id") + " " + item.str("reason_code") + ": " + Processes.instanceDetail(item)));
+    }
+
+    private static void printEndpoints(Session session, List<Doc> endpoints) {
+        if (endpoints.isEmpty()) {
+            return;
         }
+        Table table = new Table("ENDPOINT", "STATE", "REASON");
+        endpoints.forEach(item -> table.row(
+                item.get("url").text().orElse(item.str("hostname") + ":" + item.str("listen_port")),
+                item.str("state"),
+                item.str("reason_code")));
+        session.out().println();
+        table.print(session.out(), session.width());
+    }
+
+    /** Below a table, because a narrow terminal would cut a sentence in a cell. */
+    private static void note(Session session, String text) {
+        session.out().println("  " + Text.safe(text));
     }
 }

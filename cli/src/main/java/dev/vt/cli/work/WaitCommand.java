@@ -4,6 +4,7 @@ import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Outcome;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.Kind;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ public final class WaitCommand extends VtCommand {
     /** Instances and tokens stay to be read when they are over. */
     private static final Set<String> GONE = Set.of("stopped", "revoked", "ended");
 
-    private static final Set<String> FAILED = Set.of("failed", "superseded", "stopped", "revoked");
+    private static final Set<String> FAILED = Set.of("failed", "superseded", "cancelled", "stopped", "revoked");
 
     @Parameters(index = "0", paramLabel = "KIND", description = "for example deploy, env, instance or node")
     private String kind;
@@ -61,25 +62,25 @@ public final class WaitCommand extends VtCommand {
     }
 
     private int print(Session session, Kind found, Waiting.Result result) {
-        Waiting.Outcome outcome = result.outcome();
-        if (outcome == Waiting.Outcome.INTERRUPTED) {
+        Outcome outcome = result.outcome();
+        if (outcome == Outcome.INTERRUPTED) {
             session.err().println("interrupted: only the waiting ended");
-            return outcome.exitCode();
         }
         if (session.globals().isJson()) {
             Map<String, @Nullable Object> item = new LinkedHashMap<>();
             item.put("kind", found.schemaName());
             item.put("id", id);
             item.put("for", what);
-            item.put("outcome", outcome.word());
+            item.put("outcome", outcome.category());
+            item.put("result", outcome.result());
             item.put("reasons", result.reasons());
             session.print("vt.wait/v1", "item", item);
         } else if (session.globals().isIds()) {
-            session.out().println(id);
+            if (outcome != Outcome.INTERRUPTED) {
+                session.out().println(id);
+            }
         } else {
-            session.out()
-                    .println(found.words() + " " + id + " " + outcome.word()
-                            + (result.reasons().isEmpty() ? "" : ": " + String.join("; ", result.reasons())));
+            session.out().println(found.words() + " " + id + " " + outcome.describe(result.reasons()));
         }
         return outcome.exitCode();
     }
@@ -94,10 +95,11 @@ public final class WaitCommand extends VtCommand {
         String why = vm && status.equals("error")
                 ? DescribeCommand.find(session, found, id).str("detail")
                 : "";
-        Waiting.Outcome outcome = reached ? Waiting.Outcome.SUCCEEDED : failed ? Waiting.Outcome.FAILED : null;
+        Outcome failure = status.equals("superseded") ? Outcome.SUPERSEDED : Outcome.FAILED;
+        Outcome outcome = reached ? Outcome.SUCCEEDED : failed ? failure : null;
         return new Waiting.Look(
                 outcome,
-                outcome == Waiting.Outcome.SUCCEEDED
+                outcome == Outcome.SUCCEEDED
                         ? List.of()
                         : Stream.of("it is " + status, why)
                                 .filter(text -> !text.isEmpty())
@@ -113,9 +115,7 @@ public final class WaitCommand extends VtCommand {
                 return item.str("health").equals("online") ? "ready" : item.str("health");
             }
             if (found.equals(Kind.PROCESS)) {
-                return item.number("ready") == item.number("wanted") && item.number("old") == 0
-                        ? "ready"
-                        : "converging";
+                return Processes.converged(item) ? "ready" : Processes.failed(item) ? "failed" : "converging";
             }
             return item.str("status").isEmpty() ? item.str("state") : item.str("status");
         } catch (CliException e) {

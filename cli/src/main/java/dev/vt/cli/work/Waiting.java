@@ -3,7 +3,7 @@ package dev.vt.cli.work;
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.http.ApiClient;
-import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Outcome;
 import dev.vt.cli.output.Progress;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,30 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class Waiting {
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(15);
-
-    /** How the waiting ended. */
-    enum Outcome {
-        SUCCEEDED("succeeded", 0),
-        FAILED("failed", 9),
-        TIMEOUT("timeout", 8),
-        INTERRUPTED("interrupted", 130);
-
-        private final String word;
-        private final int exitCode;
-
-        Outcome(String word, int exitCode) {
-            this.word = word;
-            this.exitCode = exitCode;
-        }
-
-        String word() {
-            return word;
-        }
-
-        int exitCode() {
-            return exitCode;
-        }
-    }
 
     /**
      * What was seen at one look.
@@ -73,11 +49,17 @@ final class Waiting {
     private long seen;
     private List<String> reasons = List.of();
 
-    private Waiting(Session session, WaitOptions options, Watched watched, boolean hasEvents, long afterEvent) {
+    private Waiting(
+            Session session,
+            WaitOptions options,
+            Instant deadline,
+            Watched watched,
+            boolean hasEvents,
+            long afterEvent) {
         this.session = session;
         this.watched = watched;
         this.progress = new Progress(session, options.progress);
-        this.deadline = session.shell().clock().instant().plus(options.limit());
+        this.deadline = deadline;
         this.hasEvents = hasEvents;
         this.cursor = afterEvent;
     }
@@ -87,15 +69,16 @@ final class Waiting {
      *
      * @param afterEvent where the event stream starts; 0: before the first look
      */
-    static Result follow(Session session, WaitOptions options, long afterEvent, Watched watched) {
+    static Result follow(Session session, WaitOptions options, Instant deadline, long afterEvent, Watched watched) {
         session.target().env(); // its answer says which event is the newest
         long cursor = afterEvent > 0 ? afterEvent : session.api().lastEventId();
-        return new Waiting(session, options, watched, true, cursor).untilOutcome();
+        return new Waiting(session, options, deadline, watched, true, cursor).untilOutcome();
     }
 
     /** For anything else, of which that environment's events say nothing: a look after each short pause. */
     static Result poll(Session session, WaitOptions options, Watched watched) {
-        return new Waiting(session, options, watched, false, 0).untilOutcome();
+        Instant deadline = session.shell().clock().instant().plus(options.limit());
+        return new Waiting(session, options, deadline, watched, false, 0).untilOutcome();
     }
 
     private Result untilOutcome() {
@@ -167,35 +150,5 @@ final class Waiting {
 
     private Optional<Outcome> pauseAndLook() {
         return session.pause(left().compareTo(PAUSE) < 0 ? left() : PAUSE) ? look() : Optional.of(Outcome.INTERRUPTED);
-    }
-
-    /** What a process type and its instances are doing: {@code web 1/2 ready, 1 old, inst_… booting}. */
-    static void processLines(List<Doc> processes, List<Doc> instances, Map<String, String> lines) {
-        for (Doc process : processes) {
-            String type = process.str("process_type");
-            StringBuilder line = new StringBuilder(type)
-                    .append(' ')
-                    .append(process.str("ready"))
-                    .append('/')
-                    .append(process.str("wanted"))
-                    .append(" ready");
-            if (process.number("old") > 0) {
-                line.append(", ").append(process.str("old")).append(" old");
-            }
-            instances.stream()
-                    .filter(instance -> type.equals(instance.str("process_type")))
-                    .filter(instance -> List.of("allocated", "booting", "draining", "failed")
-                            .contains(instance.str("status")))
-                    .forEach(instance -> line.append(", ")
-                            .append(instance.str("id"))
-                            .append(' ')
-                            .append(instance.str("status"))
-                            .append(reason(instance)));
-            lines.put(type, line + reason(process));
-        }
-    }
-
-    private static String reason(Doc item) {
-        return item.str("reason_code").isEmpty() ? "" : " (" + item.str("reason_code") + ")";
     }
 }

@@ -1,0 +1,38 @@
+package dev.vt.cli.work;
+
+import dev.vt.cli.core.CliException;
+import dev.vt.cli.core.Session;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Receipt;
+import java.util.List;
+
+/** The URLs of an environment's HTTP routes, each with what still keeps it from answering. */
+final class RouteUrls {
+    private RouteUrls() {}
+
+    /** Empty if the endpoints cannot be read: a token may be allowed to deploy and not to read routes. */
+    static List<Receipt.Url> read(Session session) {
+        try {
+            return of(session.api().list(session.target().envPath() + "/endpoints", "reading endpoints"));
+        } catch (CliException unreadable) {
+            return List.of();
+        }
+    }
+
+    static List<Receipt.Url> of(List<Doc> endpoints) {
+        return endpoints.stream()
+                .filter(endpoint -> !endpoint.str("url").isEmpty())
+                .map(endpoint -> new Receipt.Url(endpoint.str("url"), note(endpoint)))
+                .toList();
+    }
+
+    private static String note(Doc endpoint) {
+        return switch (endpoint.str("reason_code")) {
+            case "" -> "";
+            case "certificate_pending" -> "the certificate is not issued yet; see vt certs";
+            case "certificate_failed" -> "the certificate could not be issued; see vt certs";
+            case "no_ready_backend" -> "no instance is ready";
+            default -> "not serving yet: " + endpoint.str("reason_code");
+        };
+    }
+}
