@@ -143,6 +143,26 @@ public final class CertificateAuthority {
     }
 
     /**
+     * A fresh key and certificate for the hostname of an HTTP route. It has no common name and is not valid for clients, so it
+     * identifies no server, node or edge.
+     */
+    public Identity routeIdentity(String hostname) {
+        try {
+            KeyPair pair = newKeyPair();
+            X509Certificate leaf = issue(
+                    new X500NameBuilder(BCStyle.INSTANCE)
+                            .addRDN(BCStyle.OU, "route")
+                            .build(),
+                    pair.getPublic(),
+                    List.of(KeyPurposeId.id_kp_serverAuth),
+                    List.of(new GeneralName(GeneralName.dNSName, hostname)));
+            return new Identity(pair.getPrivate(), List.of(leaf));
+        } catch (GeneralSecurityException e) {
+            throw new CertificateAuthorityException("cannot create the certificate of a route", e);
+        }
+    }
+
+    /**
      * Signs a member's request; its subject and extensions are ignored.
      *
      * @param id becomes the common name

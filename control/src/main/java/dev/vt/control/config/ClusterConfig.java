@@ -23,6 +23,7 @@ public record ClusterConfig(
         Logs logs,
         Kernel kernel,
         Certificates certificates,
+        Acme acme,
         Limits limits,
         Sites sites) {
     /** What holds where nobody has said anything. */
@@ -351,6 +352,8 @@ public record ClusterConfig(
      * @param hostnameReservation a freed name stays its org's (R2)
      * @param hostnameProof before a hostname is served (R2)
      * @param deniedPorts no route may listen on, besides those that nobody may (R5)
+     * @param httpPort where edges accept plain HTTP, for redirects and ACME challenges
+     * @param appDomain under which {@code vt launch} gives web apps a hostname; empty: it does not
      */
     public record Edge(
             @Key(value = 200, min = 10, max = 60000, unit = Unit.MS)
@@ -401,7 +404,9 @@ public record ClusterConfig(
                     oneOf = {"off", "txt"})
             String hostnameProof,
 
-            @Key(min = 1, max = 65535) List<Integer> deniedPorts) {
+            @Key(min = 1, max = 65535) List<Integer> deniedPorts,
+            @Key(value = 80, min = 1, max = 65535) int httpPort,
+            @Key(words = "", form = ".{0,180}") String appDomain) {
         public Edge {
             deniedPorts = List.copyOf(deniedPorts);
         }
@@ -547,6 +552,24 @@ public record ClusterConfig(
 
             @Key(value = 24, min = 1, max = 24, unit = Unit.HOURS)
             Duration overlap) {}
+
+    /**
+     * The CA from which HTTP routes get their certificates (RFC 8555).
+     *
+     * @param directory its URL; a server with {@code --dev} never contacts the default
+     * @param email the contact of the cluster's account; may be empty
+     * @param trustedCa PEM certificates to trust for the directory's own HTTPS; empty: those of the system
+     * @param dnsServer {@code HOST[:PORT]} that the DNS check of hostnames asks; empty: the system's name servers
+     */
+    public record Acme(
+            @Key(words = DEFAULT_DIRECTORY, form = ".{1,512}")
+            String directory,
+
+            @Key(words = "", form = ".{0,254}") String email,
+            @Key(words = "", form = "(?s).{0,16384}") String trustedCa,
+            @Key(words = "", form = ".{0,260}") String dnsServer) {
+        public static final String DEFAULT_DIRECTORY = "https://acme-v02.api.letsencrypt.org/directory";
+    }
 
     /**
      * Limits: of the API (api.md §8).

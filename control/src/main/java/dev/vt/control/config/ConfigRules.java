@@ -94,6 +94,7 @@ final class ConfigRules {
                 edge.maxConnections(),
                 "edge.max_connections_per_route",
                 "edge.max_connections");
+        out.addAll(HttpsRules.violations(config));
         ClusterConfig.Storage storage = config.storage();
         before(
                 out,

@@ -50,6 +50,7 @@ class ConfigSchemaTest {
                         "logs",
                         "kernel",
                         "certificates",
+                        "acme",
                         "limits",
                         "sites");
     }

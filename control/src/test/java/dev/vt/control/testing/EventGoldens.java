@@ -45,6 +45,8 @@ public final class EventGoldens {
             throw new UncheckedIOException(e);
         }
         EventSchemas.Builder schemas = EventSchemas.builder().resource(anchor, noun + ".events.json");
+        // Only the schema is checked here, but a type with a second version cannot be built without a step to it.
+        schemas.upcast("route.created", 1, old -> old);
         String aggregate = type.substring(0, type.indexOf('.'));
         Optional<String> problem = schemas.build()
                 .problem(
