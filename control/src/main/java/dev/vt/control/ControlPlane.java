@@ -201,6 +201,7 @@ public final class ControlPlane implements AutoCloseable {
                 ServerAddresses.parse(options.self().addresses())
                         .map(ServerAddresses::hosts)
                         .orElse(List.of()));
+        core.serverNames.own(tls.certificate());
         HttpOptions http = httpOptions(tls);
         Dispatcher calls = serveHttp(http);
         followAuthorities(tls);

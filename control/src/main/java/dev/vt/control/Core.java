@@ -4,6 +4,7 @@ import dev.vt.control.audit.DenyAudits;
 import dev.vt.control.auth.RateLimiter;
 import dev.vt.control.auth.Sensitive;
 import dev.vt.control.ca.CurrentAuthorities;
+import dev.vt.control.certificate.ServerNames;
 import dev.vt.control.cluster.Clusters;
 import dev.vt.control.cluster.LeaderTerm;
 import dev.vt.control.cluster.Servers;
@@ -34,6 +35,7 @@ final class Core {
     final Servers servers = new Servers(store);
     final ConfigWatch config = new ConfigWatch(store, store);
     final ServerMetrics metrics = new ServerMetrics();
+    final ServerNames serverNames = new ServerNames();
     final CurrentAuthorities authorities;
 
     final LeaderTerm term;

@@ -4,6 +4,7 @@ import dev.vt.control.audit.ReadAudits;
 import dev.vt.control.auth.TokenAuthenticator;
 import dev.vt.control.authority.AuthorityFeature;
 import dev.vt.control.authority.AuthorityFollowers;
+import dev.vt.control.certificate.EdgeDelivery;
 import dev.vt.control.config.ConfigEdits;
 import dev.vt.control.config.ConfigWatch;
 import dev.vt.control.edge.EdgeFeature;
@@ -70,7 +71,7 @@ final class Fleet {
     final PlaneServer planes;
     final ExecFeature exec;
     private final Heartbeats heartbeats;
-    private final EdgePresence presence;
+    final EdgePresence presence;
     private final NodeNetworks networks;
     private final NetworkWatch watch;
     private final ExecRelays execs;
@@ -178,6 +179,7 @@ final class Fleet {
                 machines,
                 vmReports,
                 new Planes.RouteTable(store),
+                new EdgeDelivery(store, core.system, core.options.keys()),
                 new Planes.SecretFiles(instances, secretDelivery, forwarding, core.system, core.metrics),
                 new Planes.Pulls(
                         core.options.pullTokens(),

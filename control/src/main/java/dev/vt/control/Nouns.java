@@ -13,6 +13,7 @@ import dev.vt.control.bootstrap.BootstrapCode;
 import dev.vt.control.bootstrap.BootstrapFeature;
 import dev.vt.control.bootstrap.Recovery;
 import dev.vt.control.bootstrap.RecoveryAudit;
+import dev.vt.control.certificate.CertificateFeature;
 import dev.vt.control.cluster.ClusterFeature;
 import dev.vt.control.cluster.FeatureLevels;
 import dev.vt.control.config.ConfigFeature;
@@ -33,6 +34,7 @@ import dev.vt.control.http.Dispatcher;
 import dev.vt.control.http.Endpoint;
 import dev.vt.control.ipv4.Ipv4Addresses;
 import dev.vt.control.ipv4.Ipv4Feature;
+import dev.vt.control.launch.LaunchFeature;
 import dev.vt.control.member.MemberFeature;
 import dev.vt.control.member.Members;
 import dev.vt.control.metric.Families;
@@ -286,6 +288,17 @@ final class Nouns {
         Ipv4Addresses ipv4 = new Ipv4Addresses(store);
         Routes routes = new Routes(store, () -> core.config.get().edge(), ipv4);
         Envs envs = fleet.envs;
+        CertificateFeature certificates = new CertificateFeature(new CertificateFeature.Wiring(
+                mutations,
+                system,
+                store,
+                envs,
+                fleet.presence,
+                core.options.keys(),
+                core.authorities,
+                core.options.plainHttp(),
+                core.serverNames,
+                core.clock));
         VolumeFeature volume = new VolumeFeature(
                 mutations,
                 system,
@@ -320,7 +333,10 @@ final class Nouns {
                         desired,
                         fleet.instances::useSecrets,
                         result -> core.metrics.count(Families.SECRET_SETS, result)),
-                new RouteFeature(mutations, store, envs, routes, desired),
+                new RouteFeature(mutations, store, envs, routes, desired, certificates),
+                certificates,
+                new LaunchFeature(
+                        apps, envs, images, () -> store.read(ConfigWatch::asOf).edge()),
                 new NetworkPolicyFeature(mutations, store, envs),
                 new Ipv4Feature(
                         mutations, envs, ipv4, routes, () -> core.config.get().network()),

@@ -193,7 +193,7 @@ final class Planes {
                     edge.maxConnectionsPerClient(),
                     edge.newConnectionsPerClient(),
                     seconds(edge.drain()),
-                    null);
+                    edge.httpPort());
         }
 
         private static int millis(Duration time) {
@@ -221,7 +221,7 @@ final class Planes {
                             : route.definition().maxConnections(),
                     route.definition().terminateOnDelete() ? true : null,
                     route.definition().ipv4().equals("off") ? null : ipv4,
-                    null,
+                    route.definition().pathPrefix(),
                     backends.stream()
                             .map(backend ->
                                     new EdgeTable.Backend(backend.instanceId(), backend.address(), backend.port()))

@@ -3,6 +3,7 @@ package dev.vt.control.plane;
 import dev.vt.api.proto.ToNode;
 import dev.vt.control.blob.BlobShelf;
 import dev.vt.control.ca.AuthoritySet;
+import dev.vt.control.certificate.EdgeDelivery;
 import dev.vt.control.cluster.Clusters;
 import dev.vt.control.cluster.Servers;
 import dev.vt.control.cluster.StateComparison;
@@ -76,6 +77,7 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
             Sources.Machines machines,
             Sources.VmIntake machineReports,
             Sources.RouteBackends routes,
+            EdgeDelivery certificates,
             Sources.SecretFiles secrets,
             Sources.PullTokens pullTokens,
             Sources.JobKeys jobKeys,
@@ -126,7 +128,13 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
                 wiring.clock(),
                 wiring.ids());
         this.edges = new EdgeStreams(
-                wiring.state(), wiring.clusters(), wiring.edges(), wiring.presence(), wiring.routes(), notices);
+                wiring.state(),
+                wiring.clusters(),
+                wiring.edges(),
+                wiring.presence(),
+                wiring.routes(),
+                wiring.certificates(),
+                notices);
         this.tail = new LogTail(wiring.state());
         tail.add(nodes::show);
         tail.add(edges::show);

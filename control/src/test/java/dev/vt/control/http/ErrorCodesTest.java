@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 class ErrorCodesTest {
     /** Not produced by anything yet: the noun that will does not exist. */
     private static final Map<ErrorCode, String> NOT_YET = reasons(
-            "terminated HTTP routes", "route_kind_conflict",
             "a server that is being seeded", "installing",
             "migration of VMs", "migrate_cpu_mismatch",
             "exec answers before its agent has dialled", "exec_connect_timeout");

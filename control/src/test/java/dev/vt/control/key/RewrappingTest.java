@@ -53,7 +53,7 @@ class RewrappingTest {
         List<String> out = new ArrayList<>();
         server.control().store().<Integer>read(handle -> {
             handle.createQuery("SELECT content FROM log.side_records WHERE kind IN"
-                            + " ('wrapped_key', 'secret_material') OR key LIKE 'totp:%'")
+                            + " ('wrapped_key', 'secret_material', 'certificate_key') OR key LIKE 'totp:%'")
                     .mapTo(byte[].class)
                     .list()
                     .forEach(content ->
@@ -85,9 +85,14 @@ class RewrappingTest {
         try (TestMember node = TestMember.enrolled(server, "node", "n1")) {
             assertThat(node.id()).startsWith("node_");
         }
+        shop.deployed("one", Shop.MANIFEST.replace("shop.example.com\"", "shop.localhost\"\nkind = \"http\""));
+        await(() -> shop.client()
+                .get(shop.env() + "/certificates/shop.localhost")
+                .json()
+                .has("issuer"));
         String old = wrappedBy().getFirst();
-        // Check value, authority, the org's fingerprints, a secret, an authenticator.
-        assertThat(wrappedBy()).hasSizeGreaterThanOrEqualTo(5).containsOnly(old);
+        // Check value, authority, the org's fingerprints, a secret, an authenticator, a certificate.
+        assertThat(wrappedBy()).hasSizeGreaterThanOrEqualTo(6).containsOnly(old);
 
         keyset(keyset -> {
             keyset.put("primary", NEW);
