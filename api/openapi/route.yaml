@@ -25,9 +25,10 @@ paths:
               type: object
               required: [target]
               properties:
-                kind: { enum: [tls_passthrough, tcp_raw, http_terminate] }
+                kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate] }
                 hostname: { type: string }
                 listen_port: { type: integer, minimum: 1, maximum: 65535 }
+                path_prefix: { type: string, description: "Only for kind http, such as /api; absent for every path." }
                 target:
                   type: object
                   required: [process_type, port]
@@ -133,13 +134,16 @@ components:
         id: { $ref: "#/components/schemas/Id" }
         route_id: { $ref: "#/components/schemas/Id" }
         env_id: { $ref: "#/components/schemas/Id" }
-        kind: { enum: [tls_passthrough, tcp_raw, http_terminate] }
+        kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate] }
         hostname: { type: string }
         listen_port: { type: integer }
+        path_prefix: { type: string }
+        url: { type: string, description: "Only of kind http: https://host[:port][/prefix]." }
         addresses: { type: array, items: { type: string }, description: Of the edges that have the route. }
         state: { enum: [serving, pending, failed] }
         reason_code:
-          enum: [pending_verification, edge_not_applied, bind_failed, no_ready_backend, ipv4_not_enabled, null]
+          enum: [pending_verification, edge_not_applied, bind_failed, no_ready_backend, certificate_pending, certificate_failed,
+            ipv4_not_enabled, null]
           description: null when it serves as it was asked to.
         detail: { type: string, description: What the reason means and where to look. }
         verification: { $ref: "#/components/schemas/RouteVerification" }
@@ -173,9 +177,11 @@ components:
         project_id: { $ref: "#/components/schemas/Id" }
         app_id: { $ref: "#/components/schemas/Id" }
         env_id: { $ref: "#/components/schemas/Id" }
-        kind: { enum: [tls_passthrough, tcp_raw, http_terminate] }
+        kind: { enum: [tls_passthrough, tcp_raw, http, http_terminate] }
         hostname: { type: string }
         listen_port: { type: integer }
+        path_prefix: { type: string }
+        url: { type: string, description: "Only of kind http: https://host[:port][/prefix]." }
         target:
           type: object
           required: [process_type, port]

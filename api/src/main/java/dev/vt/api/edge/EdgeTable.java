@@ -62,7 +62,29 @@ public record EdgeTable(
             @Nullable Integer maxConnectionsPerClient,
             @Nullable Integer newConnectionsPerClient,
             @Nullable Integer drainSeconds,
-            @Nullable Integer httpPort) {}
+            @Nullable Integer httpPort) {
+        /** For an edge that does not serve HTTP. */
+        public Settings withoutHttp() {
+            return new Settings(
+                    sniffTimeoutMs,
+                    maxSniffBytes,
+                    connectTimeoutMs,
+                    connectRetries,
+                    connectWithinMs,
+                    ejectFailures,
+                    ejectForSeconds,
+                    ejectMaxSeconds,
+                    staleAfterSeconds,
+                    tlsIdleSeconds,
+                    halfClosedIdleSeconds,
+                    maxConnections,
+                    maxConnectionsPerRoute,
+                    maxConnectionsPerClient,
+                    newConnectionsPerClient,
+                    drainSeconds,
+                    null);
+        }
+    }
 
     /**
      * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}

@@ -98,7 +98,7 @@ final class HostnameProver implements Reconciler {
                         changed += verified(route, problems);
                     }
                 }
-            } catch (TxtLookupException e) {
+            } catch (DnsLookupException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }
         }

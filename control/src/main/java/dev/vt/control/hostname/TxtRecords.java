@@ -8,7 +8,7 @@ public interface TxtRecords {
     /**
      * The texts of a name; none if there is no such name or record.
      *
-     * @throws TxtLookupException if nobody answered, or not with an answer
+     * @throws DnsLookupException if nobody answered, or not with an answer
      */
     List<String> of(String name);
 }

@@ -2,6 +2,7 @@ package dev.vt.control.plane;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
+import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.api.edge.EdgeTableChange;
 import dev.vt.api.proto.EdgeApplied;
@@ -10,12 +11,15 @@ import dev.vt.api.proto.EdgeHello;
 import dev.vt.api.proto.FromEdge;
 import dev.vt.api.proto.RouteStatus;
 import dev.vt.api.proto.ToEdge;
+import dev.vt.control.certificate.EdgeDelivery;
 import dev.vt.control.cluster.Clusters;
 import dev.vt.control.edge.Edge;
 import dev.vt.control.edge.EdgePresence;
 import dev.vt.control.edge.Edges;
 import dev.vt.control.feature.StateReader;
 import dev.vt.control.feature.SystemMutations;
+import dev.vt.control.key.MasterKeyUnavailableException;
+import dev.vt.control.route.RouteDefinition;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
@@ -32,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The streams of edges: the whole table at first, then what changes in it (ingress.md C1). Thread-safe. */
+/** The streams of edges: the whole table at first, then what changes in it (ingress.md C1), and certificates if the edge serves HTTP. Thread-safe. */
 final class EdgeStreams {
     private static final Logger log = LoggerFactory.getLogger(EdgeStreams.class);
     private static final Duration HELLO_LIMIT = Duration.ofSeconds(10);
@@ -52,6 +56,7 @@ final class EdgeStreams {
     private final Edges edges;
     private final EdgePresence presence;
     private final Sources.RouteBackends routes;
+    private final EdgeDelivery certificates;
     private final AuthorityNotices notices;
     private final Map<String, EdgeStream> streams = new ConcurrentHashMap<>();
 
@@ -61,6 +66,7 @@ final class EdgeStreams {
             Edges edges,
             EdgePresence presence,
             Sources.RouteBackends routes,
+            EdgeDelivery certificates,
             AuthorityNotices notices) {
         this.notices = notices;
         this.state = state;
@@ -68,6 +74,7 @@ final class EdgeStreams {
         this.edges = edges;
         this.presence = presence;
         this.routes = routes;
+        this.certificates = certificates;
     }
 
     /** The RPC. */
@@ -79,6 +86,7 @@ final class EdgeStreams {
     void show(StoredEvent event) {
         String type = event.type();
         if (type.startsWith("route.")
+                || type.startsWith("certificate.")
                 || type.startsWith("instance.")
                 || type.startsWith("config.")
                 || type.startsWith("env.ipv4_")) {
@@ -111,8 +119,8 @@ final class EdgeStreams {
                 stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: the certificate is another edge's"));
                 return;
             }
-            EdgeStream link = new EdgeStream(
-                    stream, new Outlet<>("edge-" + edgeId, stream, new Tables(edgeId, hello.getTakesChanges())));
+            EdgeStream link =
+                    new EdgeStream(stream, new Outlet<>("edge-" + edgeId, stream, new Updates(edgeId, hello)));
             EdgeStream before = streams.put(edgeId, link);
             if (before != null) {
                 before.end(Status.ABORTED.withDescription("replaced by a newer stream"));
@@ -165,6 +173,12 @@ final class EdgeStreams {
                                         .build()));
             }
             case APPLIED -> applied(edgeId, message.getApplied(), link);
+            case CERTIFICATES_APPLIED ->
+                settle(
+                        edgeId,
+                        certificates.acknowledge(
+                                edgeId, message.getCertificatesApplied().getRevision()),
+                        link);
             case ROUTE_STATUS -> routeStatus(edgeId, message.getRouteStatus(), link);
             case HELLO -> link.end(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello comes once"));
             case MESSAGE_NOT_SET -> log.debug("unknown message of a newer edge edge={}", edgeId);
@@ -223,26 +237,67 @@ final class EdgeStreams {
         }
     }
 
-    /** Builds the tables of one stream; used by its outlet's thread. */
-    private final class Tables implements Supplier<Optional<ToEdge>> {
-        private final String edgeId;
-        private final boolean takesChanges;
-        private @Nullable EdgeTable sent;
+    /** Builds the messages of one stream; used by its outlet's thread. */
+    private final class Updates implements Supplier<Optional<ToEdge>> {
+        /** @param serves false for an edge that is withdrawn, which gets no keys */
+        private record CertificateVersion(long revision, boolean serves) {}
 
-        Tables(String edgeId, boolean takesChanges) {
+        private final String edgeId;
+        private final EdgeHello hello;
+        private @Nullable EdgeTable sent;
+        private @Nullable CertificateVersion sentCertificates;
+
+        Updates(String edgeId, EdgeHello hello) {
             this.edgeId = edgeId;
-            this.takesChanges = takesChanges;
+            this.hello = hello;
         }
 
+        /** One message at a time. After the first table certificates go first, so that busy routes cannot delay them. */
         @Override
         public Optional<ToEdge> get() {
+            if (!hello.getServesHttp()) {
+                return table();
+            }
+            boolean first = sent == null;
+            Optional<ToEdge> update = first ? table() : certificates();
+            if (update.isEmpty()) {
+                return table();
+            }
+            Optional.ofNullable(streams.get(edgeId))
+                    .ifPresent(link -> link.outlet().snapshotNow());
+            return update;
+        }
+
+        private Optional<ToEdge> certificates() {
+            boolean serves = edges.find(edgeId)
+                    .filter(edge -> edge.serves() || edge.isDraining())
+                    .isPresent();
+            CertificateVersion version = new CertificateVersion(certificates.revision(), serves);
+            if (version.equals(sentCertificates)) {
+                return Optional.empty();
+            }
+            try {
+                EdgeCertificates document =
+                        serves ? certificates.current() : new EdgeCertificates(state.head(), List.of(), List.of());
+                sentCertificates = version;
+                return Optional.of(ToEdge.newBuilder()
+                        .setCertificatesJson(ByteString.copyFrom(Json.bytes(document)))
+                        .build());
+            } catch (MasterKeyUnavailableException e) {
+                // The edge keeps the certificates that it has, and still gets its tables.
+                log.error("cannot send certificates edge={}", edgeId, e);
+                return Optional.empty();
+            }
+        }
+
+        private Optional<ToEdge> table() {
             EdgeTable before = sent;
             EdgeTable now = current();
             if (before != null && now.at(before.revision()).equals(before)) {
                 return Optional.empty();
             }
             ToEdge.Builder message = ToEdge.newBuilder();
-            if (before == null || !takesChanges) {
+            if (before == null || !hello.getTakesChanges()) {
                 message.setTableJson(ByteString.copyFrom(Json.bytes(now)));
             } else {
                 message.setChangeJson(ByteString.copyFrom(Json.bytes(EdgeTableChange.between(before, now))));
@@ -267,10 +322,21 @@ final class EdgeStreams {
             return new EdgeTable(
                     clusters.require().id(),
                     revision,
-                    content.settings(),
+                    hello.getServesHttp()
+                            ? content.settings()
+                            : content.settings().withoutHttp(),
                     serves ? null : true,
                     drains ? true : null,
-                    serves ? content.routes() : List.of());
+                    serves ? understood(content.routes()) : List.of());
+        }
+
+        /** An edge of an older version would reject a whole table with an HTTP route in it. */
+        private List<EdgeTable.Route> understood(List<EdgeTable.Route> routes) {
+            return hello.getServesHttp()
+                    ? routes
+                    : routes.stream()
+                            .filter(route -> !route.kind().equals(RouteDefinition.HTTP))
+                            .toList();
         }
     }
 }

@@ -37,7 +37,8 @@ public record Route(
                         row.getString("balance"),
                         row.getInt("max_connections"),
                         row.getBoolean("terminate_on_delete"),
-                        row.getString("managed_by")),
+                        row.getString("managed_by"),
+                        row.getString("path_prefix")),
                 row.getString("challenge"));
     }
 
@@ -63,6 +64,9 @@ public record Route(
     ObjectNode json() {
         ObjectNode out = row.json();
         out.setAll(RouteEventCodec.json(definition));
+        if (definition.http()) {
+            out.put("url", definition.url());
+        }
         putVerification(out);
         return out;
     }

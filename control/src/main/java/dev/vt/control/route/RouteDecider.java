@@ -17,6 +17,7 @@ final class RouteDecider {
      * @param hostnameTaken whether another environment was seen to hold the hostname, or it is reserved for another org (R2);
      *     claim and precondition decide, this only says it before anything else is found wrong
      * @param deniedPorts those of the operator (R5)
+     * @param httpPort where edges accept plain HTTP
      * @param challenge what must be in the DNS before the hostname is served; null: nothing
      */
     record Facts(
@@ -24,13 +25,14 @@ final class RouteDecider {
             boolean ipv4Enabled,
             boolean hostnameTaken,
             Set<Integer> deniedPorts,
+            int httpPort,
             @Nullable String challenge) {
         Facts {
             deniedPorts = Set.copyOf(deniedPorts);
         }
 
         Facts(@Nullable Set<Integer> declaredPorts, boolean ipv4Enabled) {
-            this(declaredPorts, ipv4Enabled, false, Set.of(), null);
+            this(declaredPorts, ipv4Enabled, false, Set.of(), PortPolicy.HTTP, null);
         }
     }
 
@@ -102,7 +104,7 @@ final class RouteDecider {
         if (facts.hostnameTaken() && route.hostname() != null) {
             return hostnameTaken(route.hostname());
         }
-        Problem denied = PortPolicy.problem(route, facts.deniedPorts());
+        Problem denied = PortPolicy.problem(route, facts.deniedPorts(), facts.httpPort());
         if (denied != null) {
             return denied;
         }
@@ -173,6 +175,7 @@ final class RouteDecider {
                 Objects.requireNonNullElse(updated.balance(), old.balance()),
                 Objects.requireNonNullElse(updated.maxConnections(), old.maxConnections()),
                 Objects.requireNonNullElse(updated.terminateOnDelete(), old.terminateOnDelete()),
-                old.managedBy());
+                old.managedBy(),
+                old.pathPrefix());
     }
 }

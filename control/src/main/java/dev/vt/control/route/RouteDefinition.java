@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything a route is.
  *
- * @param kind {@code tls_passthrough} or {@code tcp_raw}
+ * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
  * @param hostname in the form of R1; null only for {@code tcp_raw}
  * @param listenPort port of the edge
  * @param target where it leads
@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxConnections open ones of the route on one edge; 0: as the cluster is configured, which no route exceeds (F5)
  * @param terminateOnDelete whether deleting the route ends its open connections (C5)
  * @param managedBy {@code manifest} or {@code api}
+ * @param pathPrefix only of an {@code http} route, without a trailing slash; null: every path
  */
 public record RouteDefinition(
         String kind,
@@ -31,15 +32,49 @@ public record RouteDefinition(
         String balance,
         int maxConnections,
         boolean terminateOnDelete,
-        String managedBy) {
+        String managedBy,
+        @Nullable String pathPrefix) {
     public static final String TLS = "tls_passthrough";
     public static final String RAW = "tcp_raw";
+    public static final String HTTP = "http";
     public static final String MANIFEST = "manifest";
     public static final String API = "api";
     public static final List<String> DEFAULT_TLVS = List.of("authority", "unique_id");
 
     public RouteDefinition {
         proxyTlvs = List.copyOf(proxyTlvs);
+    }
+
+    /** A route without a path prefix. */
+    public RouteDefinition(
+            String kind,
+            @Nullable String hostname,
+            int listenPort,
+            Target target,
+            String proxyProtocol,
+            boolean backendExpectsProxyProtocol,
+            List<String> proxyTlvs,
+            String ipv4,
+            boolean allowNoSni,
+            String balance,
+            int maxConnections,
+            boolean terminateOnDelete,
+            String managedBy) {
+        this(
+                kind,
+                hostname,
+                listenPort,
+                target,
+                proxyProtocol,
+                backendExpectsProxyProtocol,
+                proxyTlvs,
+                ipv4,
+                allowNoSni,
+                balance,
+                maxConnections,
+                terminateOnDelete,
+                managedBy,
+                null);
     }
 
     /** A process type of the route's environment and one of its ports. */
@@ -54,8 +89,22 @@ public record RouteDefinition(
         return kind.equals(RAW);
     }
 
-    /** What the edge tells routes apart by: {@code shop.example.com:443}, or {@code *:9000} for a raw port. */
+    /** Whether the edge terminates TLS and forwards HTTP requests. */
+    public boolean http() {
+        return kind.equals(HTTP);
+    }
+
+    /** {@code https://host[:port][/prefix]} of an HTTP route; null for other kinds. */
+    public @Nullable String url() {
+        return http() ? "https://" + hostname + (listenPort == 443 ? "" : ":" + listenPort) + path() : null;
+    }
+
+    /** What the edge tells routes apart by: {@code shop.example.com:443}, {@code shop.example.com:443/api}, or {@code *:9000} for a raw port. */
     public String name() {
-        return (raw() || hostname == null ? "*" : hostname) + ":" + listenPort;
+        return (raw() || hostname == null ? "*" : hostname) + ":" + listenPort + path();
+    }
+
+    private String path() {
+        return pathPrefix == null ? "" : pathPrefix;
     }
 }

@@ -21,9 +21,19 @@ import org.jspecify.annotations.Nullable;
  * @param reason null when it serves as it was asked to
  * @param backends ready instances behind it
  * @param edges what each edge made of it: one that serves hides another that does not (C7)
+ * @param cause replaces the general explanation of the reason
  */
 record RouteEndpoint(
-        List<String> addresses, State state, @Nullable Reason reason, int backends, List<OnEdge> edges) {
+        List<String> addresses,
+        State state,
+        @Nullable Reason reason,
+        int backends,
+        List<OnEdge> edges,
+        @Nullable String cause) {
+    RouteEndpoint(List<String> addresses, State state, @Nullable Reason reason, int backends, List<OnEdge> edges) {
+        this(addresses, state, reason, backends, edges, null);
+    }
+
     /**
      * @param status {@code bound}, {@code failed}, or {@code pending} while the edge has said nothing
      * @param outdated whether the edge refused its newest table and goes on with an older one; why is for operators only, because
@@ -43,16 +53,16 @@ record RouteEndpoint(
         FAILED
     }
 
-    /**
-     * What is between a route and its clients; the first that applies is the one that is shown. Those of certificates come with
-     * routes that terminate TLS, of which there are none yet.
-     */
+    /** What is between a route and its clients; the first that applies is the one that is shown. */
     enum Reason {
         PENDING_VERIFICATION("the hostname is not proven yet; make the TXT record that verification names"),
-        EDGE_NOT_APPLIED("no edge has taken the route over; see vt edges list"),
+        EDGE_NOT_APPLIED(
+                "no edge has applied the route: none is connected, or none is new enough for this kind; see vt edges list"),
         BIND_FAILED(
                 "no edge could listen on the port: another program has it, or the edge may not; see the edge's log"),
         NO_READY_BACKEND("no instance of the target is ready; see vt instances list"),
+        CERTIFICATE_PENDING("the certificate has not been issued yet; see vt certs"),
+        CERTIFICATE_FAILED("the hostname has no valid certificate; see vt certs"),
         IPV4_NOT_ENABLED("served over IPv6 only: the environment has no IPv4 address");
 
         private final String detail;
@@ -117,6 +127,18 @@ record RouteEndpoint(
                 addresses, State.SERVING, wanted && ipv4 == null ? Reason.IPV4_NOT_ENABLED : null, backends, shown);
     }
 
+    /** An HTTP route that would otherwise serve does not until its hostname has a certificate. */
+    RouteEndpoint withCertificate(RouteCertificates.@Nullable Unavailable certificate) {
+        if (certificate == null || state != State.SERVING) {
+            return this;
+        }
+        return certificate.failed()
+                ? new RouteEndpoint(
+                        addresses, State.FAILED, Reason.CERTIFICATE_FAILED, backends, edges, certificate.detail())
+                : new RouteEndpoint(
+                        addresses, State.PENDING, Reason.CERTIFICATE_PENDING, backends, edges, certificate.detail());
+    }
+
     ObjectNode json(Route route) {
         RouteDefinition definition = route.definition();
         ObjectNode out = Json.object()
@@ -128,12 +150,18 @@ record RouteEndpoint(
             out.put("hostname", definition.hostname());
         }
         out.put("listen_port", definition.listenPort());
+        if (definition.pathPrefix() != null) {
+            out.put("path_prefix", definition.pathPrefix());
+        }
+        if (definition.http()) {
+            out.put("url", definition.url());
+        }
         ArrayNode list = out.putArray("addresses");
         addresses.forEach(list::add);
         out.put("state", state.name().toLowerCase(Locale.ROOT))
                 .put("reason_code", reason == null ? null : reason.code());
         if (reason != null) {
-            out.put("detail", reason.detail());
+            out.put("detail", cause == null ? reason.detail() : cause);
         }
         route.putVerification(out);
         ArrayNode on = out.put("ready_backends", backends).putArray("edges");

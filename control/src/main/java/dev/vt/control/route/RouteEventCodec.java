@@ -27,6 +27,14 @@ final class RouteEventCodec {
         };
     }
 
+    /** Only HTTP routes need version 2, which older servers cannot read. */
+    static int version(RouteEvent event) {
+        return event instanceof RouteEvent.Created created
+                        && created.definition().http()
+                ? 2
+                : 1;
+    }
+
     static ObjectNode payload(RouteEvent event) {
         return switch (event) {
             case RouteEvent.Created(RouteDefinition definition, String challenge) -> {
@@ -86,6 +94,9 @@ final class RouteEventCodec {
             out.put("hostname", route.hostname());
         }
         out.put("listen_port", route.listenPort());
+        if (route.pathPrefix() != null) {
+            out.put("path_prefix", route.pathPrefix());
+        }
         out.set("target", target(route.target()));
         out.put("proxy_protocol", route.proxyProtocol())
                 .put("backend_expects_proxy_protocol", route.backendExpectsProxyProtocol());
@@ -116,7 +127,8 @@ final class RouteEventCodec {
                                 payload.path("balance").asText(),
                                 payload.path("max_connections").asInt(),
                                 payload.path("terminate_on_delete").asBoolean(),
-                                payload.path("managed_by").asText()),
+                                payload.path("managed_by").asText(),
+                                text(payload, "path_prefix")),
                         text(payload, "challenge"));
             case VERIFIED -> new RouteEvent.Verified();
             case UPDATED ->

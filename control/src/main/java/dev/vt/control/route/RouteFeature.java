@@ -14,8 +14,14 @@ import java.util.List;
 public final class RouteFeature implements Feature {
     private final RouteHandlers handlers;
 
-    public RouteFeature(Mutations mutations, StateReader state, Envs envs, Routes routes, DesiredReleases desired) {
-        this.handlers = new RouteHandlers(mutations, state, envs, routes, desired);
+    public RouteFeature(
+            Mutations mutations,
+            StateReader state,
+            Envs envs,
+            Routes routes,
+            DesiredReleases desired,
+            RouteCertificates certificates) {
+        this.handlers = new RouteHandlers(mutations, state, envs, routes, desired, certificates);
     }
 
     @Override
@@ -30,7 +36,8 @@ public final class RouteFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(RouteFeature.class, "route.events.json");
+        schemas.resource(RouteFeature.class, "route.events.json")
+                .upcast(RouteEventCodec.CREATED, 1, payload -> payload);
     }
 
     @Override

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP: parse, dispatch, view. */
@@ -50,6 +51,7 @@ final class RouteHandlers {
             @Nullable String kind,
             @Nullable String hostname,
             @Nullable Integer listenPort,
+            @Nullable String pathPrefix,
             @Nullable TargetBody target,
             @Nullable String proxyProtocol,
             @Nullable Boolean backendExpectsProxyProtocol,
@@ -63,7 +65,10 @@ final class RouteHandlers {
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/routes";
     private static final String ENDPOINTS = "/v1/orgs/{org_id}/envs/{env_id}/endpoints";
     private static final String ITEM = "/v1/orgs/{org_id}/routes/{route_id}";
-    private static final Set<String> KINDS = Set.of(RouteDefinition.TLS, RouteDefinition.RAW, "http_terminate");
+    /** The name that the API reserved for HTTP routes before they existed. */
+    private static final String HTTP_ALIAS = "http_terminate";
+
+    private static final Set<String> KINDS = Set.of(RouteDefinition.TLS, RouteDefinition.RAW, RouteDefinition.HTTP);
     private static final Set<String> TLVS = Set.of("authority", "unique_id", "route_id", "crc32c");
 
     private static final int MOST_CONNECTIONS = 10_000_000;
@@ -73,13 +78,21 @@ final class RouteHandlers {
     private final Envs envs;
     private final Routes routes;
     private final DesiredReleases desired;
+    private final RouteCertificates certificates;
 
-    RouteHandlers(Mutations mutations, StateReader state, Envs envs, Routes routes, DesiredReleases desired) {
+    RouteHandlers(
+            Mutations mutations,
+            StateReader state,
+            Envs envs,
+            Routes routes,
+            DesiredReleases desired,
+            RouteCertificates certificates) {
         this.mutations = mutations;
         this.state = state;
         this.envs = envs;
         this.routes = routes;
         this.desired = desired;
+        this.certificates = certificates;
     }
 
     List<Endpoint> endpoints() {
@@ -123,9 +136,19 @@ final class RouteHandlers {
                                         Edges.of(handle, route.id()),
                                         Backends.count(handle, route.id()),
                                         ipv4)
+                                .withCertificate(certificate(handle, route).orElse(null))
                                 .json(route);
                     });
         });
+    }
+
+    private Optional<RouteCertificates.Unavailable> certificate(Handle handle, Route route) {
+        return route.definition().http()
+                ? certificates.unavailable(
+                        handle,
+                        Objects.requireNonNull(route.row().envId()),
+                        Objects.requireNonNull(route.definition().hostname()))
+                : Optional.empty();
     }
 
     private Reply get(Call call) {
@@ -158,9 +181,7 @@ final class RouteHandlers {
     }
 
     private static void checkCreate(Body body) {
-        Checks checks = new Checks()
-                .oneOf("/kind", Objects.requireNonNullElse(body.kind(), RouteDefinition.TLS), KINDS)
-                .required("/target", body.target());
+        Checks checks = new Checks().oneOf("/kind", kind(body), KINDS).required("/target", body.target());
         if (body.target() != null) {
             checks.required("/target/process_type", body.target().processType())
                     .required("/target/port", body.target().port());
@@ -174,12 +195,13 @@ final class RouteHandlers {
                 body.listenPort() != null || !RouteDefinition.RAW.equals(body.kind()),
                 "/listen_port",
                 "is required for tcp_raw");
+        HttpRouteChecks.check(checks, kind(body).equals(RouteDefinition.HTTP), body);
         checks.done();
-        if ("http_terminate".equals(body.kind())) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.NOT_SUPPORTED, "routes of kind http_terminate are not supported yet")
-                            .withHint("terminate TLS in the process and use tls_passthrough"));
-        }
+    }
+
+    private static String kind(Body body) {
+        String kind = Objects.requireNonNullElse(body.kind(), RouteDefinition.TLS);
+        return kind.equals(HTTP_ALIAS) ? RouteDefinition.HTTP : kind;
     }
 
     private static void checkSettings(Checks checks, Body body) {
@@ -209,7 +231,7 @@ final class RouteHandlers {
     private RouteDefinition definition(Env env, Body body) {
         String hostname = body.hostname();
         return new RouteDefinition(
-                Objects.requireNonNullElse(body.kind(), RouteDefinition.TLS),
+                kind(body),
                 hostname == null ? null : normalized(hostname),
                 Objects.requireNonNullElse(body.listenPort(), 443),
                 target(env, Objects.requireNonNull(body.target()), null),
@@ -221,7 +243,8 @@ final class RouteHandlers {
                 Objects.requireNonNullElse(body.balance(), "round_robin"),
                 Objects.requireNonNullElse(body.maxConnections(), 0),
                 Objects.requireNonNullElse(body.terminateOnDelete(), false),
-                RouteDefinition.API);
+                RouteDefinition.API,
+                HttpRouteChecks.normalPrefix(body.pathPrefix()));
     }
 
     private static String normalized(String hostname) {
@@ -284,7 +307,8 @@ final class RouteHandlers {
         Checks checks = new Checks()
                 .that(body.kind() == null, "/kind", "cannot be changed: create another route")
                 .that(body.hostname() == null, "/hostname", "cannot be changed: create another route")
-                .that(body.listenPort() == null, "/listen_port", "cannot be changed: create another route");
+                .that(body.listenPort() == null, "/listen_port", "cannot be changed: create another route")
+                .that(body.pathPrefix() == null, "/path_prefix", "cannot be changed: create another route");
         checkSettings(checks, body);
         checks.done();
         return mutations.run(
@@ -299,6 +323,9 @@ final class RouteHandlers {
                                 .withHint("change it in vt.toml and deploy"));
                         return;
                     }
+                    Checks ofKind = new Checks();
+                    HttpRouteChecks.check(ofKind, route.definition().http(), body);
+                    ofKind.done();
                     RouteDefinition wanted = changed(env, route.definition(), body);
                     RouteWriter writer = new RouteWriter(routes, draft, env, null);
                     if (writer.update(route, wanted, facts(draft, env, wanted))) {
@@ -324,7 +351,8 @@ final class RouteHandlers {
                 Objects.requireNonNullElse(body.balance(), old.balance()),
                 Objects.requireNonNullElse(body.maxConnections(), old.maxConnections()),
                 Objects.requireNonNullElse(body.terminateOnDelete(), old.terminateOnDelete()),
-                old.managedBy());
+                old.managedBy(),
+                old.pathPrefix());
     }
 
     private Reply delete(Call call) {

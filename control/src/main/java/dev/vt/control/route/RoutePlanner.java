@@ -46,7 +46,7 @@ public final class RoutePlanner {
 
     /** What cannot change in a route: another one is another route. */
     private static String identity(RouteDefinition route) {
-        return route.kind() + " " + route.hostname() + " " + route.listenPort();
+        return route.kind() + " " + route.hostname() + " " + route.name();
     }
 
     /** A manifest says nothing of TLVs, balance, limits and deletion: what somebody set there stays. */
@@ -64,7 +64,8 @@ public final class RoutePlanner {
                 old.balance(),
                 old.maxConnections(),
                 old.terminateOnDelete(),
-                old.managedBy());
+                old.managedBy(),
+                old.pathPrefix());
     }
 
     private static RouteDefinition definition(RouteSpec spec) {
@@ -81,6 +82,7 @@ public final class RoutePlanner {
                 "round_robin",
                 0,
                 false,
-                RouteDefinition.MANIFEST);
+                RouteDefinition.MANIFEST,
+                spec.pathPrefix());
     }
 }

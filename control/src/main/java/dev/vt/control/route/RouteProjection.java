@@ -27,6 +27,7 @@ final class RouteProjection implements Projection {
                     "kind text COLLATE \"C\" NOT NULL",
                     "hostname text COLLATE \"C\"",
                     "listen_port integer NOT NULL",
+                    "path_prefix text COLLATE \"C\"",
                     "process_type text COLLATE \"C\" NOT NULL",
                     "port integer NOT NULL",
                     "proxy_protocol text COLLATE \"C\" NOT NULL",
@@ -68,7 +69,7 @@ final class RouteProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -130,6 +131,7 @@ final class RouteProjection implements Projection {
         columns.put("kind", route.kind());
         columns.put("hostname", route.hostname());
         columns.put("listen_port", route.listenPort());
+        columns.put("path_prefix", route.pathPrefix());
         target(columns, route.target());
         columns.put("proxy_protocol", route.proxyProtocol());
         columns.put("backend_expects_proxy_protocol", route.backendExpectsProxyProtocol());

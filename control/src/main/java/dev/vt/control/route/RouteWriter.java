@@ -8,12 +8,14 @@ import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,9 @@ final class RouteWriter {
     /** Owns the ports that TLS routes share, so that a raw route cannot take one. */
     private static final AggregateKey TLS_LISTENER = new AggregateKey("listener", "tls");
 
+    /** Owns a hostname and port that HTTP routes share, so that a passthrough route cannot take them. */
+    private static final AggregateKey HTTP_LISTENER = new AggregateKey("listener", "http");
+
     private final Routes routes;
     private final Draft draft;
     private final Env env;
@@ -32,6 +37,7 @@ final class RouteWriter {
     private final Map<String, Integer> hostnames = new TreeMap<>();
     private final Map<Integer, Integer> tlsPorts = new TreeMap<>();
     private final List<Runnable> claims = new ArrayList<>();
+    private final List<Route> deletedRoutes = new ArrayList<>();
     private long added;
     private long rawPorts;
 
@@ -66,6 +72,7 @@ final class RouteWriter {
                 new RouteDecider.Facts(null, false));
         if (deleted) {
             draft.require(new Precondition.ReleaseAll(route.key()));
+            deletedRoutes.add(route);
         }
         return deleted;
     }
@@ -99,6 +106,10 @@ final class RouteWriter {
                 routes.tlsListener(port),
                 delta,
                 key -> new Precondition.Release("listener", "v6/" + key, TLS_LISTENER)));
+        deletedRoutes.stream()
+                .map(Route::definition)
+                .filter(RouteDefinition::http)
+                .forEach(this::releaseIfLast);
         claims.forEach(Runnable::run);
         hostnames.forEach((hostname, delta) -> {
             if (delta > 0) {
@@ -123,6 +134,30 @@ final class RouteWriter {
         }
         draft.require(
                 new Precondition.Row("route_hostnames", hostname, read.count().lastEventId()));
+    }
+
+    /** Frees a hostname and port for passthrough when the last HTTP route on them is deleted. */
+    private void releaseIfLast(RouteDefinition route) {
+        String hostname = Objects.requireNonNull(route.hostname());
+        // Read before the routes: a route that is added in between then makes this attempt repeat.
+        long counted = routes.hostname(hostname).count().lastEventId();
+        draft.require(new Precondition.Row("route_hostnames", hostname, counted));
+        if (remainingBeside(route).noneMatch(RouteDefinition::http)) {
+            draft.require(new Precondition.Release("route", address(route), HTTP_LISTENER));
+        }
+    }
+
+    /** Existing routes on the same hostname and port that this draft does not delete. */
+    private Stream<RouteDefinition> remainingBeside(RouteDefinition route) {
+        return routes.of(env.id()).stream()
+                .filter(other ->
+                        deletedRoutes.stream().noneMatch(deleted -> deleted.id().equals(other.id())))
+                .map(Route::definition)
+                .filter(other -> !other.raw() && address(other).equals(address(route)));
+    }
+
+    private static String address(RouteDefinition route) {
+        return "v6/" + route.listenPort() + "/" + route.hostname();
     }
 
     /** Another route of a hostname that the org has is no new hostname. */
@@ -166,13 +201,28 @@ final class RouteWriter {
                     "port " + route.listenPort() + " is already in use");
         } else {
             draft.require(
-                            new Precondition.Claim("listener", port, TLS_LISTENER),
-                            ErrorCode.PORT_TAKEN,
-                            "port " + route.listenPort() + " is already in use by a raw route")
-                    .require(
-                            new Precondition.Claim("route", port + "/" + hostname, key),
-                            ErrorCode.HOSTNAME_TAKEN,
-                            "the environment has a route for " + route.name());
+                    new Precondition.Claim("listener", port, TLS_LISTENER),
+                    ErrorCode.PORT_TAKEN,
+                    "port " + route.listenPort() + " is already in use by a raw route");
+            claimAddress(key, route);
+        }
+    }
+
+    /** A passthrough route has its hostname and port to itself; HTTP routes share them and each own a path prefix. */
+    private void claimAddress(AggregateKey key, RouteDefinition route) {
+        Problem duplicate = Problem.of(ErrorCode.HOSTNAME_TAKEN, "the environment has a route for " + route.name());
+        Problem mixed = Problem.of(
+                        ErrorCode.ROUTE_KIND_CONFLICT,
+                        route.hostname() + ":" + route.listenPort()
+                                + " cannot have both an http and a tls_passthrough route")
+                .withHint("delete the existing route, or choose another hostname or port");
+        if (route.http()) {
+            String prefix = Objects.requireNonNullElse(route.pathPrefix(), "/");
+            draft.require(new Precondition.Claim("route", address(route), HTTP_LISTENER), mixed)
+                    .require(new Precondition.Claim("route", address(route) + prefix, key), duplicate);
+        } else {
+            boolean besideHttp = remainingBeside(route).anyMatch(RouteDefinition::http);
+            draft.require(new Precondition.Claim("route", address(route), key), besideHttp ? mixed : duplicate);
         }
     }
 
@@ -191,7 +241,13 @@ final class RouteWriter {
     }
 
     private NewEvent encode(AggregateKey key, RouteEvent event) {
-        NewEvent encoded = new NewEvent(key, RouteEventCodec.type(event), env.owner(), RouteEventCodec.payload(event));
-        return correlationId == null ? encoded : encoded.correlatedWith(correlationId);
+        return new NewEvent(
+                key,
+                RouteEventCodec.type(event),
+                RouteEventCodec.version(event),
+                env.owner(),
+                RouteEventCodec.payload(event),
+                correlationId,
+                null);
     }
 }

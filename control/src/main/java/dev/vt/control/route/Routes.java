@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +93,26 @@ public final class Routes {
                 .list());
     }
 
-    /** Those of them that deploys manage. */
+    /** The HTTP routes that edges serve, by id; within the caller's read. */
+    public static List<Route> http(Handle handle) {
+        return handle.createQuery(
+                        "SELECT * FROM routes WHERE kind = 'http' AND deleted_at IS NULL AND challenge IS NULL ORDER BY id")
+                .map((row, context) -> Route.of(row))
+                .list();
+    }
+
+    /** The HTTP routes of one hostname that edges serve, by id; within the caller's read. */
+    public static List<Route> http(Handle handle, String envId, String hostname) {
+        return handle.createQuery("""
+                        SELECT * FROM routes WHERE hostname = :hostname AND env_id = :env
+                        AND kind = 'http' AND deleted_at IS NULL AND challenge IS NULL ORDER BY id""")
+                .bind("hostname", hostname)
+                .bind("env", envId)
+                .map((row, context) -> Route.of(row))
+                .list();
+    }
+
+    /** The routes of an environment that deploys manage. */
     public List<Route> managed(String envId) {
         return of(envId).stream()
                 .filter(route -> route.definition().managedBy().equals(RouteDefinition.MANIFEST))
@@ -141,12 +161,13 @@ public final class Routes {
             held.ifPresent(draft::require);
         }
         if (hostname == null) {
-            return new RouteDecider.Facts(declaredPorts, held.isPresent(), false, Set.copyOf(edge.deniedPorts()), null);
+            return new RouteDecider.Facts(
+                    declaredPorts, held.isPresent(), false, Set.copyOf(edge.deniedPorts()), edge.httpPort(), null);
         }
         boolean taken = heldElsewhere(hostname, env.id()) || isReserved(hostname(hostname), draft, env);
         String challenge = edge.hostnameProof().equals("txt") ? challenge(draft, env, hostname, drawn) : null;
         return new RouteDecider.Facts(
-                declaredPorts, held.isPresent(), taken, Set.copyOf(edge.deniedPorts()), challenge);
+                declaredPorts, held.isPresent(), taken, Set.copyOf(edge.deniedPorts()), edge.httpPort(), challenge);
     }
 
     /** One record serves all routes of a name; none is asked for what the environment has proven already. */

@@ -33,7 +33,7 @@ class DnsTxtRecordsTest {
         }
 
         DnsTxtRecords client() {
-            return DnsTxtRecords.ofServer("127.0.0.1", socket.getLocalPort());
+            return new DnsTxtRecords(DnsResolver.ofServer("127.0.0.1:" + socket.getLocalPort()));
         }
 
         private void serve() {
@@ -102,7 +102,7 @@ class DnsTxtRecordsTest {
     void aServerThatCannotAnswerIsAFailure() throws IOException {
         try (NameServer server = new NameServer(Map.of())) {
             assertThatThrownBy(() -> server.client().of("broken.example"))
-                    .isInstanceOf(TxtLookupException.class)
+                    .isInstanceOf(DnsLookupException.class)
                     .hasMessageContaining("broken.example");
         }
     }

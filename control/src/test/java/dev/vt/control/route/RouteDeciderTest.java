@@ -72,7 +72,7 @@ class RouteDeciderTest {
 
     @Test
     void aHostnameThatNeedsAProofIsPendingUntilItIsFoundR2() {
-        RouteDecider.Facts unproven = new RouteDecider.Facts(Set.of(8443), false, false, Set.of(), "vtc_1");
+        RouteDecider.Facts unproven = new RouteDecider.Facts(Set.of(8443), false, false, Set.of(), 80, "vtc_1");
         RouteState pending = new RouteState.Pending(TLS, "vtc_1");
 
         assertThat(RouteDecider.decide(ABSENT, new Create(TLS), unproven))

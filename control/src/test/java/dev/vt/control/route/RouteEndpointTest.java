@@ -99,11 +99,20 @@ class RouteEndpointTest {
     void eachReasonIsCausedAndExplainedR6() {
         List<RouteOnEdge> bound = List.of(on("edge_1", "bound"));
         Map<Reason, RouteEndpoint> caused = Map.of(
-                Reason.PENDING_VERIFICATION, RouteEndpoint.of(route("off", "vtc_1"), EDGES, bound, 1, null),
-                Reason.EDGE_NOT_APPLIED, of(List.of(), 2),
-                Reason.BIND_FAILED, of(List.of(on("edge_1", "failed")), 2),
-                Reason.NO_READY_BACKEND, of(bound, 0),
-                Reason.IPV4_NOT_ENABLED, RouteEndpoint.of(route("also", null), EDGES, bound, 1, null));
+                Reason.PENDING_VERIFICATION,
+                RouteEndpoint.of(route("off", "vtc_1"), EDGES, bound, 1, null),
+                Reason.EDGE_NOT_APPLIED,
+                of(List.of(), 2),
+                Reason.BIND_FAILED,
+                of(List.of(on("edge_1", "failed")), 2),
+                Reason.NO_READY_BACKEND,
+                of(bound, 0),
+                Reason.CERTIFICATE_PENDING,
+                of(bound, 1).withCertificate(new RouteCertificates.Unavailable(false, "being issued")),
+                Reason.CERTIFICATE_FAILED,
+                of(bound, 1).withCertificate(new RouteCertificates.Unavailable(true, "refused")),
+                Reason.IPV4_NOT_ENABLED,
+                RouteEndpoint.of(route("also", null), EDGES, bound, 1, null));
 
         assertThat(caused.keySet()).containsExactlyInAnyOrder(Reason.values());
         caused.forEach((reason, endpoint) -> {

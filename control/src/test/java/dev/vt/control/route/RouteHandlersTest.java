@@ -137,8 +137,7 @@ class RouteHandlersTest {
         assertThat(create(tls("a.example.com").put("ipv4", "required")).code()).isEqualTo("ipv4_not_enabled");
         assertThat(create(tls("localhost")).code()).isEqualTo("hostname_invalid");
         assertThat(create(tls("*.example.com")).code()).isEqualTo("hostname_invalid");
-        assertThat(create(tls("a.example.com").put("kind", "http_terminate")).code())
-                .isEqualTo("not_supported");
+
         assertThat(create(raw(9000).put("kind", "tls_passthrough")).code()).isEqualTo("invalid_argument");
     }
 
