@@ -50,6 +50,8 @@ import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.Kind;
 import dev.vt.cli.resource.ListCommand;
 import dev.vt.cli.roles.RoleCommand;
+import dev.vt.cli.work.CertChanges;
+import dev.vt.cli.work.CertCommands;
 import dev.vt.cli.work.DeployCommand;
 import dev.vt.cli.work.DescribeAnyCommand;
 import dev.vt.cli.work.EventsCommand;
@@ -233,6 +235,17 @@ final class CommandTree {
             group.addSubcommand("update", make(new RouteCommands.Update()));
             group.addSubcommand("delete", about(make(new DeleteCommand(Kind.ROUTE)), "delete a route"));
         });
+        if (wanted("certs")) {
+            CommandLine certs = about(
+                    make(new CertCommands.ListAll()), "Certificates of HTTP routes: state, expiry and DNS records");
+            certs.addSubcommand("list", make(new CertCommands.ListAll()));
+            certs.addSubcommand("describe", make(new CertCommands.Describe()));
+            certs.addSubcommand("renew", make(new CertChanges.Renew()));
+            certs.addSubcommand("upload", make(new CertChanges.Upload()));
+            certs.addSubcommand("manage", make(new CertChanges.Manage()));
+            certs.addSubcommand("ca", make(new CertCommands.Ca()));
+            root.addSubcommand("certs", certs);
+        }
         resource(root, Kind.NETWORK_POLICY, group -> {
             group.addSubcommand("create", make(new NetworkPolicyCreateCommand()));
             DeleteCommand close = new DeleteCommand(Kind.NETWORK_POLICY);

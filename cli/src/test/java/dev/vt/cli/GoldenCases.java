@@ -35,6 +35,7 @@ abstract class GoldenCases {
                 new VolumeGoldens(),
                 new VmGoldens(),
                 new NetworkGoldens(),
+                new HttpsGoldens(),
                 new ClusterGoldens(),
                 new ConfigGoldens());
         groups.forEach(GoldenCases::define);

@@ -99,11 +99,12 @@ public record Kind(
                 List.of(columns));
     }
 
-    /** {@code shop.example.com}, {@code shop.example.com:443}, {@code :8080} or {@code *:8080}. */
+    /** {@code shop.example.com}, {@code shop.example.com:443}, either with a path prefix, {@code :8080} or {@code *:8080}. */
     private static List<String> addresses(Doc route) {
         String port = ":" + route.str("listen_port");
         String hostname = route.str("hostname");
-        return hostname.isEmpty() ? List.of(port, "*" + port) : List.of(hostname, hostname + port);
+        String path = route.str("path_prefix");
+        return hostname.isEmpty() ? List.of(port, "*" + port) : List.of(hostname + path, hostname + port + path);
     }
 
     private static String appPath(Target target) {
@@ -185,7 +186,7 @@ public record Kind(
                     Target::envPath,
                     Column.of("ID", "id"),
                     Column.of("KIND", "kind"),
-                    Column.of("HOSTNAME", "hostname"),
+                    new Column("HOSTNAME", doc -> doc.str("hostname") + doc.str("path_prefix")),
                     Column.of("PORT", "listen_port"),
                     new Column("TARGET", doc -> doc.str("target.process_type") + ":" + doc.str("target.port")),
                     Column.of("MANAGED", "managed_by"))
@@ -206,7 +207,7 @@ public record Kind(
                     Target::envPath,
                     Column.of("ROUTE", "route_id"),
                     Column.of("KIND", "kind"),
-                    Column.of("HOSTNAME", "hostname"),
+                    new Column("HOSTNAME", doc -> doc.str("hostname") + doc.str("path_prefix")),
                     Column.of("PORT", "listen_port"),
                     new Column(
                             "ADDRESSES",
