@@ -34,8 +34,14 @@ public final class RouteCommands {
         @Option(
                 names = "--hostname",
                 paramLabel = "NAME",
-                description = "needed for tls_passthrough, for example shop.example.com")
+                description = "needed for http and tls_passthrough, for example shop.example.com")
         private @Nullable String hostname;
+
+        @Option(
+                names = "--path-prefix",
+                paramLabel = "PATH",
+                description = "for http: serve only this path and those below it, for example /api")
+        private @Nullable String pathPrefix;
 
         @Option(
                 names = "--port",
@@ -57,7 +63,8 @@ public final class RouteCommands {
         @Option(
                 names = "--kind",
                 paramLabel = "KIND",
-                description = "tls_passthrough (by hostname) or tcp_raw (by port)",
+                description =
+                        "http (HTTPS with a managed certificate), tls_passthrough (by hostname; the default) or tcp_raw (by port)",
                 defaultValue = "tls_passthrough")
         private String kind;
 
@@ -88,6 +95,9 @@ public final class RouteCommands {
                 body.put("hostname", hostname);
             }
             body.put("listen_port", port);
+            if (pathPrefix != null) {
+                body.put("path_prefix", pathPrefix);
+            }
             body.put("target", Map.of("process_type", process, "port", port(targetPort)));
             body.put("proxy_protocol", proxyProtocol);
             body.put("backend_expects_proxy_protocol", expectsProxy);
@@ -98,12 +108,13 @@ public final class RouteCommands {
             if (terminateOnDelete) {
                 body.put("terminate_on_delete", true);
             }
-            String where = (hostname == null ? "" : hostname) + ":" + port;
+
             Doc answer = session.change(
                     "POST",
                     Kind.ROUTE.collection().apply(session.target()),
                     body,
                     "creating a route in " + session.target().label());
+            String where = answer.at("resource.url").text().orElse((hostname == null ? "" : hostname) + ":" + port);
             new Receipt(
                             "created route " + where + " -> " + process + ":" + targetPort,
                             session.target().label(),
@@ -119,7 +130,7 @@ public final class RouteCommands {
     @Command(name = "update", description = "change where a route leads, or how")
     @SuppressWarnings("NullAway.Init")
     public static final class Update extends VtCommand {
-        @Parameters(paramLabel = "ROUTE", description = "id, hostname or hostname:port")
+        @Parameters(paramLabel = "ROUTE", description = "id, hostname, hostname:port or hostname/prefix")
         private String id;
 
         @Option(names = "--process", paramLabel = "TYPE", description = "process type it leads to")

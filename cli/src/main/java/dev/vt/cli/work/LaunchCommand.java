@@ -8,13 +8,17 @@ import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
+import dev.vt.cli.output.Text;
 import dev.vt.cli.work.Starters.Starter;
+import dev.vt.manifest.Hostnames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,10 +29,21 @@ import picocli.CommandLine.Option;
 public final class LaunchCommand extends VtCommand {
     @Option(
             names = "--image",
-            required = true,
             paramLabel = "REF",
-            description = "image to run, for example registry.example.com/shop:1")
-    private String image;
+            description = "image to run, for example registry.example.com/shop:1; not needed beside a Dockerfile")
+    private @Nullable String image;
+
+    @Option(
+            names = "--hostname",
+            paramLabel = "NAME",
+            description = "where a web app is served; default: a name under the cluster's app domain")
+    private @Nullable String hostname;
+
+    @Option(
+            names = "--port",
+            paramLabel = "N",
+            description = "port on which the process listens; default: one that the image exposes")
+    private @Nullable Integer port;
 
     @Option(
             names = "--starter",
@@ -58,6 +73,7 @@ public final class LaunchCommand extends VtCommand {
             throw new CliException(CliError.of(
                     "conflict", 5, "name_taken", manifest.getFileName() + " is already there", "vt deploy"));
         }
+        checkOptions(template, directory);
         Doc project = session.target().project();
         Doc app = ensure(
                 session,
@@ -69,13 +85,46 @@ public final class LaunchCommand extends VtCommand {
         String envName = session.globals().env == null ? "prod" : session.globals().env;
         String envs = session.target().orgPath() + "/apps/" + app.str("id") + "/envs";
         Doc env = ensure(session, "env", envs, envs, envName, Map.of("name", envName, "protected", false));
+        LaunchDefaults defaults = new LaunchDefaults(session);
+        boolean web = template.name().equals("web");
+        String host =
+                hostname != null ? Hostnames.normalize(hostname).orElseThrow() : web ? defaults.hostname(env) : null;
+        Starters.Values values =
+                new Starters.Values(name, project.str("name"), image, port(template, defaults, app, directory), host);
         Files.createDirectories(directory);
-        Files.writeString(manifest, template.manifest(name, project.str("name"), image), StandardOpenOption.CREATE_NEW);
-        print(session, app, env, manifest);
+        Files.writeString(manifest, template.manifest(values), StandardOpenOption.CREATE_NEW);
+        print(session, app, env, manifest, web && host != null ? "https://" + host : null, defaults.warnings());
         return 0;
     }
 
-    private void print(Session session, Doc app, Doc env, Path manifest) {
+    private void checkOptions(Starter template, Path directory) {
+        if (image == null && !Files.exists(directory.resolve("Dockerfile"))) {
+            throw usage("give --image, or run this in a directory with a Dockerfile");
+        }
+        if (image != null && !image.matches("[\\p{Graph}&&[^\"\\\\]]+")) {
+            throw usage("--image must be an image reference, for example registry.example.com/shop:1");
+        }
+        if (hostname != null && !template.takesHostname()) {
+            throw usage("the starter " + starter + " has no route with a hostname; use --starter web");
+        }
+        if (hostname != null && Hostnames.normalize(hostname).isEmpty()) {
+            throw usage("--hostname must be a DNS name such as shop.example.com, without a scheme, port or wildcard");
+        }
+        if (port != null && (template.ports().isEmpty() || port < 1 || port > 65_535)) {
+            throw usage("--port must be from 1 to 65535, for a starter that has a port");
+        }
+    }
+
+    private int port(Starter template, LaunchDefaults defaults, Doc app, Path directory) throws IOException {
+        if (port != null || template.ports().isEmpty()) {
+            return Objects.requireNonNullElse(port, 0);
+        }
+        return image == null
+                ? LaunchDefaults.portOfDockerfile(template, directory.resolve("Dockerfile"))
+                : defaults.portOfImage(template, app, image);
+    }
+
+    private void print(Session session, Doc app, Doc env, Path manifest, @Nullable String url, List<String> warnings) {
         String target = " --app " + name + " --env " + env.str("name");
         List<Receipt.Next> next = List.of(
                 new Receipt.Next("secrets", "vt secrets set KEY" + target),
@@ -89,26 +138,33 @@ public final class LaunchCommand extends VtCommand {
             return;
         }
         if (session.globals().isJson()) {
-            session.print(
-                    "vt.launch/v1",
-                    "item",
-                    Map.of(
-                            "app",
-                            app,
-                            "env",
-                            env,
-                            "manifest",
-                            manifest.toString(),
-                            "next",
-                            next.stream()
-                                    .map(step -> Map.of("label", step.label(), "command", step.command()))
-                                    .toList()));
+            Map<String, Object> item = new LinkedHashMap<>(Map.of(
+                    "app",
+                    app,
+                    "env",
+                    env,
+                    "manifest",
+                    manifest.toString(),
+                    "warnings",
+                    warnings,
+                    "next",
+                    next.stream()
+                            .map(step -> Map.of("label", step.label(), "command", step.command()))
+                            .toList()));
+            if (url != null) {
+                item.put("url", url);
+            }
+            session.print("vt.launch/v1", "item", item);
             return;
         }
         session.out().println("OK    launched " + name);
         session.out().println("      app       " + app.str("id"));
         session.out().println("      env       " + env.str("id"));
         session.out().println("      manifest  " + manifest);
+        if (url != null) {
+            session.out().println("      url       " + url + " (after the first deploy)");
+        }
+        warnings.forEach(warning -> session.out().println("      warning   " + Text.safe(warning)));
         next.forEach(step -> session.out().println("      next      " + step.command()));
     }
 

@@ -8,80 +8,110 @@ import dev.vt.cli.output.Table;
 import dev.vt.kernel.NearestName;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Manifests to begin with (C16). */
 public final class Starters {
-    /** @param body everything after the {@code [image]} table */
-    public record Starter(String name, String description, String body) {
+    /**
+     * What {@code vt launch} has found out.
+     *
+     * @param image null if a Dockerfile builds it
+     * @param port on which the process listens
+     * @param hostname null if there is none
+     */
+    record Values(
+            String app,
+            String project,
+            @Nullable String image,
+            int port,
+            @Nullable String hostname) {}
+
+    /** @param ports that the process usually listens on: the default first, then those to prefer among an image's; none for a worker */
+    public record Starter(String name, String description, List<Integer> ports, boolean takesHostname) {
+        public Starter {
+            ports = List.copyOf(ports);
+        }
+
+        /** With the default port and no hostname. */
         public String manifest(String app, String project, String image) {
-            return """
+            return manifest(new Values(app, project, image, port(List.of()), null));
+        }
+
+        /** The best of the ports that an image exposes, or the default. */
+        int port(List<Integer> exposed) {
+            return ports.stream()
+                    .filter(exposed::contains)
+                    .findFirst()
+                    .or(() -> exposed.stream().filter(port -> port != 443).findFirst())
+                    .orElse(ports.isEmpty() ? 0 : ports.getFirst());
+        }
+
+        String manifest(Values values) {
+            String process = takesHostname ? "web" : name;
+            String head = """
                     schema_version = "v1"
 
                     [app]
                     name = "%s"
                     project = "%s"
+                    """.formatted(values.app(), values.project());
+            String image = values.image() == null ? "" : "\n[image]\nref = \"" + values.image() + "\"\n";
+            String settings = """
 
-                    [image]
-                    ref = "%s"
+                    [processes.%1$s.resources]
+                    memory = "512Mi"
 
-                    """.formatted(app, project, image) + body;
+                    [processes.%1$s.secrets]
+                    env = true
+                    """.formatted(process);
+            return head + image + settings + (ports.isEmpty() ? "" : listener(process, values));
+        }
+
+        /** The health check only connects: a stock image may answer any path with an error or a redirect. */
+        private String listener(String process, Values values) {
+            String portName = name.equals("web") ? "http" : name.equals("static") ? "https" : name;
+            return """
+
+                    [[processes.%1$s.ports]]
+                    name = "%2$s"
+                    internal = %3$d
+
+                    [processes.%1$s.health]
+                    port = "%2$s"
+
+                    [[routes]]
+                    %4$s
+                    process = "%1$s"
+                    port = "%2$s"
+                    """.formatted(process, portName, values.port(), route(values));
+        }
+
+        private String route(Values values) {
+            String hostname = values.hostname();
+            if (name.equals("static")) {
+                return "hostname = \"" + Objects.requireNonNullElse(hostname, "static.example.com")
+                        + "\"\nlisten_port = 8443";
+            }
+            if (hostname != null) {
+                return "kind = \"http\"\nhostname = \"" + hostname + "\"";
+            }
+            return "kind = \"tcp_raw\"\nlisten_port = " + (values.port() < 1024 ? ports.getFirst() : values.port());
         }
     }
 
     public static final List<Starter> ALL = List.of(
-            new Starter("web", "an HTTP service with a health check, reached by a port of its own", """
-                    [processes.web.resources]
-                    memory = "128Mi"
-                    [[processes.web.ports]]
-                    name = "http"
-                    internal = 8080
-                    [processes.web.health]
-                    port = "http"
-                    type = "http"
-                    path = "/"
-
-                    [[routes]]
-                    kind = "tcp_raw"
-                    listen_port = 8080
-                    process = "web"
-                    port = "http"
-                    """),
-            new Starter("worker", "a process without ports", """
-                    [processes.worker.resources]
-                    memory = "128Mi"
-                    """),
-            new Starter("tcp", "a TCP service", """
-                    [processes.tcp.resources]
-                    memory = "128Mi"
-                    [[processes.tcp.ports]]
-                    name = "tcp"
-                    internal = 9000
-                    [processes.tcp.health]
-                    port = "tcp"
-
-                    [[routes]]
-                    kind = "tcp_raw"
-                    listen_port = 9000
-                    process = "tcp"
-                    port = "tcp"
-                    """),
-            new Starter("static", "a web server that terminates TLS itself, reached by name", """
-                    [processes.web.resources]
-                    memory = "128Mi"
-                    [[processes.web.ports]]
-                    name = "https"
-                    internal = 8443
-                    [processes.web.health]
-                    port = "https"
-
-                    [[routes]]
-                    hostname = "static.example.com"
-                    listen_port = 8443
-                    process = "web"
-                    port = "https"
-                    """));
+            new Starter(
+                    "web",
+                    "an HTTP service: at an https address if it has a hostname, else at a port of its own",
+                    List.of(8080, 80, 3000, 8000, 5000),
+                    true),
+            new Starter("worker", "a process without ports", List.of(), false),
+            new Starter("tcp", "a TCP service", List.of(9000), false),
+            new Starter(
+                    "static", "a web server that terminates TLS itself, reached by name", List.of(8443, 443), true));
 
     private Starters() {}
 
