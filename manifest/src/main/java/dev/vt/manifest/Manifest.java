@@ -42,7 +42,9 @@ public final class Manifest {
         ObjectNode hashed = document.deepCopy();
         hashed.remove("app");
         hashed.withObject("/image").remove("ref");
-        hashed.path("processes").forEach(process -> ((ObjectNode) process).remove(Normalizer.EXPLICIT_TERM));
+        hashed.path("processes")
+                .forEach(process ->
+                        ((ObjectNode) process).remove(List.of(Normalizer.EXPLICIT_TERM, Normalizer.FIRST_PORT)));
         return Digests.ofJson(hashed);
     }
 
@@ -51,6 +53,12 @@ public final class Manifest {
         return processNames().stream()
                 .filter(name -> normalized.path("processes").path(name).has(Normalizer.EXPLICIT_TERM))
                 .toList();
+    }
+
+    /** The port that a process declares first. Empty if it declares none, has a health check, or if the release was stored before this was recorded. */
+    public Optional<Integer> firstPort(String process) {
+        JsonNode port = normalized.path("processes").path(process).path(Normalizer.FIRST_PORT);
+        return port.isNumber() ? Optional.of(port.asInt()) : Optional.empty();
     }
 
     public Optional<String> imageRef() {

@@ -40,6 +40,12 @@ final class Normalizer {
      */
     static final String EXPLICIT_TERM = "stop_signal_explicit";
 
+    /**
+     * Records which port a process without a health check declares first, before the ports are sorted. Their order has never changed the hash, so this is not
+     * hashed either.
+     */
+    static final String FIRST_PORT = "first_port";
+
     private Normalizer() {}
 
     static ObjectNode normalize(Table valid) {
@@ -47,6 +53,10 @@ final class Normalizer {
         for (JsonNode process : document.path("processes")) {
             if (process.path("stop").path("signal").asText().equals("TERM")) {
                 ((ObjectNode) process).put(EXPLICIT_TERM, true);
+            }
+            if (!process.has("health") && !process.path("ports").isEmpty()) {
+                ((ObjectNode) process)
+                        .set(FIRST_PORT, process.path("ports").path(0).path("internal"));
             }
         }
         return complete(document);
