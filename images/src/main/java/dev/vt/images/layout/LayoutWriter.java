@@ -25,6 +25,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -98,6 +99,14 @@ public final class LayoutWriter {
     public LayoutWriter owner(String path, long uid, long gid) {
         entries.computeIfPresent(
                 relative(path), (name, content) -> new Content(content.entry().withOwner(uid, gid), content.bytes()));
+        return this;
+    }
+
+    /** Sets the extended attributes of one entry. */
+    public LayoutWriter xattrs(String path, Map<String, byte[]> attributes) {
+        entries.computeIfPresent(
+                relative(path),
+                (name, content) -> new Content(content.entry().withXattrs(attributes), content.bytes()));
         return this;
     }
 
