@@ -1,6 +1,8 @@
 package dev.vt.api.node;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
@@ -9,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One instance, resolved by the server; the agent never reads a manifest (runtime.md §2, WorkloadSpec v1).
- * {@code specHash} is the SHA-256 of the RFC 8785 form without {@code generation}, {@code deploy_id} and itself (RT8).
+ * {@code specHash} is the SHA-256 of the RFC 8785 form without {@code generation}, {@code deploy_id} and itself (RT8). It also leaves
+ * out {@code startup} and {@code lifecycle.stop_signal_explicit}: instances that run since before these existed keep their hashes.
+ *
+ * @param specVersion {@link #V2} if an agent that only knows {@link #V1} would run the process wrongly; such an agent then refuses it
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -33,12 +38,74 @@ public record WorkloadSpec(
         @Nullable Secrets secrets,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Mount> mounts,
         Lifecycle lifecycle,
-        @Nullable Boot boot) {
+        @Nullable Boot boot,
+        @Nullable Startup startup) {
+    public static final String V1 = "v1";
+    /** Adds {@code process.args}, {@code secrets.env} and {@code secrets.files}. */
+    public static final String V2 = "v2";
+
     /** Documents from before there were mounts have none. */
     @SuppressWarnings("NullAway")
     public WorkloadSpec {
         mounts = mounts == null ? List.of() : List.copyOf(mounts);
     }
+
+    /** Without start-up settings. */
+    public WorkloadSpec(
+            String specVersion,
+            String orgId,
+            String appId,
+            String envId,
+            String processType,
+            String instanceId,
+            String releaseId,
+            @Nullable String deployId,
+            String manifestHash,
+            String groupSpecHash,
+            String specHash,
+            Image image,
+            Process process,
+            Resources resources,
+            Network network,
+            @Nullable Health health,
+            @Nullable Secrets secrets,
+            List<Mount> mounts,
+            Lifecycle lifecycle,
+            @Nullable Boot boot) {
+        this(
+                specVersion,
+                orgId,
+                appId,
+                envId,
+                processType,
+                instanceId,
+                releaseId,
+                deployId,
+                manifestHash,
+                groupSpecHash,
+                specHash,
+                image,
+                process,
+                resources,
+                network,
+                health,
+                secrets,
+                mounts,
+                lifecycle,
+                boot,
+                null);
+    }
+
+    /**
+     * How a process that has ports or a health check becomes ready.
+     *
+     * @param timeoutS how long a boot may fail its health check before it has passed once
+     * @param port the value of {@code PORT}, unless a variable or secret sets it; absent: the process declares no port
+     * @param awaitPorts without a health check, it is ready only once every declared TCP port accepts connections
+     */
+    @JsonNaming(SnakeCaseStrategy.class)
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Startup(int timeoutS, @Nullable Integer port, boolean awaitPorts) {}
 
     /**
      * @param ref the reference a person wrote, for display
@@ -60,6 +127,7 @@ public record WorkloadSpec(
      * @param argv empty: the image's entrypoint and command
      * @param workdir absent: the image's
      * @param user absent: the image's; name or number, optionally {@code :group}
+     * @param args replace the image's command and follow {@code argv} or the image's entrypoint; absent is not the same as empty
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -68,11 +136,23 @@ public record WorkloadSpec(
             @Nullable String workdir,
             Map<String, String> vars,
             @Nullable String user,
-            List<Prestart> prestart) {
+            List<Prestart> prestart,
+            @Nullable List<String> args) {
         public Process {
             argv = List.copyOf(argv);
             vars = Map.copyOf(vars);
             prestart = List.copyOf(prestart);
+            args = args == null ? null : List.copyOf(args);
+        }
+
+        /** Without {@code args}. */
+        public Process(
+                List<String> argv,
+                @Nullable String workdir,
+                Map<String, String> vars,
+                @Nullable String user,
+                List<Prestart> prestart) {
+            this(argv, workdir, vars, user, prestart, null);
         }
     }
 
@@ -149,10 +229,27 @@ public record WorkloadSpec(
             int success,
             int failure) {}
 
-    /** @param versionId absent only while nothing is required */
+    /**
+     * @param versionId absent only while nothing is required
+     * @param env the values are also environment variables
+     * @param files the values are also files, {@code /run/secrets/NAME}
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    public record Secrets(boolean required, @Nullable String versionId) {}
+    public record Secrets(
+            boolean required,
+            @Nullable String versionId,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean env,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean files) {
+        /** Delivered only as {@code /run/secrets/platform.env}. */
+        public Secrets(boolean required, @Nullable String versionId) {
+            this(required, versionId, false, false);
+        }
+    }
 
     /**
      * A volume in the guest (storage.md §3), at most 8, by ascending volume id.
@@ -163,9 +260,24 @@ public record WorkloadSpec(
     @JsonNaming(SnakeCaseStrategy.class)
     public record Mount(String volumeId, String path, boolean readOnly, String fsUuid) {}
 
-    /** @param restart {@code always}, {@code on-failure} or {@code never} */
+    /**
+     * @param stopSignal {@code TERM} gives way to the image's STOPSIGNAL unless {@code stopSignalExplicit}
+     * @param restart {@code always}, {@code on-failure} or {@code never}
+     */
     @JsonNaming(SnakeCaseStrategy.class)
-    public record Lifecycle(String stopSignal, int stopGraceS, String restart, int maxRetries, int backoffS) {}
+    public record Lifecycle(
+            String stopSignal,
+            int stopGraceS,
+            String restart,
+            int maxRetries,
+            int backoffS,
+
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+            boolean stopSignalExplicit) {
+        public Lifecycle(String stopSignal, int stopGraceS, String restart, int maxRetries, int backoffS) {
+            this(stopSignal, stopGraceS, restart, maxRetries, backoffS, false);
+        }
+    }
 
     /**
      * @param start {@code cold} or {@code snapshot}
