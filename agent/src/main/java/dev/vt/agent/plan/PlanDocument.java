@@ -207,7 +207,7 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
     private static boolean isComplete(Assignment assignment) {
         WorkloadSpec spec = assignment.workload();
         return spec != null
-                && "v1".equals(spec.specVersion())
+                && (WorkloadSpec.V1.equals(spec.specVersion()) || WorkloadSpec.V2.equals(spec.specVersion()))
                 && assignment.instanceId().equals(spec.instanceId())
                 && spec.orgId() != null
                 && spec.appId() != null

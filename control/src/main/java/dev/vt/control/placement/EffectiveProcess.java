@@ -1,6 +1,7 @@
 package dev.vt.control.placement;
 
 import dev.vt.kernel.Json;
+import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
 import java.util.Collections;
@@ -31,9 +32,19 @@ final class EffectiveProcess {
      * @param manifestHash of the release
      */
     record Found(
-            ProcessSpec process, String imageRef, String imageDigest, List<Platform> platforms, String manifestHash) {
+            ProcessSpec process,
+            String imageRef,
+            String imageDigest,
+            List<Platform> platforms,
+            String manifestHash,
+            ProcessPorts ports) {
         Found {
             platforms = List.copyOf(platforms);
+        }
+
+        /** For a process that serves no port. */
+        Found(ProcessSpec process, String imageRef, String imageDigest, List<Platform> platforms, String manifestHash) {
+            this(process, imageRef, imageDigest, platforms, manifestHash, ProcessPorts.NONE);
         }
 
         Optional<Platform> platform(String arch) {
@@ -65,21 +76,21 @@ final class EffectiveProcess {
         return handle.createQuery("SELECT image_ref, image_digest, resolved_digests, manifest_hash, manifest"
                         + " FROM releases WHERE id = :id")
                 .bind("id", releaseId)
-                .map((row, context) -> Manifest.ofNormalized(Json.parse(row.getString("manifest")))
-                        .effective(envName)
-                        .process(processType)
-                        .map(process -> {
-                            try {
-                                return new Found(
-                                        process,
-                                        row.getString("image_ref"),
-                                        row.getString("image_digest"),
-                                        platforms(row.getString("resolved_digests")),
-                                        row.getString("manifest_hash"));
-                            } catch (java.sql.SQLException e) {
-                                throw new IllegalStateException("release " + releaseId + " has lost a column", e);
-                            }
-                        }))
+                .map((row, context) -> {
+                    Manifest manifest = Manifest.ofNormalized(Json.parse(row.getString("manifest")));
+                    EffectiveManifest effective = manifest.effective(envName);
+                    Optional<ProcessSpec> process = effective.process(processType);
+                    if (process.isEmpty()) {
+                        return Optional.<Found>empty();
+                    }
+                    return Optional.of(new Found(
+                            process.get(),
+                            row.getString("image_ref"),
+                            row.getString("image_digest"),
+                            platforms(row.getString("resolved_digests")),
+                            row.getString("manifest_hash"),
+                            ProcessPorts.of(manifest, effective, process.get())));
+                })
                 .findOne()
                 .flatMap(found -> found);
     }
