@@ -18,6 +18,8 @@
 #include "freeze.h"
 #include "identity.h"
 #include "initlog.h"
+#include "ipv4_ports.h"
+#include "listeners.h"
 #include "log.h"
 #include "loop.h"
 #include "metrics.h"
@@ -25,6 +27,7 @@
 #include "mounts.h"
 #include "net.h"
 #include "process.h"
+#include "relay.h"
 #include "secrets.h"
 #include "version.h"
 #include "volumes.h"
@@ -258,6 +261,7 @@ static void apply(void) {
                 boot_fail("network_setup_failed", step, why);
                 return;
             }
+            ipv4_ports_start(config);
         }
         // Of a machine, mounts_root has made them.
         if (!boot.options->machine && !mounts_etc(config, "", why, sizeof why)) {
@@ -269,10 +273,12 @@ static void apply(void) {
             boot_fail("driver_start_failed", "device", why);
             return;
         }
+        initlog_keep_console();
+        log_capture_own_output();
     }
     boot.phase = SECRETS;
     if (config->secrets) {
-        secrets_fetch(boot.secrets_directory, config, after_secrets);
+        secrets_fetch(boot.secrets_directory, &boot.config, after_secrets);
     } else {
         after_secrets(NULL);
     }
@@ -302,7 +308,8 @@ static void stop(int signal, int grace_ms) {
             boot.phase = STOPPING;
             log_system("stopping");
             exec_stop_all();
-            kill(-boot.workload.leader, signal);
+            // An image chose its signal for its main process; children may not expect it.
+            kill(boot.config.image_stop_signal != 0 ? boot.workload.leader : -boot.workload.leader, signal);
             boot.deadline.fire = on_grace_over;
             timer_set(&boot.deadline, (uint64_t)grace_ms);
             break;
@@ -466,6 +473,16 @@ static void on_freeze(const struct json *message, bool begin) {
     }
 }
 
+static void on_listener(const struct json *message) {
+    int64_t port;
+    if (!json_integer(json_member(message, "port"), 1, 65535, &port)) {
+        acknowledge(message, false, "message_invalid", "");
+        return;
+    }
+    ipv4_ports_reconcile();
+    acknowledge(message, true, listeners_scope((uint16_t)port), "");
+}
+
 static void on_message(const struct json *message) {
     const char *type = json_text(message, "type");
     int64_t number;
@@ -482,7 +499,8 @@ static void on_message(const struct json *message) {
     } else if (strcmp(type, "rehearse") == 0) {
         identity_rehearse(message);
     } else if (strcmp(type, "stop") == 0) {
-        int signal = boot.configured ? boot.config.stop_signal : SIGTERM;
+        int configured = boot.config.image_stop_signal != 0 ? boot.config.image_stop_signal : boot.config.stop_signal;
+        int signal = boot.configured ? configured : SIGTERM;
         int grace = boot.configured ? boot.config.stop_grace_ms : 0;
         if (json_integer(json_member(message, "grace_ms"), 0, 3600000, &number)) {
             grace = (int)number;
@@ -494,6 +512,8 @@ static void on_message(const struct json *message) {
         bool sent = signal != 0 && signal != SIGKILL && (boot.phase == RUNNING || boot.phase == STOPPING) &&
                     kill(-boot.workload.leader, signal) == 0;
         acknowledge(message, sent, sent ? "" : "signal_not_sent", "");
+    } else if (strcmp(type, "listener") == 0) {
+        on_listener(message);
     } else if (strcmp(type, "fs_freeze") == 0) {
         on_freeze(message, true);
     } else if (strcmp(type, "fs_thaw") == 0) {
@@ -604,5 +624,6 @@ void boot_init(const struct options *options) {
 bool boot_is_hung_up(void) { return boot.hung_up; }
 
 bool boot_is_over(void) {
-    return boot.over || (boot.phase == ENDED && boot.status_taken && log_is_delivered() && exec_all_told() && channel_is_flushed());
+    return boot.over || (boot.phase == ENDED && boot.status_taken && log_is_delivered() && exec_all_told() &&
+                         relay_is_drained() && channel_is_flushed());
 }

@@ -112,33 +112,35 @@ void strings_free(char **strings) {
     free(strings);
 }
 
+void environment_set(char ***envp, const char *name, const void *value, size_t length) {
+    size_t name_length = strlen(name);
+    char *pair = vt_alloc(name_length + length + 2);
+    sprintf(pair, "%s=", name);
+    memcpy(pair + name_length + 1, value, length);
+    size_t at = 0;
+    while ((*envp)[at] != NULL && strncmp((*envp)[at], pair, name_length + 1) != 0) {
+        at++;
+    }
+    if ((*envp)[at] == NULL) {
+        *envp = vt_realloc(*envp, (at + 2) * sizeof **envp);
+        (*envp)[at + 1] = NULL;
+    }
+    free((*envp)[at]);
+    (*envp)[at] = pair;
+}
+
 bool environment_merge(char ***envp, const struct json *vars) {
     if (vars == NULL || vars->type != JSON_OBJECT) {
         return false;
     }
-    size_t count = 0;
-    while (*envp != NULL && (*envp)[count] != NULL) {
-        count++;
+    if (*envp == NULL) {
+        *envp = vt_alloc(sizeof **envp);
     }
-    *envp = vt_realloc(*envp, (count + json_count(vars) + 1) * sizeof **envp);
-    (*envp)[count] = NULL;
     for (const struct json *m = vars->child; m != NULL; m = m->next) {
-        size_t length = strlen(m->key);
-        if (length == 0 || strchr(m->key, '=') != NULL || m->type != JSON_STRING) {
+        if (*m->key == '\0' || strchr(m->key, '=') != NULL || m->type != JSON_STRING) {
             return false;
         }
-        size_t at = 0;
-        while (at < count && !(strncmp((*envp)[at], m->key, length) == 0 && (*envp)[at][length] == '=')) {
-            at++;
-        }
-        char *pair = vt_alloc(length + strlen(m->text) + 2);
-        sprintf(pair, "%s=%s", m->key, m->text);
-        if (at < count) {
-            free((*envp)[at]);
-        } else {
-            (*envp)[++count] = NULL;
-        }
-        (*envp)[at] = pair;
+        environment_set(envp, m->key, m->text, strlen(m->text));
     }
     return true;
 }
@@ -378,7 +380,8 @@ static void read_volumes(struct check *c, struct config *config, const struct js
 
 bool config_read(struct config *config, const struct json *document, char *error, size_t error_size) {
     static const char *const keys[] = {"version", "instance_id", "hostname", "process", "prestart",    "network",
-                                       "secrets", "scratch", "scratch_bytes", "volumes",  "stop_signal", "stop_grace_ms", NULL};
+                                       "secrets", "scratch", "scratch_bytes", "volumes",  "stop_signal", "stop_grace_ms",
+                                       "secrets_env", "secrets_files", NULL};
     struct check c = {.error = error, .size = error_size};
     *config = (struct config){0};
     if (!known_keys(&c, document, "config", keys)) {
@@ -397,6 +400,8 @@ bool config_read(struct config *config, const struct json *document, char *error
         read_network(&c, config, network);
     }
     config->secrets = boolean(&c, document, "secrets");
+    config->secrets_env = json_member(document, "secrets_env") != NULL && boolean(&c, document, "secrets_env");
+    config->secrets_files = json_member(document, "secrets_files") != NULL && boolean(&c, document, "secrets_files");
     const char *scratch = json_text(document, "scratch");
     config->scratch_kept = scratch != NULL && strcmp(scratch, "kept") == 0;
     config->scratch_on_disk = config->scratch_kept || (scratch != NULL && strcmp(scratch, "disk") == 0);
@@ -410,6 +415,9 @@ bool config_read(struct config *config, const struct json *document, char *error
     config->stop_signal = signal_number(json_text(document, "stop_signal"));
     if (config->stop_signal == 0) {
         bad(&c, "stop_signal: not TERM INT HUP QUIT USR1 USR2 KILL");
+    }
+    if (json_member(document, "x_image_stop_signal") != NULL) {
+        config->image_stop_signal = (int)integer(&c, document, "x_image_stop_signal", 1, 64);
     }
     config->stop_grace_ms = (int)integer(&c, document, "stop_grace_ms", 0, 3600000);
     return !c.failed;

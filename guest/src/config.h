@@ -55,12 +55,15 @@ struct config {
     struct config_joined joined[CONFIG_JOINED];
     size_t joined_count;
     bool secrets;
+    bool secrets_env;    // also as environment variables
+    bool secrets_files;  // also as one file each
     bool scratch_on_disk;
     bool scratch_kept;      // on disk, and there again at the next boot
     uint64_t scratch_bytes;  // of a kept one
     struct config_volume volumes[CONFIG_VOLUMES];
     size_t volume_count;
     int stop_signal;
+    int image_stop_signal;  // replaces stop_signal and goes to the main process only; 0: none
     int stop_grace_ms;
 };
 
@@ -82,6 +85,8 @@ const char *signal_name(int number);
 // A NULL-terminated array of the strings of a JSON array; NULL if something else is in it or its size is out of bounds.
 char **strings_copy(const struct json *array, size_t least, size_t most);
 void strings_free(char **strings);
+// Adds or replaces one variable. The value must not contain a NUL byte.
+void environment_set(char ***envp, const char *name, const void *value, size_t length);
 // Adds or replaces the members of `vars` in an environment; false if a name is not one or a value no string. Frees nothing.
 bool environment_merge(char ***envp, const struct json *vars);
 

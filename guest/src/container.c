@@ -25,7 +25,7 @@ static bool failed(const char *what, char *why, size_t why_size) {
 }
 
 bool container_root(const struct config *config, char *why, size_t why_size) {
-    if (mkdir("/tmp", 01777) == 0 && chmod("/tmp", 01777) < 0) {
+    if (!make_tmp()) {
         return failed("/tmp", why, why_size);
     }
     return make_directories(config->workdir) || failed("workdir", why, why_size);

@@ -406,6 +406,12 @@ static int start_on_pipes(struct exec *e, const struct request *r, const struct 
     if ((r->input && pipe2(in, O_CLOEXEC) < 0) || pipe2(out, O_CLOEXEC) < 0 || pipe2(err, O_CLOEXEC) < 0) {
         abort();  // as without memory: at most 16 sessions cannot use up the descriptors
     }
+    // Any user may reopen them as /dev/stdin, /dev/stdout and /dev/stderr.
+    fchmod(out[1], 0666);
+    fchmod(err[1], 0666);
+    if (r->input) {
+        fchmod(in[0], 0666);
+    }
     struct spawn spawn = {.argv = r->argv, .envp = r->envp, .in = in[0], .out = out[1], .err = err[1]};
     int failure = process_spawn(&e->family, name, config, &spawn, why, why_size);
     close(out[1]);

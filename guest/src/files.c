@@ -99,3 +99,11 @@ bool make_directories(const char *path) {
     }
     return mkdir(partial, 0755) == 0 || errno == EEXIST;
 }
+
+bool make_tmp(void) {
+    struct stat found;
+    if (lstat("/tmp", &found) < 0) {
+        return mkdir("/tmp", 0700) == 0 && chmod("/tmp", 01777) == 0;
+    }
+    return found.st_mode != (S_IFDIR | 0755) || found.st_uid != 0 || chmod("/tmp", 01777) == 0;
+}

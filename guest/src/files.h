@@ -17,4 +17,7 @@ bool file_create(const char *path, const void *bytes, size_t length, mode_t mode
 // Makes a directory and its parents, 0755; fine if it exists.
 bool make_directories(const char *path);
 
+// Creates /tmp with mode 1777 if it is missing or is only a placeholder (root's, 0755). Otherwise it stays as the image has it.
+bool make_tmp(void);
+
 #endif

@@ -13,6 +13,7 @@ enum { LOG_LIMIT = 1 << 20, EARLY_LIMIT = 64 << 10 };
 static struct buf early;
 static int log_fd = -1;
 static size_t log_size;
+static int console_fd = STDERR_FILENO;
 
 static void write_all(int fd, const uint8_t *bytes, size_t length) {
     while (length > 0) {
@@ -59,11 +60,13 @@ void initlog(const char *part, const char *event, const char *detail) {
     buf_free(&line);
 }
 
+void initlog_keep_console(void) { console_fd = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, STDERR_FILENO + 1); }
+
 void initlog_fatal(const char *part, const char *event, const char *detail) {
     initlog(part, event, detail);
     struct buf line = {0};
     buf_text(&line, "vt-init: ");
     format_line(&line, part, event, detail);
-    write_all(STDERR_FILENO, buf_head(&line), buf_length(&line));
+    write_all(console_fd, buf_head(&line), buf_length(&line));
     buf_free(&line);
 }

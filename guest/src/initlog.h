@@ -8,4 +8,7 @@ void initlog(const char *part, const char *event, const char *detail);
 // Also to the console, for a guest that cannot reach its host.
 void initlog_fatal(const char *part, const char *event, const char *detail);
 
+// Before standard error is redirected: initlog_fatal continues to write where it does now.
+void initlog_keep_console(void);
+
 #endif

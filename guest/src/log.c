@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "channel.h"
@@ -264,12 +265,18 @@ void log_init(void) {
             abort();
         }
         fcntl(ends[0], F_SETFL, O_NONBLOCK);
+        fchmod(ends[1], 0666);  // opening /dev/stdout checks the pipe's permissions, and the workload may change its user
         captures[i] = (struct capture){.watch = {.fd = ends[0], .ready = on_readable},
                                        .partial = {.fire = on_partial},
                                        .write_fd = ends[1],
                                        .source = i == 0 ? LOG_STDOUT : LOG_STDERR};
         watch_for(&captures[i].watch, EPOLLIN);
     }
+}
+
+void log_capture_own_output(void) {
+    dup2(captures[0].write_fd, STDOUT_FILENO);
+    dup2(captures[1].write_fd, STDERR_FILENO);
 }
 
 int log_stdout_fd(void) { return captures[0].write_fd; }

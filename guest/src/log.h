@@ -15,6 +15,8 @@ enum { LOG_LINE_MAX = 16384, LOG_RING_BYTES = 1 << 20, LOG_PARTIAL_MS = 1000 };
 
 // Makes the two pipes. Their write ends are inherited by whoever gets them as standard output and error.
 void log_init(void);
+// Makes the pipes init's own standard output and error: images write to /proc/1/fd/1 to reach the log.
+void log_capture_own_output(void);
 int log_stdout_fd(void);
 int log_stderr_fd(void);
 

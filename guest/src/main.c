@@ -26,6 +26,7 @@
 #include "exec.h"
 #include "files.h"
 #include "initlog.h"
+#include "ipv4_ports.h"
 #include "log.h"
 #include "loop.h"
 #include "modules.h"
@@ -279,6 +280,17 @@ static void require_timer(void) {
     }
 }
 
+// What a container gets from Docker or from a host of ordinary size. The OCI runtime sets the first two for the container driver.
+static void set_kernel_parameters(void) {
+    static const char *const parameters[][2] = {{"/proc/sys/net/ipv4/ip_unprivileged_port_start", "0"},
+                                                {"/proc/sys/net/ipv4/ping_group_range", "0 2147483647"},
+                                                {"/proc/sys/vm/max_map_count", "1048576"},
+                                                {"/proc/sys/fs/file-max", "1048576"}};
+    for (size_t i = 0; i < sizeof parameters / sizeof *parameters; i++) {
+        file_write_existing(parameters[i][0], parameters[i][1]);
+    }
+}
+
 static int run_as_pid1(void) {
     char why[256];
     bool mounted = mounts_early(why, sizeof why);
@@ -286,6 +298,7 @@ static int run_as_pid1(void) {
         require_timer();
         read_command_line();
         net_loopback();
+        set_kernel_parameters();
     }
     boot_mark("kernel");
     boot_init(&options);
@@ -293,6 +306,7 @@ static int run_as_pid1(void) {
     process_init(true, false);
     watch_signals();
     log_init();
+    ipv4_ports_init();
     if (!mounted || !modules_load("base", why, sizeof why) || !modules_load(transport, why, sizeof why)) {
         boot_fail("driver_start_failed", "handshake", why);
     } else if (!open_transport()) {
@@ -325,6 +339,7 @@ static int run_in_container(void) {
     process_init(false, false);
     watch_signals();
     log_init();
+    ipv4_ports_init();
     fcntl(CONTROL_FD, F_SETFD, FD_CLOEXEC);
     fcntl(CONTROL_FD, F_SETFL, O_NONBLOCK);
     listener = (struct watch){.fd = CONTROL_FD, .ready = on_connection};
@@ -377,7 +392,14 @@ static int run_as_process(int argc, char **argv) {
     return 0;
 }
 
+// A kernel without a console starts init with none of them open, and init later replaces descriptors 1 and 2.
+static void reserve_standard_descriptors(void) {
+    while (fcntl(STDERR_FILENO, F_GETFD) < 0 && open("/", O_RDONLY) >= 0) {
+    }
+}
+
 int main(int argc, char **argv) {
+    reserve_standard_descriptors();
     loop_init();
     if (argc > 1 && strcmp(argv[1], "--no-pid1") == 0) {
         return run_as_process(argc, argv);

@@ -18,10 +18,8 @@
 #include "files.h"
 #include "freeze.h"
 #include "modules.h"
+#include "net.h"
 #include "volumes.h"
-
-// Mounted before there is a root to mount it in: a restored guest has that behind it.
-#define EARLY_TMP "/vt/tmp"
 
 enum { RUN_DEPTH = 4, RUN_DIRECTORIES = 256 };
 
@@ -52,7 +50,7 @@ bool mounts_early(char *why, size_t why_size) {
         !mount_at("run", "/run", "tmpfs", MS_NOSUID | MS_NODEV, "mode=0755,size=20%", why, why_size) ||
         !mount_at("shm", "/dev/shm", "tmpfs", MS_NOSUID | MS_NODEV | MS_NOEXEC, "mode=1777,size=50%", why, why_size) ||
         (mkdir("/vt", 0700) < 0 && errno != EEXIST) ||
-        !mount_at("tmp", EARLY_TMP, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777,size=50%", why, why_size) ||
+        !mount_at("mqueue", "/dev/mqueue", "mqueue", plain, NULL, why, why_size) ||
         !mount_at("cgroup", "/sys/fs/cgroup", "cgroup2", plain, "nsdelegate", why, why_size)) {
         return false;
     }
@@ -68,6 +66,7 @@ bool mounts_early(char *why, size_t why_size) {
     }
     unlink("/dev/ptmx");
     const char *const links[][2] = {{"pts/ptmx", "/dev/ptmx"},
+                                    {"/proc/kcore", "/dev/core"},
                                     {"/proc/self/fd", "/dev/fd"},
                                     {"/proc/self/fd/0", "/dev/stdin"},
                                     {"/proc/self/fd/1", "/dev/stdout"},
@@ -196,29 +195,44 @@ static int copy_directories(int from, int to, int depth, int made) {
     return made;
 }
 
-static bool move_into_root(char *why, size_t why_size) {
-    static const char *const moved[] = {"/proc", "/sys", "/dev", "/run", EARLY_TMP};
+// Mounts `path` of the first root at the same place in the new one, which is the working directory.
+static bool carry_over(const char *path, unsigned long how, char *why, size_t why_size) {
+    return mount_point(path + 1, why, why_size) && (mount(path, path + 1, NULL, how, NULL) == 0 || failed(path, why, why_size));
+}
+
+// A disk that is kept must not bring the PID files and sockets of the last boot, so all of /run is memory.
+static bool run_in_memory(char *why, size_t why_size) {
+    int from = open("run", O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    int to = open("/run", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (from >= 0 && to >= 0) {
+        copy_directories(from, to, 1, 0);
+    }
+    if (to >= 0) {
+        close(to);
+    }
+    return carry_over("/run", MS_MOVE, why, why_size);
+}
+
+// /run is the image's own; only init's log and the secrets stay in memory.
+static bool run_from_image(const struct config *config, char *why, size_t why_size) {
+    if (!mount_point("run", why, why_size) || !carry_over("/run/vt", MS_BIND, why, why_size)) {
+        return false;
+    }
+    return !config->secrets || (mount_point("/run/secrets", why, why_size) && carry_over("/run/secrets", MS_BIND, why, why_size));
+}
+
+static bool move_into_root(const struct config *config, char *why, size_t why_size) {
+    static const char *const moved[] = {"/proc", "/sys", "/dev"};
     if (chdir("/vt/root") < 0) {
         return failed("/vt/root", why, why_size);
     }
     for (size_t i = 0; i < sizeof moved / sizeof *moved; i++) {
-        const char *target = strrchr(moved[i], '/') + 1;
-        if (!mount_point(target, why, why_size)) {
+        if (!carry_over(moved[i], MS_MOVE, why, why_size)) {
             return false;
         }
-        if (strcmp(target, "run") == 0) {
-            int from = open(target, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-            int to = open("/run", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-            if (from >= 0 && to >= 0) {
-                copy_directories(from, to, 1, 0);
-            }
-            if (to >= 0) {
-                close(to);
-            }
-        }
-        if (mount(moved[i], target, NULL, MS_MOVE, NULL) < 0) {
-            return failed(moved[i], why, why_size);
-        }
+    }
+    if (!(config->scratch_kept ? run_in_memory(why, why_size) : run_from_image(config, why, why_size))) {
+        return false;
     }
     mounts_empty_initramfs();
     // The first root cannot be pivoted away, so the new one is moved over it.
@@ -249,7 +263,7 @@ static int prepared_etc[ETC_COUNT];  // open; each holds a line feed, so it has 
 
 bool mounts_prepare_scratch(char *why, size_t why_size) {
     static const struct config thrown_away = {.scratch_on_disk = true};
-    static const char *const directories[] = {"/etc", "/proc", "/sys", "/dev", "/run", "/tmp"};
+    static const char *const directories[] = {"/etc", "/proc", "/sys", "/dev", "/run", "/run/vt"};
     char path[64];
     if (!scratch_with_layers(&thrown_away, why, why_size)) {
         return false;
@@ -271,6 +285,22 @@ bool mounts_prepare_scratch(char *why, size_t why_size) {
     return true;
 }
 
+// A directory that init creates in the upper layer hides the owner and mode of the image's directory of that name.
+static void copy_image_permissions(void) {
+    static const char *const directories[] = {"/etc", "/run"};
+    for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+        char path[64];
+        struct stat image;
+        snprintf(path, sizeof path, "/vt/image%s", directories[i]);
+        if (lstat(path, &image) == 0 && S_ISDIR(image.st_mode) && (image.st_uid != 0 || image.st_gid != 0 || (image.st_mode & 07777) != 0755)) {
+            snprintf(path, sizeof path, "/vt/scratch/upper%s", directories[i]);
+            if (chown(path, image.st_uid, image.st_gid) == 0) {
+                chmod(path, image.st_mode & 07777);
+            }
+        }
+    }
+}
+
 static bool root_over_image(const struct config *config, char *why, size_t why_size) {
     if (scratch_prepared && (config->scratch_kept || !config->scratch_on_disk)) {
         snprintf(why, why_size, "scratch: the template has mounted one of another kind");
@@ -283,11 +313,17 @@ static bool root_over_image(const struct config *config, char *why, size_t why_s
     if (!mounts_etc(config, "/vt/scratch/upper", why, why_size)) {
         return false;
     }
+    if (!config->scratch_kept) {
+        copy_image_permissions();
+    }
     const char *layers = config->scratch_kept
                              ? "lowerdir=/vt/image,upperdir=/vt/scratch/upper,workdir=/vt/scratch/work"
                              : "lowerdir=/vt/image,upperdir=/vt/scratch/upper,workdir=/vt/scratch/work,volatile";
-    if (!mount_at("overlay", "/vt/root", "overlay", MS_NODEV, layers, why, why_size) || !move_into_root(why, why_size)) {
+    if (!mount_at("overlay", "/vt/root", "overlay", MS_NODEV, layers, why, why_size) || !move_into_root(config, why, why_size)) {
         return false;
+    }
+    if (!make_tmp()) {
+        return failed("/tmp", why, why_size);
     }
     return make_directories(config->workdir) || failed("workdir", why, why_size);
 }
@@ -335,6 +371,8 @@ bool mounts_etc(const struct config *config, const char *root, char *why, size_t
     if (config->has_network) {
         inet_ntop(AF_INET6, &config->address, address, sizeof address);
         buf_format(&hosts, "%s %s\n", address, config->hostname);
+        uint32_t ipv4 = htonl(net_ipv4_address(config));
+        buf_format(&hosts, "%s %s\n", inet_ntop(AF_INET, &ipv4, address, sizeof address), config->hostname);
     }
     for (size_t i = 0; i < config->dns_count; i++) {
         inet_ntop(AF_INET6, &config->dns[i], address, sizeof address);

@@ -13,7 +13,8 @@ bool mounts_early(char *why, size_t why_size);
 void mounts_empty_initramfs(void);
 // In a template, which is saved with its vdb: mounts that as a scratch that is thrown away.
 bool mounts_prepare_scratch(char *why, size_t why_size);
-// The image (vda, read-only) under the scratch (vdb or memory) becomes /, with the files of mounts_etc; /run, /tmp and /dev/shm are memory.
+// The image (vda, read-only) under the scratch (vdb or memory) becomes /, with the files of mounts_etc; /run/vt, /run/secrets
+// and /dev/shm are memory, and all of /run if the scratch is kept.
 bool mounts_root(const struct config *config, char *why, size_t why_size);
 // As mounts_root with an image that holds nothing, while nothing is behind the disks; for rehearsal.h.
 bool mounts_empty_root(const struct config *config, char *why, size_t why_size);

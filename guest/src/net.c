@@ -1,5 +1,6 @@
 #include "net.h"
 
+#include <arpa/inet.h>
 #include <ctype.h>
 #include <errno.h>
 #include <linux/if_addr.h>
@@ -16,7 +17,7 @@
 
 #include "files.h"
 
-enum { DEVICE_WAIT_MS = 5000, DEVICE_POLL_MS = 5, USUAL_MTU = 1420 };
+enum { DEVICE_WAIT_MS = 5000, DEVICE_POLL_MS = 5, USUAL_MTU = 1420, LOOPBACK_INDEX = 1, IPV4_PREFIX = 16 };
 
 struct request {
     struct nlmsghdr header;
@@ -121,6 +122,38 @@ static int add_default_route(int fd, int index, const struct in6_addr *gateway) 
     return ask(fd, &r);
 }
 
+uint32_t net_ipv4_address(const struct config *config) {
+    const uint32_t usual = 172u << 24 | 17 << 16 | 2;     // what Docker gives its first container
+    const uint32_t fallback = 198u << 24 | 18 << 16 | 2;  // reserved for benchmarks, so in no real network
+    for (size_t i = 0; i < config->joined_count; i++) {
+        const struct config_joined *joined = &config->joined[i];
+        int common = joined->ipv4_length < IPV4_PREFIX ? joined->ipv4_length : IPV4_PREFIX;
+        if (common > 0 && (ntohl(joined->ipv4.s_addr) ^ usual) >> (32 - common) == 0) {
+            return fallback;
+        }
+    }
+    return usual;
+}
+
+// The address goes on eth0, where programs look for one. A local route covers the addresses that stand for relayed clients.
+static int add_ipv4(int fd, int index, const struct config *config) {
+    uint32_t address = htonl(net_ipv4_address(config));
+    int error = change_prefix(fd, request(RTM_NEWADDR, NLM_F_CREATE | NLM_F_REPLACE), index, AF_INET, &address, sizeof address, 32);
+    struct request r = request(RTM_NEWROUTE, NLM_F_CREATE | NLM_F_REPLACE);
+    struct rtmsg message = {.rtm_family = AF_INET,
+                            .rtm_dst_len = IPV4_PREFIX,
+                            .rtm_table = RT_TABLE_LOCAL,
+                            .rtm_protocol = RTPROT_STATIC,
+                            .rtm_scope = RT_SCOPE_HOST,
+                            .rtm_type = RTN_LOCAL};
+    uint32_t network = address & htonl(UINT32_MAX << (32 - IPV4_PREFIX));
+    uint32_t device = LOOPBACK_INDEX;
+    put(&r, &message, sizeof message);
+    put_attribute(&r, RTA_DST, &network, sizeof network);
+    put_attribute(&r, RTA_OIF, &device, sizeof device);
+    return error != 0 ? error : ask(fd, &r);
+}
+
 bool net_is_mac(const char *text) {
     for (size_t i = 0; i < MAC_TEXT - 1; i++) {
         bool fits = i % 3 == 2 ? text[i] == ':' : isxdigit((unsigned char)text[i]) != 0;
@@ -220,6 +253,9 @@ static const char *configure(int fd, int index, const struct config *config, con
     }
     if (error == 0 && prepared.index != 0 && *mac != '\0') {
         error = add_link_local(fd, index, mac);
+    }
+    if (error == 0) {
+        error = add_ipv4(fd, index, config);
     }
     if (error == 0) {
         step = "route";

@@ -97,6 +97,8 @@ static void set_limits(void) {
         files.rlim_cur = files.rlim_max;
         setrlimit(RLIMIT_NOFILE, &files);
     }
+    struct rlimit unlimited = {RLIM_INFINITY, RLIM_INFINITY};
+    setrlimit(RLIMIT_NPROC, &unlimited);  // the kernel's default depends on memory: a few hundred in a small VM
     struct rlimit none = {0, 0};
     setrlimit(RLIMIT_CORE, &none);  // a core file would hold secrets
 }
@@ -112,9 +114,6 @@ static void become_user(int report_fd, const struct config *config) {
         if (setresuid(config->uid, config->uid, config->uid) < 0) {
             give_up(report_fd, "uid");
         }
-    }
-    if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) < 0) {
-        give_up(report_fd, "no_new_privs");
     }
     if (die_with_init) {
         prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
@@ -138,8 +137,10 @@ static void run(int report_fd, const struct config *config, const struct spawn *
     if (spawn->terminal && ioctl(0, TIOCSCTTY, 0) < 0) {
         give_up(report_fd, "terminal");
     }
+    // As root first, like runc: an image's WORKDIR may lie below a directory that its user cannot search.
+    bool entered = chdir(config->workdir) == 0;
     become_user(report_fd, config);
-    if (chdir(config->workdir) < 0) {
+    if (!entered && chdir(config->workdir) < 0) {
         give_up(report_fd, "workdir");
     }
     exec_search(spawn->argv, spawn->envp);

@@ -8,10 +8,14 @@
 #include "channel.h"
 #include "files.h"
 #include "initlog.h"
+#include "log.h"
+#include "secret_values.h"
 
 enum { SECRETS_MAX_BYTES = 512 << 10 };
 
-static const struct config *wanted_by;
+static const char BUNDLE_FILE[] = "platform.env";
+
+static struct config *wanted_by;
 static const char *file_directory;
 static void (*on_done)(const char *detail);
 static struct stream *stream;
@@ -48,16 +52,58 @@ static void on_data(struct stream *s, const uint8_t *bytes, size_t length) {
     stream_consumed(s, length);
 }
 
-static void on_ended(struct stream *s) {
-    stream_finish(s);
-    char path[256];
-    snprintf(path, sizeof path, "%s/platform.env", file_directory);
+static bool write_file(const char *name, const void *bytes, size_t length, mode_t mode) {
+    char path[512];
+    snprintf(path, sizeof path, "%s/%s", file_directory, name);
     bool written = (mkdir(file_directory, 0755) == 0 || errno == EEXIST) &&
-                   file_replace(path, buf_head(&content), buf_length(&content), wanted_by->uid, wanted_by->gid, 0400);
+                   file_replace(path, bytes, length, wanted_by->uid, wanted_by->gid, mode);
     if (!written) {
         initlog("secrets", "write_failed", strerror(errno));
     }
-    finish(written ? NULL : "write_failed");
+    return written;
+}
+
+static bool deliver_as_file(const struct secret *secret) {
+    if (strcmp(secret->name, BUNDLE_FILE) == 0) {
+        log_system("secret %s has no file of its own: the name is reserved", secret->name);
+        return true;
+    }
+    // An entrypoint that starts as root may drop to any user before it reads the file.
+    return write_file(secret->name, secret->value, secret->length, wanted_by->uid == 0 ? 0444 : 0400);
+}
+
+static void deliver_as_variable(const struct secret *secret) {
+    if (memchr(secret->value, '\0', secret->length) != NULL) {
+        log_system("secret %s is not in the environment: it contains a NUL byte; use secrets.files = true", secret->name);
+    } else {
+        environment_set(&wanted_by->envp, secret->name, secret->value, secret->length);
+    }
+}
+
+// NULL, or the detail of the failure. Keys are sorted, so the temporary file NAME.new never replaces a secret of that name.
+static const char *deliver_values(void) {
+    uint8_t *cursor = buf_head(&content);
+    uint8_t *end = cursor + buf_length(&content);
+    struct secret secret;
+    enum secret_result result;
+    while ((result = secret_next(&cursor, end, &secret)) == SECRET_FOUND) {
+        if (wanted_by->secrets_files && !deliver_as_file(&secret)) {
+            return "write_failed";
+        }
+        if (wanted_by->secrets_env) {
+            deliver_as_variable(&secret);
+        }
+    }
+    return result == SECRET_END ? NULL : "format_invalid";
+}
+
+static void on_ended(struct stream *s) {
+    stream_finish(s);
+    if (!write_file(BUNDLE_FILE, buf_head(&content), buf_length(&content), 0400)) {
+        finish("write_failed");
+    } else {
+        finish(wanted_by->secrets_env || wanted_by->secrets_files ? deliver_values() : NULL);
+    }
 }
 
 static void on_closed(struct stream *s, const char *code) {
@@ -78,7 +124,7 @@ void secrets_channel_opened(void) {
     }
 }
 
-void secrets_fetch(const char *directory, const struct config *config, void (*done)(const char *detail)) {
+void secrets_fetch(const char *directory, struct config *config, void (*done)(const char *detail)) {
     file_directory = directory;
     wanted_by = config;
     on_done = done;

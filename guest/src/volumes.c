@@ -11,8 +11,11 @@
 #include <unistd.h>
 
 #include "disk.h"
+#include "files.h"
 #include "freeze.h"
 #include "initlog.h"
+#include "log.h"
+#include "seed.h"
 
 enum { UNMOUNT_TRIES = 50, UNMOUNT_PAUSE_US = 20000 };
 
@@ -48,28 +51,44 @@ static int open_mount_point(const char *path) {
     return at;
 }
 
-// A new file system belongs to root, and a workload that is somebody else could never write to it. One that holds anything is left alone.
-static void give_if_new(const struct config *config, const char *path) {
-    struct stat found;
-    int root = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    DIR *directory = root < 0 ? NULL : fdopendir(root);
-    struct dirent *entry;
-    bool empty = directory != NULL;
-    while (empty && (entry = readdir(directory)) != NULL) {
-        empty = strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0 || strcmp(entry->d_name, "lost+found") == 0;
+static bool is_empty(DIR *directory) {
+    static const char *const ignored[] = {".", "..", "lost+found", SEED_STAGING};
+    for (struct dirent *entry; (entry = readdir(directory)) != NULL;) {
+        bool counts = true;
+        for (size_t i = 0; i < sizeof ignored / sizeof *ignored; i++) {
+            counts = counts && strcmp(entry->d_name, ignored[i]) != 0;
+        }
+        if (counts) {
+            return false;
+        }
     }
-    if (empty && fstat(root, &found) == 0 && found.st_uid == 0) {
+    return true;
+}
+
+// A new file system is empty and belongs to root. It gets the contents, owner and mode of the image's directory that it covers, except
+// that a workload that is not root always owns it. One that holds anything is left alone.
+static void initialize_if_new(const struct config *config, const char *path, int covered) {
+    struct stat found;
+    struct stat image;
+    DIR *directory = opendir(path);
+    if (directory == NULL) {
+        return;
+    }
+    int root = dirfd(directory);
+    if (is_empty(directory) && fstat(root, &found) == 0 && found.st_uid == 0 && fstat(covered, &image) == 0) {
         // Programs that want an empty directory for their data refuse one with this in it; e2fsck makes it when it needs it.
         unlinkat(root, "lost+found", AT_REMOVEDIR);
-        if (fchown(root, config->uid, config->gid) < 0) {
+        if (!seed_volume(covered, root)) {
+            log_system("volume %.256s starts empty: the image's files there were not copied: %s", path,
+                       errno == EFBIG ? "they are too large or too many" : strerror(errno));
+        }
+        bool as_in_image = config->uid == 0 ? image.st_uid != 0 || image.st_gid != 0 : config->uid == image.st_uid;
+        if (fchown(root, as_in_image ? image.st_uid : config->uid, as_in_image ? image.st_gid : config->gid) < 0 ||
+            fchmod(root, (image.st_mode & 07777) | S_IRWXU) < 0) {
             initlog("volumes", "not_given", strerror(errno));
         }
     }
-    if (directory != NULL) {
-        closedir(directory);
-    } else if (root >= 0) {
-        close(root);
-    }
+    closedir(directory);
 }
 
 static const char *mounted[CONFIG_VOLUMES];
@@ -94,21 +113,22 @@ const char *volumes_mount(const struct config *config, char *why, size_t why_siz
         }
         char by_descriptor[32];
         snprintf(by_descriptor, sizeof by_descriptor, "/proc/self/fd/%d", target);
-        unsigned long flags = MS_NOSUID | MS_NODEV | MS_NOATIME | (volume->read_only ? MS_RDONLY : 0);
+        unsigned long flags = MS_NODEV | MS_NOATIME | (volume->read_only ? MS_RDONLY : 0);
         int result = mount(device, by_descriptor, "ext4", flags, volume->read_only ? "noload" : "discard");
-        int error = errno;
-        close(target);
-        errno = error;
         if (result < 0) {
-            return mount_failed(volume->path, why, why_size);
+            const char *detail = mount_failed(volume->path, why, why_size);
+            close(target);
+            return detail;
         }
         mounted[mounted_count++] = volume->path;
         if (!volume->read_only) {
             disk_grow(device, volume->path, 0);
-            give_if_new(config, volume->path);
+            initialize_if_new(config, volume->path, target);
             freeze_volume(volume->uuid, volume->path);
         }
+        close(target);
     }
+    make_directories(config->workdir);  // a volume may have covered it; a failure shows when the workload starts
     return NULL;
 }
 

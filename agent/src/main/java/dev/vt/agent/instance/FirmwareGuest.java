@@ -13,6 +13,7 @@ import dev.vt.runtime.channel.GuestConfig;
 import dev.vt.runtime.channel.GuestEvents;
 import dev.vt.runtime.channel.GuestHello;
 import dev.vt.runtime.channel.GuestStatus;
+import dev.vt.runtime.channel.ListenerScope;
 import dev.vt.runtime.channel.LogRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -193,6 +194,11 @@ final class FirmwareGuest implements GuestChannel {
     @Override
     public boolean rehearse(Duration timeout) {
         return false;
+    }
+
+    @Override
+    public ListenerScope listener(int port, Duration timeout) {
+        return ListenerScope.UNKNOWN;
     }
 
     @Override

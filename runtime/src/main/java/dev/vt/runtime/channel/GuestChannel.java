@@ -128,6 +128,13 @@ public interface GuestChannel extends AutoCloseable {
      */
     ByteChannelPair openForward(int port, Duration timeout) throws InterruptedException;
 
+    /**
+     * Asks how a TCP port is bound, without connecting to it.
+     *
+     * @throws ChannelException {@code LOST} without an answer
+     */
+    ListenerScope listener(int port, Duration timeout) throws InterruptedException;
+
     /** What init wrote to its own log so far, JSON lines of at most 1 MiB; names and codes, never values. */
     byte[] initLog(Duration timeout) throws InterruptedException;
 

@@ -1,6 +1,9 @@
 package dev.vt.runtime.channel;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param volumes attached disks, at most 8
  * @param stopSignal sent to the workload on stop: {@code TERM INT HUP QUIT USR1 USR2} or {@code KILL}
  * @param stopGraceMs between that signal and the kill, unless the stop message says otherwise; 0 to 3 600 000
+ * @param secretsEnv the secrets are also environment variables; an older init refuses this
+ * @param secretsFiles the secrets are also one file each; an older init refuses this
+ * @param imageStopSignal 1 to 64; replaces {@code stopSignal} and goes to the main process only; an older init ignores this
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -38,13 +44,53 @@ public record GuestConfig(
         @Nullable Long scratchBytes,
         List<Volume> volumes,
         String stopSignal,
-        int stopGraceMs) {
+        int stopGraceMs,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean secretsEnv,
+
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
+        boolean secretsFiles,
+
+        @JsonProperty("x_image_stop_signal") @Nullable Integer imageStopSignal) {
     /** The only version there is. */
     public static final int VERSION = 1;
 
     public GuestConfig {
         prestart = List.copyOf(prestart);
         volumes = List.copyOf(volumes);
+    }
+
+    /** With the secrets as one file and no stop signal from the image. */
+    public GuestConfig(
+            int version,
+            String instanceId,
+            String hostname,
+            Process process,
+            List<Prestart> prestart,
+            @Nullable Network network,
+            boolean secrets,
+            Scratch scratch,
+            @Nullable Long scratchBytes,
+            List<Volume> volumes,
+            String stopSignal,
+            int stopGraceMs) {
+        this(
+                version,
+                instanceId,
+                hostname,
+                process,
+                prestart,
+                network,
+                secrets,
+                scratch,
+                scratchBytes,
+                volumes,
+                stopSignal,
+                stopGraceMs,
+                false,
+                false,
+                null);
     }
 
     /**
@@ -120,12 +166,12 @@ public record GuestConfig(
 
     /** Where writes to the root file system go: {@code vdb} as ext4, or memory. */
     public enum Scratch {
-        @com.fasterxml.jackson.annotation.JsonProperty("disk")
+        @JsonProperty("disk")
         DISK,
         /** {@code vdb} as ext4, with what earlier boots wrote to it. */
-        @com.fasterxml.jackson.annotation.JsonProperty("kept")
+        @JsonProperty("kept")
         KEPT,
-        @com.fasterxml.jackson.annotation.JsonProperty("memory")
+        @JsonProperty("memory")
         MEMORY
     }
 

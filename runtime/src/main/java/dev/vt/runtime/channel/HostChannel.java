@@ -266,6 +266,13 @@ final class HostChannel implements GuestChannel {
     }
 
     @Override
+    public ListenerScope listener(int port, Duration timeout) throws InterruptedException {
+        JsonNode answer =
+                link.messages().ask(Json.object().put("type", "listener").put("port", port), timeout);
+        return ListenerScope.of(answer.path("detail").asText());
+    }
+
+    @Override
     public byte[] initLog(Duration timeout) throws InterruptedException {
         HostStream stream = link.openStream(Json.object().put("kind", "file").put("name", "init.log"), timeout);
         ByteArrayOutputStream content = new ByteArrayOutputStream();

@@ -23,7 +23,10 @@ final class OciBundle {
     private static final int MAX_PIDS = 512;
     private static final String INIT = "/run/vt/init";
 
-    /** What container engines give by default. */
+    /**
+     * What container engines give by default, and {@code CAP_SYS_PTRACE}, which reaches only the container's own processes. Init needs it
+     * to read the address of a {@code bind} call, and root can open {@code /proc/1/fd/1} only with every capability that init has.
+     */
     private static final List<String> CAPABILITIES = List.of(
             "CAP_AUDIT_WRITE",
             "CAP_CHOWN",
@@ -38,7 +41,8 @@ final class OciBundle {
             "CAP_SETGID",
             "CAP_SETPCAP",
             "CAP_SETUID",
-            "CAP_SYS_CHROOT");
+            "CAP_SYS_CHROOT",
+            "CAP_SYS_PTRACE");
 
     /** Init's alone: it gives its own network device an address, and drops it before anything of the image runs. */
     private static final String FOR_INIT = "CAP_NET_ADMIN";
@@ -92,6 +96,10 @@ final class OciBundle {
                 .forEach(type -> namespaces.addObject().put("type", type));
         MASKED.forEach(linux.putArray("maskedPaths")::add);
         READ_ONLY.forEach(linux.putArray("readonlyPaths")::add);
+        // As under Docker, any user may bind a low port and send pings.
+        linux.putObject("sysctl")
+                .put("net.ipv4.ip_unprivileged_port_start", "0")
+                .put("net.ipv4.ping_group_range", "0 " + (ContainerConfig.USERS - 1));
         linux.put("cgroupsPath", cgroup);
         resources(linux.putObject("resources"), spec, host);
         linux.set("seccomp", systemCalls());
