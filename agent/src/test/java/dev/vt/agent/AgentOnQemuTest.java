@@ -333,12 +333,6 @@ class AgentOnQemuTest extends AgentOnVms {
                 vm.spec());
     }
 
-    private String shell(String id, String script) {
-        FakeServer.ExecCall call = exec(id, "exec_" + System.nanoTime(), false, "/bin/sh", "-c", script);
-        Await.until("exit frame", () -> !call.text(0x11).isEmpty());
-        return call.text(0x02);
-    }
-
     private List<String> facts(String id) {
         long before = System.currentTimeMillis() / 1000;
         FakeServer.ExecCall call = exec(

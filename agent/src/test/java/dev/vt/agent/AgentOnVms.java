@@ -134,6 +134,18 @@ abstract class AgentOnVms {
         assertThat(leftovers(id)).isEmpty();
     }
 
+    @Test
+    void aStockImageSeesWhatItSeesUnderDocker() throws Exception {
+        new StockImageScenario(this).run();
+    }
+
+    /** Standard output of a script. */
+    String shell(String id, String script) {
+        FakeServer.ExecCall call = exec(id, "exec_" + System.nanoTime(), false, "/bin/sh", "-c", script);
+        Await.until("exit frame", BOOT, () -> !call.text(0x11).isEmpty());
+        return call.text(0x02);
+    }
+
     FakeServer.ExecCall exec(String id, String execId, boolean tty, String... argv) {
         server.send(ToNode.newBuilder()
                 .setOpenExec(OpenExec.newBuilder()

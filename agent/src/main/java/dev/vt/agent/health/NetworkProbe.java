@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Opens a connection to the instance, and for HTTP asks once: 200 to 399 is healthy, no redirect is followed, at most 64 KiB are
- * read. A refused connection that works from inside the guest means a workload that listens on IPv4 or loopback only.
- * Stateless.
+ * read. If the connection is refused, the guest is asked whether the port is bound to loopback. Stateless.
  */
 public final class NetworkProbe implements NodeServices.Probe {
     private static final Logger log = LoggerFactory.getLogger(NetworkProbe.class);
     private static final int MAX_ANSWER = 64 << 10;
+    private static final Duration GUEST_ANSWER = Duration.ofSeconds(2);
 
     private final boolean overlay;
 
@@ -51,7 +51,7 @@ public final class NetworkProbe implements NodeServices.Probe {
         } catch (SocketTimeoutException e) {
             return Optional.of("timeout");
         } catch (ConnectException e) {
-            return Optional.of(listensInside(channel, health) ? "listens_ipv4_only" : "refused");
+            return Optional.of(channel.isPresent() ? whyRefused(channel.get(), health.port()) : "refused");
         } catch (IOException e) {
             log.debug("probe failed instance={}", spec.instanceId(), e);
             return Optional.of("refused");
@@ -72,16 +72,20 @@ public final class NetworkProbe implements NodeServices.Probe {
         }
     }
 
-    private static boolean listensInside(Optional<GuestChannel> channel, WorkloadSpec.Health health)
-            throws InterruptedException {
-        if (channel.isEmpty()) {
-            return false;
-        }
+    private static String whyRefused(GuestChannel channel, int port) throws InterruptedException {
         try {
-            channel.get().openForward(health.port(), Duration.ofSeconds(1)).close();
-            return true;
+            return switch (channel.listener(port, GUEST_ANSWER)) {
+                case IPV4_LOOPBACK -> IPV4_LOOPBACK;
+                case IPV6_LOOPBACK -> IPV6_LOOPBACK;
+                case NONE, REACHABLE -> "refused";
+                case UNKNOWN -> {
+                    // An older init does not relay to IPv4 listeners, but can connect to them.
+                    channel.openForward(port, GUEST_ANSWER).close();
+                    yield "listens_ipv4_only";
+                }
+            };
         } catch (ChannelException | IOException e) {
-            return false;
+            return "refused";
         }
     }
 

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a workload and its image into what init needs: names become numbers, defaults become values. Pure. */
 final class GuestConfigs {
     private static final String DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+    private static final int MAX_GROUPS = 64;
 
     private GuestConfigs() {}
 
@@ -25,17 +28,18 @@ final class GuestConfigs {
         UserTable.Resolved user = root.users()
                 .resolve(firstNonNull(spec.process().user(), image.user(), ""))
                 .orElseThrow(() -> new BootException("driver_start_failed", "user_unresolved", null));
+        WorkloadSpec.Secrets secrets = spec.secrets();
         return new GuestConfig(
                 GuestConfig.VERSION,
                 spec.instanceId(),
                 hostname(spec),
                 new GuestConfig.Process(
                         argv(spec, image),
-                        firstNonNull(spec.process().workdir(), image.workingDir(), "/"),
+                        workdir(spec, image),
                         vars(spec, image, user),
                         user.uid(),
                         user.gid(),
-                        user.supplementaryGids()),
+                        groups(user)),
                 spec.process().prestart().stream()
                         .map(p -> new GuestConfig.Prestart(p.argv(), p.timeoutS()))
                         .toList(),
@@ -53,7 +57,34 @@ final class GuestConfigs {
                 scratch == GuestConfig.Scratch.KEPT ? spec.resources().scratchBytes() : null,
                 volumes(spec),
                 signalName(spec.lifecycle().stopSignal()),
-                stopGraceS * 1000);
+                stopGraceS * 1000,
+                secrets != null && secrets.env(),
+                secrets != null && secrets.files(),
+                imageStopSignal(spec.lifecycle(), image));
+    }
+
+    private static String workdir(WorkloadSpec spec, ImageConfig image) {
+        String path = firstNonNull(spec.process().workdir(), image.workingDir(), "/");
+        return path.startsWith("/") ? path : "/" + path;
+    }
+
+    /** As under Docker, the primary group is also a supplementary one, so a setgid program cannot shed it. */
+    private static List<Long> groups(UserTable.Resolved user) {
+        return Stream.concat(Stream.of(user.gid()), user.supplementaryGids().stream())
+                .limit(MAX_GROUPS)
+                .toList();
+    }
+
+    /** Null if the manifest names a signal, or the image names none other than TERM. */
+    static @Nullable Integer imageStopSignal(WorkloadSpec.Lifecycle lifecycle, ImageConfig image) {
+        String wanted = image.stopSignal();
+        if (wanted == null
+                || lifecycle.stopSignalExplicit()
+                || !signalName(lifecycle.stopSignal()).equals("TERM")) {
+            return null;
+        }
+        int number = Signals.number(wanted).orElse(Signals.TERM);
+        return number == Signals.TERM ? null : number;
     }
 
     /** People call a VM by its name, which its process type is; an instance has none. */
@@ -76,27 +107,35 @@ final class GuestConfigs {
     }
 
     private static List<String> argv(WorkloadSpec spec, ImageConfig image) {
-        if (!spec.process().argv().isEmpty()) {
-            return spec.process().argv();
+        List<String> command = spec.process().argv();
+        List<String> args = spec.process().args();
+        List<String> argv = new ArrayList<>(command.isEmpty() ? image.entrypoint() : command);
+        if (args != null) {
+            argv.addAll(args);
+        } else if (command.isEmpty()) {
+            argv.addAll(image.cmd());
         }
-        List<String> argv = new ArrayList<>(image.entrypoint());
-        argv.addAll(image.cmd());
         if (argv.isEmpty()) {
             throw new BootException("driver_start_failed", "config_invalid", null);
         }
         return argv;
     }
 
-    /** The image's variables, then the workload's; {@code PATH} and {@code HOME} are there in any case. */
+    /** Later ones win: defaults, the image's variables, {@code PORT}, the workload's. Init adds secrets last. */
     private static Map<String, String> vars(WorkloadSpec spec, ImageConfig image, UserTable.Resolved user) {
         Map<String, String> vars = new TreeMap<>();
         vars.put("PATH", DEFAULT_PATH);
         vars.put("HOME", user.home());
+        vars.put("HOSTNAME", hostname(spec));
         for (String entry : image.env()) {
             int equals = entry.indexOf('=');
             if (equals > 0) {
                 vars.put(entry.substring(0, equals), entry.substring(equals + 1));
             }
+        }
+        WorkloadSpec.Startup startup = spec.startup();
+        if (startup != null && startup.port() != null) {
+            vars.put("PORT", startup.port().toString());
         }
         vars.putAll(spec.process().vars());
         return vars;

@@ -5,22 +5,32 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.channel.GuestChannel;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the workload of one instance is ready, from when it runs (RT30). Each probe has a thread of its own, one at a time; its answer comes
  * back as a message, and {@link HealthTracker} says what the answers amount to. Used by the instance's thread.
+ *
+ * <p>A boot stays {@code STARTING} until it is ready for the first time; until then failed probes only set the reported reason. A workload
+ * without a health check is ready once it has run for two seconds and its declared ports accept connections, and is not probed again.
  */
 final class HealthChecks {
     private static final Duration READY_UNCHECKED = Duration.ofSeconds(2);
     private static final Duration YOUNG = Duration.ofSeconds(5);
+    /** For workloads from servers that do not send the manifest's value: the longest that a manifest may set. */
+    private static final int MAX_STARTUP_TIMEOUT_S = 1800;
+    /** A declared port is reported as closed only after this time, so that an ordinary start reports nothing. */
+    private static final int PORT_GRACE_S = 5;
 
     private final NodeServices.Probe probe;
     private final Mailbox<Message> mailbox;
     /** Null: nothing runs that an answer could be about. */
     private @Nullable HealthTracker tracker;
 
+    private @Nullable NotReady lastFailure;
     private Instant nextProbe = Instant.MAX;
     private boolean probing;
 
@@ -32,6 +42,7 @@ final class HealthChecks {
     /** The workload runs, or was found running. */
     void begin(Instant now) {
         tracker = HealthTracker.from(now);
+        lastFailure = null;
         nextProbe = now;
         probing = false;
     }
@@ -45,59 +56,104 @@ final class HealthChecks {
         nextProbe = now;
     }
 
-    /** When a workload is ready that has no health check and only needs to stay alive; never if it has one, or is ready. */
-    static Instant readyUnchecked(InstanceRecord known) {
+    /** What has to pass now: the health check, or a connection to each declared port. */
+    private static List<WorkloadSpec.Health> checks(InstanceRecord known) {
+        WorkloadSpec spec = known.workload();
+        if (spec.health() != null) {
+            return List.of(spec.health());
+        }
+        if (known.phase() != Phase.STARTING
+                || spec.startup() == null
+                || !spec.startup().awaitPorts()) {
+            return List.of();
+        }
+        return spec.network().ports().stream()
+                .filter(port -> port.protocol().equals("tcp"))
+                .map(port -> new WorkloadSpec.Health("tcp", port.port(), null, 1, 2, PORT_GRACE_S, 1, 1))
+                .toList();
+    }
+
+    private static Instant afterStart(InstanceRecord known, Duration time) {
         Long started = known.requireBoot().startedMs();
-        return known.workload().health() == null && known.phase() == Phase.STARTING && started != null
-                ? Instant.ofEpochMilli(started).plus(READY_UNCHECKED)
+        return started == null ? Instant.MAX : Instant.ofEpochMilli(started).plus(time);
+    }
+
+    /** When a workload is ready that only needs to stay alive; never if it has something to pass, or is ready. */
+    static Instant readyUnchecked(InstanceRecord known) {
+        return known.phase() == Phase.STARTING && checks(known).isEmpty()
+                ? afterStart(known, READY_UNCHECKED)
                 : Instant.MAX;
     }
 
     /** When {@link #probeIfDue} has something to do. */
     Instant nextProbe(InstanceRecord known) {
-        return probing || known.workload().health() == null ? Instant.MAX : nextProbe;
+        if (probing || checks(known).isEmpty()) {
+            return Instant.MAX;
+        }
+        Instant earliest = known.workload().health() == null ? afterStart(known, READY_UNCHECKED) : nextProbe;
+        return earliest.isAfter(nextProbe) ? earliest : nextProbe;
     }
 
     void probeIfDue(InstanceRecord known, Optional<GuestChannel> channel, Instant now) {
-        WorkloadSpec spec = known.workload();
-        WorkloadSpec.Health check = spec.health();
-        if (check == null || now.isBefore(nextProbe(known))) {
+        if (now.isBefore(nextProbe(known))) {
             return;
         }
         probing = true;
         String bootId = known.requireBoot().bootId();
         Thread.ofVirtual().name("probe/" + known.id()).start(() -> {
             try {
-                mailbox.put(new Message.Probed(bootId, probe.check(spec, check, channel)));
+                mailbox.put(new Message.Probed(bootId, firstFailure(known, channel)));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
     }
 
-    /** Takes in the answer of a probe: {@code READY}, {@code UNREADY}, or the phase that the instance has if nothing is certain. */
-    Phase judge(Message.Probed probed, InstanceRecord known, Instant now) {
+    private Optional<NotReady> firstFailure(InstanceRecord known, Optional<GuestChannel> channel)
+            throws InterruptedException {
+        WorkloadSpec spec = known.workload();
+        for (WorkloadSpec.Health check : checks(known)) {
+            Optional<String> failure = probe.check(spec, check, channel);
+            if (failure.isPresent()) {
+                return Optional.of(NotReady.of(failure.get(), check.port(), spec.health() != null));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Takes in the answer of a probe. Returns the record with the phase and reason that follow from it, which may be unchanged. */
+    InstanceRecord judge(Message.Probed probed, InstanceRecord known, Instant now) {
         probing = false;
-        WorkloadSpec.Health check = known.workload().health();
         HealthTracker before = tracker;
         Boot boot = known.boot();
-        if (check == null
-                || before == null
+        if (before == null
                 || boot == null
                 || !boot.bootId().equals(probed.bootId())
-                || !known.phase().isRunning()) {
-            return known.phase();
+                || !known.phase().isRunning()
+                || checks(known).isEmpty()) {
+            return known;
         }
-        HealthTracker after =
-                probed.failure().map(why -> before.miss(check, why, now)).orElseGet(() -> before.hit(check));
+        WorkloadSpec.Health check = checks(known).getFirst();
+        HealthTracker after = probed.failure().isPresent() ? before.miss(check, now) : before.hit(check);
         tracker = after;
-        Boolean healthy = after.healthy();
-        boolean awaited = healthy == null && known.phase() == Phase.STARTING;
-        nextProbe = now.plus(awaited ? startingInterval(check, boot, now) : Duration.ofSeconds(check.intervalS()));
-        if (healthy == null) {
-            return known.phase();
+        probed.failure().ifPresent(failure -> lastFailure = failure);
+        boolean healthy = Boolean.TRUE.equals(after.healthy());
+        boolean starting = known.phase() == Phase.STARTING && !healthy;
+        nextProbe = now.plus(starting ? startingInterval(check, boot, now) : Duration.ofSeconds(check.intervalS()));
+        if (healthy) {
+            return known.phase() == Phase.READY ? known : known.ready(now.toEpochMilli());
         }
-        return healthy ? Phase.READY : Phase.UNREADY;
+        NotReady why = failure();
+        if (starting) {
+            // Waiting does not help a listener on loopback, so that is reported without the check's grace period.
+            boolean certain = after.healthy() != null
+                    || (why.reason().equals(NotReady.LISTENS_ON_LOOPBACK) && !now.isBefore(afterStart(known, YOUNG)));
+            boolean reported = known.history().reason().equals(why.reason());
+            return certain && !reported
+                    ? known.withHistory(known.history().withReason(why.reason(), why.detail()))
+                    : known;
+        }
+        return after.healthy() != null && known.phase() == Phase.READY ? known.unready(why) : known;
     }
 
     /** Young workloads listen soon: they are looked at quickly, so that ready follows closely. */
@@ -109,16 +165,23 @@ final class HealthChecks {
         return wanted.compareTo(interval) <= 0 ? wanted : interval;
     }
 
-    /** Unhealthy for so long that only another boot can help. */
+    /** Unhealthy for so long that only another boot can help. Until a boot is first ready, only the start-up timeout counts. */
     boolean isHopeless(InstanceRecord known, Instant now) {
         WorkloadSpec.Health check = known.workload().health();
         HealthTracker current = tracker;
-        return check != null && current != null && current.isHopeless(check, now);
+        if (check == null || current == null) {
+            return false;
+        }
+        if (known.phase() != Phase.STARTING) {
+            return current.isHopeless(check, now);
+        }
+        WorkloadSpec.Startup startup = known.workload().startup();
+        Duration timeout = Duration.ofSeconds(startup == null ? MAX_STARTUP_TIMEOUT_S : startup.timeoutS());
+        return Boolean.FALSE.equals(current.healthy()) && !now.isBefore(afterStart(known, timeout));
     }
 
     /** Of the last probe that failed. */
-    String detail() {
-        HealthTracker current = tracker;
-        return current == null ? "" : current.detail();
+    NotReady failure() {
+        return Objects.requireNonNullElse(lastFailure, new NotReady(NotReady.HEALTHCHECK_FAILED, ""));
     }
 }

@@ -11,37 +11,35 @@ import org.jspecify.annotations.Nullable;
  *
  * @param healthy unknown until enough probes agree
  * @param unhealthySince when it became unhealthy
- * @param detail of the last miss
  */
 record HealthTracker(
         Instant started,
         int hits,
         int misses,
         @Nullable Boolean healthy,
-        @Nullable Instant unhealthySince,
-        String detail) {
+        @Nullable Instant unhealthySince) {
 
     static HealthTracker from(Instant started) {
-        return new HealthTracker(started, 0, 0, null, null, "");
+        return new HealthTracker(started, 0, 0, null, null);
     }
 
     HealthTracker hit(Health health) {
         int count = hits + 1;
         boolean nowHealthy = count >= health.success() || Boolean.TRUE.equals(healthy);
         return nowHealthy
-                ? new HealthTracker(started, count, 0, true, null, "")
-                : new HealthTracker(started, count, 0, healthy, unhealthySince, detail);
+                ? new HealthTracker(started, count, 0, true, null)
+                : new HealthTracker(started, count, 0, healthy, unhealthySince);
     }
 
-    HealthTracker miss(Health health, String why, Instant now) {
+    HealthTracker miss(Health health, Instant now) {
         if (healthy == null && now.isBefore(started.plusSeconds(health.graceS()))) {
-            return new HealthTracker(started, 0, 0, null, null, why);
+            return new HealthTracker(started, 0, 0, null, null);
         }
         int count = misses + 1;
         if (count < health.failure() || Boolean.FALSE.equals(healthy)) {
-            return new HealthTracker(started, 0, count, healthy, unhealthySince, why);
+            return new HealthTracker(started, 0, count, healthy, unhealthySince);
         }
-        return new HealthTracker(started, 0, count, false, now, why);
+        return new HealthTracker(started, 0, count, false, now);
     }
 
     /** Unhealthy for 3 × failure × interval: the node restarts the instance. */

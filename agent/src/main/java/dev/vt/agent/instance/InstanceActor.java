@@ -267,12 +267,13 @@ final class InstanceActor {
         }
         link.reopenIfDue(now);
         if (!now.isBefore(HealthChecks.readyUnchecked(known))) {
-            becomeReady(known, now);
+            becomeReady(known.ready(now.toEpochMilli()));
             return true;
         }
         if (health.isHopeless(known, now)) {
             log.warn("instance stays unhealthy, restarting it instance={} boot={}", id, boot.bootId());
-            PlatformFailure failure = new PlatformFailure("healthcheck_failed", health.detail());
+            PlatformFailure failure = new PlatformFailure(
+                    health.failure().reason(), health.failure().detail());
             state.save(known.withBoot(boot.withOutcome(failure).stopping(now.toEpochMilli(), true))
                     .withHistory(known.history().withReason(failure.reason(), failure.detail()))
                     .withPhase(Phase.STOPPING));
@@ -383,22 +384,22 @@ final class InstanceActor {
 
     private void onProbed(Message.Probed probed) {
         InstanceRecord known = record();
-        Instant now = now();
-        Phase judged = health.judge(probed, known, now);
-        if (judged == known.phase()) {
+        InstanceRecord judged = health.judge(probed, known, now());
+        if (judged.equals(known)) {
             return;
         }
-        if (judged == Phase.READY) {
-            becomeReady(known, now);
+        if (judged.phase() == Phase.READY) {
+            becomeReady(judged);
             return;
         }
-        log.warn("instance is unhealthy instance={} detail={}", id, health.detail());
-        state.save(known.unready(health.detail()));
+        History why = judged.history();
+        log.warn("instance is not ready instance={} reason={} detail={}", id, why.reason(), why.detail());
+        state.save(judged);
     }
 
-    private void becomeReady(InstanceRecord known, Instant now) {
-        state.save(known.ready(now.toEpochMilli()));
-        log.info("instance ready instance={} boot={}", id, known.requireBoot().bootId());
+    private void becomeReady(InstanceRecord ready) {
+        state.save(ready);
+        log.info("instance ready instance={} boot={}", id, ready.requireBoot().bootId());
     }
 
     private Optional<Standstill.Hold> holdStill(Instant until) {

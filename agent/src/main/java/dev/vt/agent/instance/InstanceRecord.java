@@ -84,9 +84,9 @@ record InstanceRecord(
                 .withPhase(Phase.READY);
     }
 
-    InstanceRecord unready(String detail) {
+    InstanceRecord unready(NotReady why) {
         return withBoot(requireBoot().ready(null))
-                .withHistory(history.withReason("healthcheck_failed", detail))
+                .withHistory(history.withReason(why.reason(), why.detail()))
                 .withPhase(Phase.UNREADY);
     }
 

@@ -29,7 +29,7 @@ sealed interface Message {
     record VmExited(String bootId) implements Message {}
 
     /** @param failure why it is not healthy; empty if it is */
-    record Probed(String bootId, Optional<String> failure) implements Message {}
+    record Probed(String bootId, Optional<NotReady> failure) implements Message {}
 
     record Acknowledged(ReportedStatus status) implements Message {}
 

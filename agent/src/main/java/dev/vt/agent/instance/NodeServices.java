@@ -209,6 +209,11 @@ public record NodeServices(
 
     /** One health probe; blocks for at most the check's timeout. */
     public interface Probe {
+        /** Results for a port that the workload has bound to loopback only. */
+        String IPV4_LOOPBACK = "ipv4_loopback";
+
+        String IPV6_LOOPBACK = "ipv6_loopback";
+
         /** @return why not healthy, a detail of runtime.md §4; empty if healthy */
         Optional<String> check(WorkloadSpec spec, WorkloadSpec.Health health, Optional<GuestChannel> channel)
                 throws InterruptedException;

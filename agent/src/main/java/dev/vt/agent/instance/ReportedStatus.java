@@ -32,7 +32,7 @@ public record ReportedStatus(
             case READY -> new ReportedStatus("ready", "", "", bootId, history.restarts(), null);
             case PAUSED, MOVING -> new ReportedStatus("paused", "", "", bootId, history.restarts(), null);
             case UNREADY ->
-                new ReportedStatus("booting", "healthcheck_failed", history.detail(), bootId, history.restarts(), null);
+                new ReportedStatus("booting", history.reason(), history.detail(), bootId, history.restarts(), null);
             case DRAINING, STOPPING ->
                 boot != null && boot.restart()
                         ? new ReportedStatus(

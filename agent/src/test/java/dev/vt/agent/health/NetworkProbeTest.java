@@ -10,6 +10,7 @@ import dev.vt.api.node.WorkloadSpec.Health;
 import dev.vt.runtime.ByteChannelPair;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
+import dev.vt.runtime.channel.ListenerScope;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -64,14 +65,22 @@ class NetworkProbeTest {
     }
 
     @Test
-    void aServiceOnIpv4OnlyIsNotReadyAndToldWhy_G5() throws Exception {
+    void aRefusedConnectionIsExplainedByTheGuest() throws Exception {
         Health health;
         try (ServerSocket ipv4 = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             health = health("tcp", ipv4.getLocalPort());
-            assertThat(probe.check(spec(), health, Optional.of(guest()))).contains("listens_ipv4_only");
+            assertThat(probe.check(spec(), health, guest(ListenerScope.IPV4_LOOPBACK)))
+                    .contains("ipv4_loopback");
+            assertThat(probe.check(spec(), health, guest(ListenerScope.IPV6_LOOPBACK)))
+                    .contains("ipv6_loopback");
+            assertThat(probe.check(spec(), health, guest(ListenerScope.REACHABLE)))
+                    .as("it has just begun to listen")
+                    .contains("refused");
+            assertThat(probe.check(spec(), health, guest(ListenerScope.UNKNOWN)))
+                    .contains("listens_ipv4_only");
             assertThat(probe.check(spec(), health, Optional.empty())).contains("refused");
         }
-        assertThat(probe.check(spec(), health, Optional.of(guest()))).contains("refused");
+        assertThat(probe.check(spec(), health, guest(ListenerScope.UNKNOWN))).contains("refused");
     }
 
     private Optional<String> answered(String answer) throws Exception {
@@ -113,10 +122,13 @@ class NetworkProbeTest {
         return new Health(type, port, "/healthz", 1, 1, 1, 1, 3);
     }
 
-    /** A guest whose init connects to its own loopback, as {@code openForward} does; nothing else of it is asked. */
-    private static GuestChannel guest() {
-        return (GuestChannel) Proxy.newProxyInstance(
+    /** A guest whose init connects to its own loopback, as {@code openForward} does, and reports this scope for every port. */
+    private static Optional<GuestChannel> guest(ListenerScope scope) {
+        return Optional.of((GuestChannel) Proxy.newProxyInstance(
                 GuestChannel.class.getClassLoader(), new Class<?>[] {GuestChannel.class}, (self, method, arguments) -> {
+                    if (method.getName().equals("listener")) {
+                        return scope;
+                    }
                     if (!method.getName().equals("openForward")) {
                         throw new UnsupportedOperationException(method.getName());
                     }
@@ -125,7 +137,7 @@ class NetworkProbeTest {
                     } catch (IOException e) {
                         throw new ChannelException(ChannelException.Kind.STREAM_RESET, "refused", "refused", e);
                     }
-                });
+                }));
     }
 
     private record Forward(Socket socket) implements ByteChannelPair {

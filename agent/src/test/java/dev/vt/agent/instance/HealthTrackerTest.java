@@ -16,14 +16,14 @@ class HealthTrackerTest {
         HealthTracker tracker = HealthTracker.from(START).hit(CHECK);
         assertThat(tracker.healthy()).isNull();
         assertThat(tracker.hit(CHECK).healthy()).isTrue();
-        assertThat(tracker.miss(CHECK, "refused", at(20)).hit(CHECK).healthy()).isNull();
+        assertThat(tracker.miss(CHECK, at(20)).hit(CHECK).healthy()).isNull();
     }
 
     @Test
     void missesWithinTheGraceDoNotCount() {
         HealthTracker tracker = HealthTracker.from(START);
         for (int second = 0; second < 10; second++) {
-            tracker = tracker.miss(CHECK, "refused", at(second));
+            tracker = tracker.miss(CHECK, at(second));
         }
         assertThat(tracker.misses()).isZero();
         assertThat(tracker.healthy()).isNull();
@@ -32,11 +32,10 @@ class HealthTrackerTest {
     @Test
     void becomesUnhealthyAfterEnoughMissesInARowAndHopelessMuchLater() {
         HealthTracker tracker = HealthTracker.from(START).hit(CHECK).hit(CHECK);
-        tracker = tracker.miss(CHECK, "timeout", at(100)).miss(CHECK, "timeout", at(110));
+        tracker = tracker.miss(CHECK, at(100)).miss(CHECK, at(110));
         assertThat(tracker.healthy()).isTrue();
-        tracker = tracker.miss(CHECK, "refused", at(120));
+        tracker = tracker.miss(CHECK, at(120));
         assertThat(tracker.healthy()).isFalse();
-        assertThat(tracker.detail()).isEqualTo("refused");
         assertThat(tracker.isHopeless(CHECK, at(209))).isFalse();
         assertThat(tracker.isHopeless(CHECK, at(210))).isTrue();
         assertThat(tracker.hit(CHECK).hit(CHECK).isHopeless(CHECK, at(300))).isFalse();

@@ -53,7 +53,7 @@ abstract class SimulatedInstances {
     private final List<InstanceReport> reports = new CopyOnWriteArrayList<>();
     final Map<String, Optional<String>> probeAnswers = new ConcurrentHashMap<>();
     private final AtomicInteger bootIds = new AtomicInteger();
-    private final AtomicInteger probes = new AtomicInteger();
+    final AtomicInteger probes = new AtomicInteger();
     private final AtomicInteger secretTries = new AtomicInteger();
     volatile Optional<String> secretsProblem = Optional.empty();
     volatile String hostBoot = "host-boot-1";

@@ -72,13 +72,22 @@ public final class TestImages implements AutoCloseable {
                         "linux",
                         "amd64",
                         List.of("/bin/sh", "-c"),
-                        List.of("echo serving $GREETING; exec httpd -f -p [::]:8080 -h /www"),
+                        List.of("echo serving $GREETING; exec httpd -f -p 0.0.0.0:8080 -h /www"),
                         List.of("PATH=/bin"),
                         "/www",
                         "app",
                         null,
                         List.of("8080/tcp")));
         push(layout, "/acme/web:v1");
+    }
+
+    /** A workload that runs another image as its configuration says. */
+    public Workloads workload(String id, LayoutWriter content, ImageConfig config, Path directory)
+            throws IOException, InterruptedException {
+        Path layout = Files.createDirectories(directory.resolve("layout-" + id));
+        OciDigest pushed = content.write(layout, config);
+        push(layout, "/acme/other:v1");
+        return workload(id).image(host() + "/acme/other", pushed.toString());
     }
 
     private void push(Path layout, String name) throws InterruptedException {

@@ -13,6 +13,8 @@ import dev.vt.api.node.WorkloadSpec.Lifecycle;
 import dev.vt.api.node.WorkloadSpec.Secrets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Plans and workloads with the least a test has to say; immutable. */
 public record Workloads(
@@ -197,6 +199,46 @@ public record Workloads(
                 boot);
         return new PlannedVm(
                 id, runEpoch, runEpoch, PlannedVm.DesiredState.RUNNING, runEpoch > 1, 5, List.of(), null, unowned);
+    }
+
+    /** Wanted running, with the parts that a server derives from the manifest's ports, arguments and secrets. */
+    public Assignment running(
+            WorkloadSpec.Process process, @Nullable Secrets delivery, WorkloadSpec.Startup startup, int... ports) {
+        WorkloadSpec plain = spec();
+        List<WorkloadSpec.Port> declared = IntStream.of(ports)
+                .mapToObj(port -> new WorkloadSpec.Port("p" + port, port, "tcp"))
+                .toList();
+        return new Assignment(
+                id,
+                1,
+                DesiredState.RUNNING,
+                5,
+                new WorkloadSpec(
+                        WorkloadSpec.V2,
+                        plain.orgId(),
+                        plain.appId(),
+                        plain.envId(),
+                        plain.processType(),
+                        id,
+                        plain.releaseId(),
+                        null,
+                        plain.manifestHash(),
+                        plain.groupSpecHash(),
+                        plain.specHash(),
+                        plain.image(),
+                        process,
+                        plain.resources(),
+                        new WorkloadSpec.Network(address, "fe80::1", 1420, List.of(), List.of(), declared),
+                        health,
+                        delivery,
+                        mounts,
+                        lifecycle,
+                        boot,
+                        startup));
+    }
+
+    public Assignment running(WorkloadSpec.Startup startup, int... ports) {
+        return running(spec().process(), secrets, startup, ports);
     }
 
     public Assignment running(long generation) {

@@ -50,13 +50,17 @@ final class WorkloadSpecs {
         ObjectNode document = (ObjectNode) Json.toTree(unhashed);
         document.remove("deploy_id");
         document.remove("spec_hash");
+        document.remove("startup");
+        document.withObjectProperty("lifecycle").remove("stop_signal_explicit");
         return withHash(instance, found, Digests.ofJson(document));
     }
 
     private static WorkloadSpec withHash(Allocated instance, EffectiveProcess.Found found, String specHash) {
         ProcessSpec process = found.process();
         return new WorkloadSpec(
-                "v1",
+                process.args() != null || process.secretsEnv() || process.secretsFiles()
+                        ? WorkloadSpec.V2
+                        : WorkloadSpec.V1,
                 instance.orgId(),
                 instance.appId(),
                 instance.envId(),
@@ -75,7 +79,8 @@ final class WorkloadSpecs {
                         process.user(),
                         process.prestart().stream()
                                 .map(each -> new WorkloadSpec.Prestart(each.argv(), each.timeoutSeconds()))
-                                .toList()),
+                                .toList(),
+                        process.args()),
                 resources(process.resources()),
                 new WorkloadSpec.Network(
                         instance.overlayIpv6(),
@@ -89,7 +94,11 @@ final class WorkloadSpecs {
                 health(process.health()),
                 instance.secretsVersionId() == null && !process.secretsRequired()
                         ? null
-                        : new WorkloadSpec.Secrets(process.secretsRequired(), instance.secretsVersionId()),
+                        : new WorkloadSpec.Secrets(
+                                process.secretsRequired(),
+                                instance.secretsVersionId(),
+                                process.secretsEnv(),
+                                process.secretsFiles()),
                 instance.mounts(),
                 new WorkloadSpec.Lifecycle(
                         process.stop().signal(),
@@ -98,8 +107,22 @@ final class WorkloadSpecs {
                         process.restart().maxRetries() == null
                                 ? DEFAULT_MAX_RETRIES
                                 : process.restart().maxRetries(),
-                        process.restart().backoffSeconds()),
-                new WorkloadSpec.Boot(instance.driver(), null, "snapshot"));
+                        process.restart().backoffSeconds(),
+                        !process.stopSignalFromImage()
+                                && process.stop().signal().equals("TERM")),
+                new WorkloadSpec.Boot(instance.driver(), null, "snapshot"),
+                startup(found));
+    }
+
+    private static WorkloadSpec.@Nullable Startup startup(EffectiveProcess.Found found) {
+        ProcessSpec process = found.process();
+        if (process.ports().isEmpty() && process.health() == null) {
+            return null;
+        }
+        return new WorkloadSpec.Startup(
+                process.deploy().startupTimeoutSeconds(),
+                found.ports().main(),
+                found.ports().awaited());
     }
 
     private static WorkloadSpec.Image image(Allocated instance, EffectiveProcess.Found found) {
