@@ -6,6 +6,7 @@ import dev.vt.control.http.Dispatcher;
 import dev.vt.control.key.KeyWrapper;
 import dev.vt.control.metric.ServerMetrics;
 import dev.vt.control.registry.PullTokens;
+import dev.vt.control.registry.RegistrySettings;
 import dev.vt.control.service.ServiceFeature;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The views and events of this program: what it makes of a log, for whoever replays one without serving it.
@@ -58,14 +58,14 @@ public record Catalogue(ProjectionSet projections, EventSchemas schemas) {
                 nowhere,
                 true,
                 nowhere,
-                (org, image) -> {
+                (image, credentials, route) -> {
                     throw new IllegalStateException("nothing is resolved while a log is replayed");
                 },
                 name -> {
                     throw new IllegalStateException("nothing is looked up while a log is replayed");
                 },
                 new PullTokens(NO_KEYS, Clock.systemUTC()),
-                Set.of(),
+                RegistrySettings.NONE,
                 null,
                 Clock.systemUTC(),
                 null,

@@ -38,7 +38,8 @@ import dev.vt.control.metric.ServerMetrics;
 import dev.vt.control.plane.NodeLinks;
 import dev.vt.control.plane.PlaneServer;
 import dev.vt.control.registry.PullTokens;
-import dev.vt.control.release.ImageLookup;
+import dev.vt.control.registry.RegistrySettings;
+import dev.vt.control.release.ImageSource;
 import dev.vt.control.rpc.HealthReporter;
 import dev.vt.control.rpc.RpcApi;
 import dev.vt.control.secret.SecretDelivery;
@@ -67,9 +68,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +90,7 @@ public final class ControlPlane implements AutoCloseable {
      * @param images resolves image references of releases
      * @param dns where proofs of hostnames are looked for
      * @param pullTokens for the built-in registry
-     * @param registryHosts under which this server's registry is reached, {@code host:port}
+     * @param registries the names of this server, and the registry options of its command line
      * @param passwordCost of hashes made from now on
      * @param reconciles false: nothing happens but what is asked for; the views stay as the last command left them
      * @param raft null: direct mode
@@ -103,10 +104,10 @@ public final class ControlPlane implements AutoCloseable {
             InetSocketAddress listen,
             boolean plainHttp,
             InetSocketAddress grpcListen,
-            ImageLookup images,
+            ImageSource images,
             TxtRecords dns,
             PullTokens pullTokens,
-            Set<String> registryHosts,
+            RegistrySettings registries,
             @Nullable Raft raft,
             Clock clock,
             RateLimiter.@Nullable Limits limits,
@@ -198,9 +199,11 @@ public final class ControlPlane implements AutoCloseable {
         ServerTls tls = ServerTls.issue(
                 core.authorities.get().issuer(),
                 List.of(options.listen(), options.grpcListen()),
-                ServerAddresses.parse(options.self().addresses())
-                        .map(ServerAddresses::hosts)
-                        .orElse(List.of()));
+                Stream.concat(
+                                ServerAddresses.parse(options.self().addresses()).stream()
+                                        .flatMap(addresses -> addresses.hosts().stream()),
+                                options.registries().names().stream())
+                        .toList());
         core.serverNames.own(tls.certificate());
         HttpOptions http = httpOptions(tls);
         Dispatcher calls = serveHttp(http);

@@ -39,7 +39,8 @@ import dev.vt.control.placement.Instances;
 import dev.vt.control.placement.PlacementFeature;
 import dev.vt.control.placement.StatusReports;
 import dev.vt.control.plane.PlaneServer;
-import dev.vt.control.registry.RegistryHosts;
+import dev.vt.control.registry.NodePulls;
+import dev.vt.control.registry.Registries;
 import dev.vt.control.secret.SecretDelivery;
 import dev.vt.control.server.ControlStore;
 import dev.vt.control.vm.VmOperations;
@@ -79,9 +80,9 @@ final class Fleet {
 
     /**
      * @param secretDelivery what instances are given
-     * @param registryHosts from where nodes pull what was pushed here
+     * @param registries from where nodes pull what was pushed here
      */
-    Fleet(Core core, ServerGroup group, SecretDelivery secretDelivery, RegistryHosts registryHosts) {
+    Fleet(Core core, ServerGroup group, SecretDelivery secretDelivery, Registries registries) {
         this.core = core;
         this.group = group;
         ControlStore store = core.store;
@@ -132,7 +133,7 @@ final class Fleet {
                 new Ipv4Addresses(store),
                 () -> core.config.get().network(),
                 core.clock);
-        this.planes = new PlaneServer(sources(secretDelivery, registryHosts));
+        this.planes = new PlaneServer(sources(secretDelivery, registries));
         this.execs = new ExecRelays(planes);
         this.logs = new LogQueries(planes, core.ids);
         this.exec = new ExecFeature(
@@ -155,7 +156,7 @@ final class Fleet {
                 core.clock);
     }
 
-    private PlaneServer.Wiring sources(SecretDelivery secretDelivery, RegistryHosts registryHosts) {
+    private PlaneServer.Wiring sources(SecretDelivery secretDelivery, Registries registries) {
         ControlStore store = core.store;
         VmReports vmReports = new VmReports(vms, vmOperations, core.system, this::appends);
         Planes.Machines machines = new Planes.Machines(store);
@@ -181,12 +182,7 @@ final class Fleet {
                 new Planes.RouteTable(store),
                 new EdgeDelivery(store, core.system, core.options.keys()),
                 new Planes.SecretFiles(instances, secretDelivery, forwarding, core.system, core.metrics),
-                new Planes.Pulls(
-                        core.options.pullTokens(),
-                        placement.nodePlans(),
-                        machines,
-                        registryHosts,
-                        core.options.plainHttp()),
+                new NodePulls(registries, node -> Planes.workloads(placement.nodePlans(), machines, node))::answer,
                 new Planes.JobKeys(jobs, core.system),
                 vmOperations::isParty,
                 this::execs,

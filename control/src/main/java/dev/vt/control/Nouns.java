@@ -48,8 +48,8 @@ import dev.vt.control.principal.PrincipalFeature;
 import dev.vt.control.project.ProjectFeature;
 import dev.vt.control.project.Projects;
 import dev.vt.control.quota.QuotaFeature;
+import dev.vt.control.registry.Registries;
 import dev.vt.control.registry.RegistryFeature;
-import dev.vt.control.registry.RegistryHosts;
 import dev.vt.control.registry.TenantImages;
 import dev.vt.control.release.ReleaseFeature;
 import dev.vt.control.release.Releases;
@@ -136,12 +136,21 @@ final class Nouns {
         this.orgs = new Orgs(store, new Members(store));
         this.secrets = new Secrets(store);
         this.secretDelivery = new SecretDelivery(store, secrets, options.keys());
-        RegistryHosts registryHosts = new RegistryHosts(options.registryHosts(), core.servers, core.serverId);
+        Registries registries = new Registries(new Registries.Wiring(
+                store,
+                core.servers,
+                core.serverId,
+                options.listen(),
+                options.plainHttp(),
+                options.registries(),
+                options.pullTokens(),
+                () -> core.authorities.get().pem(),
+                () -> store.read(ConfigWatch::asOf).registry().privateHosts()));
         this.images = new TenantImages(
                 options.images(),
-                registryHosts,
+                registries,
                 id -> orgs.json(id).map(org -> org.path("name").asText()));
-        this.fleet = new Fleet(core, group, secretDelivery, registryHosts);
+        this.fleet = new Fleet(core, group, secretDelivery, registries);
         this.registry = new RegistryFeature(new RegistryFeature.Wiring(
                 options.dataDir().resolve("registry"),
                 store,

@@ -3,6 +3,7 @@ package dev.vt.control;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.api.node.NodePlan;
 import dev.vt.api.node.PlannedVm;
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.api.proto.VolumeStatus;
 import dev.vt.control.audit.Audit;
@@ -21,8 +22,6 @@ import dev.vt.control.placement.Backends;
 import dev.vt.control.placement.Instances;
 import dev.vt.control.placement.NodePlans;
 import dev.vt.control.plane.Sources;
-import dev.vt.control.registry.PullTokens;
-import dev.vt.control.registry.RegistryHosts;
 import dev.vt.control.route.Route;
 import dev.vt.control.secret.SecretDelivery;
 import dev.vt.control.vm.Vm;
@@ -296,28 +295,11 @@ final class Planes {
         }
     }
 
-    /** Pull tokens for the built-in registry, by the hosts that name it, for images of instances and VMs that the node has now. */
-    record Pulls(PullTokens tokens, NodePlans plans, Machines machines, RegistryHosts hosts, boolean plainHttp)
-            implements Sources.PullTokens {
-        @Override
-        public Optional<Sources.PullToken> issue(
-                String nodeId, String instanceId, String registryHost, String repository) {
-            if (!hosts.contains(registryHost)) {
-                return Optional.empty();
-            }
-            String wanted = registryHost + "/" + repository;
-            boolean assigned = Stream.concat(
-                            plans.of(nodeId).stream().map(NodePlan.Assignment::workload),
-                            machines.of(nodeId).stream().map(PlannedVm::spec))
-                    .anyMatch(workload -> workload != null
-                            && workload.instanceId().equals(instanceId)
-                            && workload.image().repository().equals(wanted));
-            if (!assigned) {
-                throw new ProblemException(
-                        Problem.of(ErrorCode.FORBIDDEN, "this node holds no instance of this image now"));
-            }
-            return Optional.of(new Sources.PullToken(tokens.issue(repository), plainHttp, hosts.everywhere()));
-        }
+    /** The instances and VMs that a node is assigned now. */
+    static Stream<WorkloadSpec> workloads(NodePlans plans, Machines machines, String nodeId) {
+        return Stream.concat(
+                plans.of(nodeId).stream().flatMap(assignment -> Stream.ofNullable(assignment.workload())),
+                machines.of(nodeId).stream().flatMap(vm -> Stream.ofNullable(vm.spec())));
     }
 
     /** Where a command can run in a VM that a person owns. */

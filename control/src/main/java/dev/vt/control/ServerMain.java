@@ -27,12 +27,10 @@ import dev.vt.control.service.ServiceFeature;
 import dev.vt.eventlog.postgres.EmbeddedPostgres;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.raft.RaftOptions;
-import dev.vt.images.ImageLimits;
 import dev.vt.images.Platform;
-import dev.vt.images.RegistryCredentials;
-import dev.vt.images.client.ImageResolver;
 import dev.vt.images.client.RegistryClient;
 import dev.vt.images.client.RegistryOptions;
+import dev.vt.images.client.Retries;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Ids;
 import java.net.InetSocketAddress;
@@ -179,7 +177,6 @@ public final class ServerMain {
                         + ", it must keep them; leave them out, or let it join again with an empty directory");
                 return INVALID_USAGE;
             }
-            Set<String> ownRegistry = config.ownRegistryHosts();
             if (dataDir.isInitialised() && !Files.exists(dataDir.masterKey())) {
                 // A new key would open nothing, and stand where the right one belongs.
                 throw new MasterKeyUnavailableException("there is no " + dataDir.masterKey()
@@ -189,9 +186,8 @@ public final class ServerMain {
             KeyWrapper keys = MasterKeyFile.createIfAbsent(dataDir.masterKey(), ids, random);
             PullTokens pullTokens = new PullTokens(keys, clock);
             try (Postgres postgres = Postgres.open(config.postgresUrl(), dataDir);
-                    RegistryClient registries =
-                            new RegistryClient(RegistryOptions.withPlainHttp(config.allPlainRegistries())
-                                    .with(config.registryGuard()));
+                    RegistryClient registries = new RegistryClient(
+                            RegistryOptions.forApiCalls(config.plainRegistries()), Retries.brief(Thread::sleep));
                     ControlPlane server = ControlPlane.start(new ControlPlane.Options(
                             dataDir.root(),
                             self(config, dataDir.serverId(ids), raft.isPresent()),
@@ -200,17 +196,10 @@ public final class ServerMain {
                             config.listen(),
                             config.dev(),
                             config.grpcListen(),
-                            new RegistryImageLookup(
-                                    new ImageResolver(registries, ImageLimits.DEFAULT),
-                                    List.of(Platform.LINUX_AMD64, Platform.LINUX_ARM64),
-                                    (org, image) -> ownRegistry.contains(image.host())
-                                            ? new RegistryCredentials.Bearer(pullTokens
-                                                    .issue(image.path())
-                                                    .getBytes(StandardCharsets.US_ASCII))
-                                            : RegistryCredentials.anonymous()),
+                            new RegistryImageLookup(registries, List.of(Platform.LINUX_AMD64, Platform.LINUX_ARM64)),
                             DnsTxtRecords.ofSystem(),
                             pullTokens,
-                            ownRegistry,
+                            config.registrySettings(),
                             raft.map(file -> raft(config, dataDir, dataDir.serverId(ids), file))
                                     .orElse(null),
                             clock,

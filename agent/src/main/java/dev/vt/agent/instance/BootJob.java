@@ -179,7 +179,7 @@ final class BootJob {
         if (secrets != null && secrets.required() && secrets.versionId() == null) {
             throw new BootException("secrets_missing", "no_version", null);
         }
-        RootFilesystem root = node.images().rootfs(id, spec.image());
+        RootFilesystem root = node.images().rootfs(id, spec.orgId(), spec.image());
         reached("image");
         if (machine.firmware().isPresent()) {
             VmSpec vm = machine.withFirmware(root);
@@ -364,7 +364,7 @@ final class BootJob {
             return channel;
         }
         try {
-            RootFilesystem root = node.images().rootfs(spec.instanceId(), spec.image());
+            RootFilesystem root = node.images().rootfs(spec.instanceId(), spec.orgId(), spec.image());
             WorkloadSpec.Secrets secrets = spec.secrets();
             if (secrets != null && secrets.versionId() != null) {
                 node.secrets().prepare(spec.instanceId(), secrets.versionId());

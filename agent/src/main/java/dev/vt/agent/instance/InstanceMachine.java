@@ -52,7 +52,7 @@ final class InstanceMachine {
     /** The machine that a VM has here which comes running from another node, with a disk of the same length and any content. */
     VmSpec toArrive() throws InterruptedException {
         String id = spec.instanceId();
-        RootFilesystem root = node.images().rootfs(id, spec.image());
+        RootFilesystem root = node.images().rootfs(id, spec.orgId(), spec.image());
         if (firmware().isPresent()) {
             return withFirmware(root);
         }

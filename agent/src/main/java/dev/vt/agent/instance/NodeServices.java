@@ -90,7 +90,7 @@ public record NodeServices(
          *
          * @throws BootException with the reason of runtime.md §4
          */
-        RootFilesystem rootfs(String instanceId, WorkloadSpec.Image image) throws InterruptedException;
+        RootFilesystem rootfs(String instanceId, String orgId, WorkloadSpec.Image image) throws InterruptedException;
 
         void unpin(String instanceId);
     }

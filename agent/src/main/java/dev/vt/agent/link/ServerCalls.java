@@ -2,6 +2,7 @@ package dev.vt.agent.link;
 
 import dev.vt.agent.backup.Repository;
 import dev.vt.agent.image.CachedImages;
+import dev.vt.agent.image.ImagePull;
 import dev.vt.agent.secret.SecretVersions;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.agent.volume.VolumeServices;
@@ -12,12 +13,10 @@ import dev.vt.api.proto.JobCredentialsResponse;
 import dev.vt.api.proto.NodePlaneGrpc.NodePlaneBlockingV2Stub;
 import dev.vt.api.proto.RegistryCredentialsRequest;
 import dev.vt.api.proto.RegistryCredentialsResponse;
-import dev.vt.images.RegistryCredentials;
 import dev.vt.runtime.channel.SecretsUnavailableException;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +68,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
     }
 
     @Override
-    public CachedImages.Pull forPull(String repository, String instanceId) {
+    public Optional<ImagePull> forPull(String repository, String instanceId) {
         int slash = repository.indexOf('/');
         RegistryCredentialsRequest request = RegistryCredentialsRequest.newBuilder()
                 .setRegistryHost(slash < 0 ? "" : repository.substring(0, slash))
@@ -80,13 +79,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
             try {
                 RegistryCredentialsResponse answer =
                         plane.withDeadlineAfter(TIMEOUT_S, TimeUnit.SECONDS).registryCredentials(request);
-                String token = answer.getBearerToken();
-                return new CachedImages.Pull(
-                        token.isEmpty()
-                                ? RegistryCredentials.anonymous()
-                                : new RegistryCredentials.Bearer(token.getBytes(StandardCharsets.US_ASCII)),
-                        answer.getPlainHttp(),
-                        answer.getHostsList());
+                return Optional.of(ImagePull.of(answer, plane.getChannel().authority()));
             } catch (StatusException e) {
                 log.warn(
                         "no registry credentials instance={} status={} detail={}",
@@ -95,7 +88,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
                         e.getStatus().getDescription());
             }
         }
-        return new CachedImages.Pull(RegistryCredentials.anonymous(), false, List.of());
+        return Optional.empty();
     }
 
     @Override

@@ -117,7 +117,7 @@ abstract class SimulatedInstances {
                     }
 
                     @Override
-                    public RootFilesystem rootfs(String instanceId, WorkloadSpec.Image image)
+                    public RootFilesystem rootfs(String instanceId, String orgId, WorkloadSpec.Image image)
                             throws InterruptedException {
                         try {
                             return images.rootfs(

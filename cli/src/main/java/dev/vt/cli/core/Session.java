@@ -171,10 +171,18 @@ public final class Session {
         return shell.terminals().out() ? shell.terminals().width() : 0;
     }
 
+    /** The PEM file with the CAs of the servers; empty if the system's CAs are used. */
+    public Optional<String> caFile() {
+        return firstSet(shell.env().get("VT_CA_FILE"), context().get("ca_file"));
+    }
+
+    /** The URLs of all servers of the context. */
+    public java.util.List<String> serverUrls() {
+        return servers().all();
+    }
+
     private @Nullable SSLContext trust() {
-        return firstSet(shell.env().get("VT_CA_FILE"), context().get("ca_file"))
-                .map(Trust::ofFile)
-                .orElse(null);
+        return caFile().map(Trust::ofFile).orElse(null);
     }
 
     public Target target() {

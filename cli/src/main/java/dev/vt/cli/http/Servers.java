@@ -34,6 +34,10 @@ public final class Servers {
         return addresses.get(current);
     }
 
+    public List<String> all() {
+        return addresses;
+    }
+
     public int size() {
         return addresses.size();
     }

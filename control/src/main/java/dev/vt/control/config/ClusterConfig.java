@@ -22,6 +22,7 @@ public record ClusterConfig(
         Retention retention,
         Logs logs,
         Kernel kernel,
+        Registry registry,
         Certificates certificates,
         Acme acme,
         Limits limits,
@@ -522,6 +523,19 @@ public record ClusterConfig(
         public static final String OWN = "own";
 
         static final String NAME = OWN + "|" + NodePlan.KERNEL_BUNDLE_NAME;
+    }
+
+    /**
+     * Image registries.
+     *
+     * @param privateHosts registries with private addresses that servers and nodes may pull from: {@code host}, {@code host:port} or a
+     *     CIDR range
+     */
+    public record Registry(
+            @Key(form = "[A-Za-z0-9.:/\\[\\]-]{1,255}") List<String> privateHosts) {
+        public Registry {
+            privateHosts = List.copyOf(privateHosts);
+        }
     }
 
     /**

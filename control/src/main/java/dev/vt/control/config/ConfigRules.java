@@ -2,6 +2,7 @@ package dev.vt.control.config;
 
 import dev.vt.api.node.LogDestination;
 import dev.vt.control.config.ConfigSchema.Violation;
+import dev.vt.images.client.PrivateHosts;
 import dev.vt.overlay.address.Ipv6Prefix;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,10 @@ final class ConfigRules {
                         out.add(new Violation("invalid", "network.egress_list", each + " is no [prefix]:port", null)));
         addresses(out, network.ipv4Pool(), "network.ipv4_pool");
         addresses(out, network.ipv4Excluded(), "network.ipv4_excluded");
+        config.registry().privateHosts().stream()
+                .filter(each -> !PrivateHosts.isValid(each))
+                .forEach(each -> out.add(new Violation(
+                        "invalid", "registry.private_hosts", each + " is not a host, host:port or CIDR range", null)));
         ClusterConfig.Edge edge = config.edge();
         notAfter(out, edge.connectTimeout(), edge.connectWithin(), "edge.connect_timeout_ms", "edge.connect_within_ms");
         notAfter(out, edge.ejectFor(), edge.ejectMax(), "edge.eject_for_seconds", "edge.eject_max_seconds");

@@ -93,15 +93,7 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
     public void registryCredentials(
             RegistryCredentialsRequest request, StreamObserver<RegistryCredentialsResponse> out) {
         String nodeId = Peers.currentId();
-        answer(out, () -> {
-            RegistryCredentialsResponse.Builder answer = RegistryCredentialsResponse.newBuilder();
-            pullTokens
-                    .issue(nodeId, request.getInstanceId(), request.getRegistryHost(), request.getRepository())
-                    .ifPresent(token -> answer.setBearerToken(token.bearer())
-                            .setPlainHttp(token.plainHttp())
-                            .addAllHosts(token.hosts()));
-            return answer.build();
-        });
+        answer(out, () -> pullTokens.issue(nodeId, request));
     }
 
     @Override

@@ -9,6 +9,8 @@ import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.VolumeJob;
 import dev.vt.api.proto.InstanceStatus;
 import dev.vt.api.proto.JobStatus;
+import dev.vt.api.proto.RegistryCredentialsRequest;
+import dev.vt.api.proto.RegistryCredentialsResponse;
 import dev.vt.api.proto.VmStatus;
 import dev.vt.api.proto.VolumeStatus;
 import dev.vt.eventlog.StoredEvent;
@@ -165,29 +167,10 @@ public final class Sources {
         Optional<byte[]> open(String nodeId, String instanceId, String versionId);
     }
 
-    /** Pull tokens for the built-in registry. */
+    /** What nodes need to pull images. */
     @FunctionalInterface
     public interface PullTokens {
-        /**
-         * Short-lived, for this repository only; empty for a registry that is not ours.
-         *
-         * @throws ProblemException {@code forbidden} unless this node has this instance, of this image, now (SC-10)
-         */
-        Optional<PullToken> issue(String nodeId, String instanceId, String registryHost, String repository);
-    }
-
-    /**
-     * @param plainHttp the registry speaks HTTP without TLS ({@code vt dev})
-     * @param hosts that have the same images, in the order in which to ask; empty: only the one that was named
-     */
-    public record PullToken(String bearer, boolean plainHttp, List<String> hosts) {
-        public PullToken {
-            hosts = List.copyOf(hosts);
-        }
-
-        @Override
-        public String toString() {
-            return "PullToken[redacted]";
-        }
+        /** @throws ProblemException {@code forbidden} for a built-in image that this node is not assigned now (SC-10) */
+        RegistryCredentialsResponse issue(String nodeId, RegistryCredentialsRequest request);
     }
 }

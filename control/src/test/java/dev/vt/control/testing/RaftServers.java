@@ -15,6 +15,7 @@ import dev.vt.control.cluster.LeaderTerm;
 import dev.vt.control.cluster.ServerAddresses;
 import dev.vt.control.key.MasterKeyFile;
 import dev.vt.control.registry.PullTokens;
+import dev.vt.control.registry.RegistrySettings;
 import dev.vt.control.server.DataDir;
 import dev.vt.control.server.RaftFile;
 import dev.vt.control.server.ServerConfig;
@@ -121,7 +122,7 @@ public abstract class RaftServers {
                         new TestImages(),
                         name -> List.of(),
                         new PullTokens(masterKey, Clock.systemUTC()),
-                        Set.of(),
+                        RegistrySettings.NONE,
                         new ControlPlane.Raft(
                                 new RaftOptions(
                                         GROUP,

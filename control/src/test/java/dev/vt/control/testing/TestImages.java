@@ -1,9 +1,10 @@
 package dev.vt.control.testing;
 
-import dev.vt.control.http.OrgScope;
-import dev.vt.control.release.ImageLookup;
+import dev.vt.control.release.ImageSource;
 import dev.vt.control.release.ReleaseImage;
 import dev.vt.images.ImageConfig;
+import dev.vt.images.RegistryCredentials;
+import dev.vt.images.client.RegistryRoute;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A registry in memory: what was put under a tag is there, nothing else is. Thread-safe. */
-public final class TestImages implements ImageLookup {
+public final class TestImages implements ImageSource {
     private final Map<String, ReleaseImage> images = new ConcurrentHashMap<>();
 
     /** Puts some content under a reference; the same content has the same digest. */
@@ -41,7 +42,7 @@ public final class TestImages implements ImageLookup {
     }
 
     @Override
-    public ReleaseImage resolve(OrgScope org, String reference) {
+    public ReleaseImage resolve(String reference, RegistryCredentials credentials, RegistryRoute route) {
         ReleaseImage image = images.get(reference);
         if (image == null) {
             throw new ProblemException(Problem.of(ErrorCode.IMAGE_NOT_FOUND, "there is no image " + reference));

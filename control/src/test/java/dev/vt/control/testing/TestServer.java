@@ -14,6 +14,7 @@ import dev.vt.control.feature.SystemMutations;
 import dev.vt.control.http.OrgScope;
 import dev.vt.control.key.MasterKeyFile;
 import dev.vt.control.registry.PullTokens;
+import dev.vt.control.registry.RegistrySettings;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
@@ -37,7 +38,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -227,7 +227,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
                 images,
                 name -> dns.getOrDefault(name, List.of()),
                 new PullTokens(keys, clock),
-                Set.of(),
+                RegistrySettings.NONE,
                 null,
                 clock,
                 limits,

@@ -3,6 +3,8 @@ package dev.vt.images.rootfs;
 import dev.vt.images.ImageReference;
 import dev.vt.images.OciDigest;
 import dev.vt.images.Platform;
+import dev.vt.images.client.RegistryRoute;
+import dev.vt.images.client.RegistryTrust;
 
 /**
  * An image that a node needs.
@@ -11,9 +13,16 @@ import dev.vt.images.Platform;
  * @param digest {@code sha256:…} of the per-architecture manifest
  * @param os what the image must be built for
  * @param arch what the image must be built for
- * @param plainHttp whether the registry is one of those that the cluster allows without TLS
+ * @param route how to connect to the registry
+ * @param tenant the org that needs the image; empty for a standalone VM
  */
-public record ImageRequest(String repository, String digest, String os, String arch, boolean plainHttp) {
+public record ImageRequest(
+        String repository, String digest, String os, String arch, RegistryRoute route, String tenant) {
+    /** A request of no org, to any address, with the system's CAs. */
+    public ImageRequest(String repository, String digest, String os, String arch, boolean plainHttp) {
+        this(repository, digest, os, arch, RegistryRoute.unguarded(plainHttp, RegistryTrust.SYSTEM), "");
+    }
+
     public ImageReference reference() {
         return ImageReference.ofDigest(repository, OciDigest.parse(digest));
     }

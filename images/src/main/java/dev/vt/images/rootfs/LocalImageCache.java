@@ -185,8 +185,7 @@ public final class LocalImageCache implements ImageCache {
             throws IOException, InterruptedException {
         collect();
         long start = System.nanoTime();
-        RegistryClient.Repository repository =
-                registries.repository(request.reference(), credentials, request.plainHttp());
+        RegistryClient.Repository repository = registries.repository(request.reference(), credentials, request.route());
         ImageManifest manifest = blobs.manifest(repository, digest);
         inUse.put(key, parts(manifest));
         JsonNode configDocument = config(repository, manifest);
