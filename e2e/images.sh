@@ -28,8 +28,7 @@ all_steps() { printf '%s\n' up push serve database agent_killed backup restore m
 step_up() {
   cluster_up
   mkdir "$home/backups"
-  jq -n --arg store "main=dir:$home/backups" '{backup: {stores: [$store]}}' >"$home/config.json"
-  operator config set --file "$home/config.json" --if-revision 0 >/dev/null
+  operator config set "backup.stores=[\"main=dir:$home/backups\"]" >/dev/null
   operator projects create images --org dev >/dev/null
 }
 
@@ -38,12 +37,12 @@ step_push() {
   local name token
   token=$(operator auth tokens create skopeo --format ids)
   for name in nginx redis java postgres; do
-    on 1 skopeo copy --quiet --dest-tls-verify=false --dest-creds "owner:$token" "oci:guest/build/samples/images:$name" "docker://127.0.0.1:8440/dev/$name:1"
+    skopeo_push "$token" "oci:guest/build/samples/images:$name" "dev/$name:1"
   done
 }
 
 deploy() { # NAME
-  operator deploy "${project[@]}" --app "$1" --env prod --manifest "samples/images/$1.toml" --image "127.0.0.1:8440/dev/$1:1" --yes \
+  operator deploy "${project[@]}" --app "$1" --env prod --manifest "samples/images/$1.toml" --image "$registry/dev/$1:1" --yes \
     --wait --wait-timeout 10m >"$home/deploy-$1.out" 2>&1 || { cat "$home/deploy-$1.out" >&2; fail "the deploy of $1 failed"; }
 }
 app() { # NAME
@@ -221,9 +220,9 @@ step_disk() {
   samples/disk/build.sh >&2
   local token
   token=$(operator auth tokens create skopeo --format ids)
-  on 1 skopeo copy --quiet --dest-tls-verify=false --dest-creds "owner:$token" oci:guest/build/samples/disk:debian docker://127.0.0.1:8440/dev/debian:12
+  skopeo_push "$token" oci:guest/build/samples/disk:debian "dev/debian:12"
   ssh-keygen -q -t ed25519 -N '' -f "$home/key"
-  expect_exit 0 operator vms create own --image 127.0.0.1:8440/dev/debian:12 --firmware uefi --ssh-key "$home/key.pub" --memory 1Gi --disk 4Gi --start
+  expect_exit 0 operator vms create own --image "$registry/dev/debian:12" --firmware uefi --ssh-key "$home/key.pub" --memory 1Gi --disk 4Gi --start
   expect_exit 0 operator wait vm own --wait-timeout 5m
   address=$(operator vms describe own --json | jq -er .item.overlay_ipv6)
   at=$(operator nodes list --json | jq -er --arg id "$(operator vms describe own --json | jq -er .item.node_id)" '.items[] | select(.id == $id) | .name[5:]')

@@ -48,7 +48,7 @@ step_deploy() {
     operator envs create "$env" --org dev --project net --app shop >/dev/null
     operator secrets confirm --none --org dev --project net --app shop --env "$env" >/dev/null
   done
-  operator image push guest/build/samples/hello-1 127.0.0.1:8440/dev/hello:1 >/dev/null
+  operator image push guest/build/samples/hello-1 "$registry/dev/hello:1" >/dev/null
   sed '/^\[\[routes\]\]/,$d' e2e/network/vt.toml >"$home/vt.toml"
   deploy prod e2e/network/vt.toml
   operator scale web=2 --org dev --project net --app shop --env prod --yes >/dev/null
@@ -60,7 +60,7 @@ step_deploy() {
   instances other >&2
 }
 deploy() { # ENV MANIFEST
-  operator deploy --org dev --project net --app shop --env "$1" --manifest "$2" --image 127.0.0.1:8440/dev/hello:1 --yes \
+  operator deploy --org dev --project net --app shop --env "$1" --manifest "$2" --image "$registry/dev/hello:1" --yes \
     --wait --wait-timeout 5m >"$home/deploy-$1.out" 2>&1 || { cat "$home/deploy-$1.out" >&2; fail "the deploy to $1 failed"; }
 }
 
@@ -92,7 +92,7 @@ step_isolation() {
   fetch other "$other" web.prod.shop.dev.vt.internal && fail "another environment's name resolves"
   fetch other "$other" "[$target]" && fail "another environment's instance answers"
   # P5: no instance reaches a host or the server.
-  run_in prod "$(first)" busybox timeout 3 wget -q -O - 'http://[fd99::1]:8440/healthz' && fail "an instance reaches the server"
+  run_in prod "$(first)" busybox timeout 3 busybox nc fd99::1 8440 -e /bin/true && fail "an instance reaches the server"
   # And none of this because nothing works there.
   expect_within 10 fetch other "$other" "$(dns_name "$other")"
 }
@@ -244,8 +244,7 @@ step_ipv4() {
   local n address target=(--org dev --project net --app shop --env prod)
   for n in "${edges[@]}"; do on "$n" ip route replace local 192.0.2.0/28 dev lo; done
   expect_exit 5 operator ipv4 enable "${target[@]}"
-  echo '{"network":{"ipv4_pool":["192.0.2.0/28"]}}' >"$home/config.json"
-  operator config set --file "$home/config.json" --if-revision 0 >/dev/null
+  operator config set 'network.ipv4_pool=["192.0.2.0/28"]' >/dev/null
   operator ipv4 enable "${target[@]}" >/dev/null
   address=$(operator ipv4 status "${target[@]}")
   operator routes create --kind tcp_raw --port 8081 --process web --target-port http --ipv4 required "${target[@]}" >/dev/null
@@ -263,7 +262,7 @@ step_networks() {
   local vm network
   for network in red blue; do operator networks create $network --cidr6 fd55::/64 --cidr4 10.9.0.0/24 >/dev/null; done
   for vm in red-1 red-2 blue-3; do
-    operator vms create $vm --image 127.0.0.1:8440/dev/hello:1 --memory 128Mi --disk 512Mi >/dev/null
+    operator vms create $vm --image "$registry/dev/hello:1" --memory 128Mi --disk 512Mi >/dev/null
     operator networks join ${vm%-*} $vm --ipv6 fd55::${vm#*-} --ipv4 10.9.0.${vm#*-} >/dev/null
     operator vms start $vm >/dev/null
   done
@@ -294,8 +293,7 @@ step_reasons() {
   for n in "${edges[@]}"; do operator edges drain "edge-$n" >/dev/null; done
   expect_within 30 has_reason :8090 edge_not_applied
   for n in "${edges[@]}"; do operator edges activate "edge-$n" >/dev/null; done
-  echo '{"edge":{"hostname_proof":"txt"}}' >"$home/config.json"
-  operator config set --file "$home/config.json" --if-revision "$(operator config get --json | jq -r '.item.resource_version // 0')" >/dev/null
+  operator config set edge.hostname_proof=txt 'network.ipv4_pool=[]' >/dev/null
   operator routes create --hostname shop.example.com --process web --target-port http "${target[@]}" >/dev/null
   expect_within 30 has_reason shop.example.com pending_verification
 }

@@ -39,8 +39,8 @@ step_up() {
 
 step_create() {
   samples/hello/build.sh 1 >&2
-  operator image push guest/build/samples/hello-1 127.0.0.1:8440/dev/hello:1 >/dev/null
-  expect_exit 0 operator vms create machine --image 127.0.0.1:8440/dev/hello:1 --memory 128Mi --disk 512Mi --start
+  operator image push guest/build/samples/hello-1 "$registry/dev/hello:1" >/dev/null
+  expect_exit 0 operator vms create machine --image "$registry/dev/hello:1" --memory 128Mi --disk 512Mi --start
   expect_exit 0 operator wait vm machine --wait-timeout 5m
   expect_exit 0 operator vms console machine --no-tty -- sh -c 'echo kept > /srv/mine'
 }

@@ -34,7 +34,7 @@ step_up() {
   cluster_up
   operator projects create bench --org dev >/dev/null
   samples/hello/build.sh 1 >&2
-  operator image push guest/build/samples/hello-1 127.0.0.1:8440/dev/hello:1 >/dev/null
+  operator image push guest/build/samples/hello-1 "$registry/dev/hello:1" >/dev/null
   local app
   for app in quiet noisy hungry; do
     operator apps create $app --org dev --project bench >/dev/null
@@ -57,7 +57,7 @@ command = $2
 memory = "128Mi"
 cpu = 0.5
 TOML
-  operator deploy --org dev --project bench --app "$1" --env prod --manifest "$home/$1.toml" --image 127.0.0.1:8440/dev/hello:1 --yes \
+  operator deploy --org dev --project bench --app "$1" --env prod --manifest "$home/$1.toml" --image "$registry/dev/hello:1" --yes \
     "${@:3}" >"$home/deploy-$1.out" 2>&1 || { cat "$home/deploy-$1.out" >&2; fail "the deploy of $1 failed"; }
 }
 of() { operator instances list --org dev --project bench --app "$1" --env prod --json | jq -er "[.items[] | select(.status == \"ready\") | .$2][0]"; }

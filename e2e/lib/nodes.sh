@@ -1,6 +1,11 @@
 # A server, nodes and edges of vt in the hosts of hosts.sh: the server on host 1, each node and edge on the host of its number.
 # Sourced after common.sh, assert.sh and hosts.sh; needs root. Wants $nodes and $edges, and then nodes_begin NAME.
+# The server runs in production mode, with TLS from the cluster's CA. Set $client_host to run the client on another host.
 
+vt_program=$PWD/vt
+client_host=1
+registry='[fd99::1]:8440' # the API, and the built-in registry
+server_flags=()
 agent_flags=()
 edge_flags=(--drain-seconds 1 --unready-seconds 1)
 
@@ -79,9 +84,12 @@ stop_role() {
   fail "$2 did not end"
 }
 operator() {
-  on 1 env VT_SERVER=http://127.0.0.1:8440 XDG_CONFIG_HOME="$home/client" XDG_DATA_HOME="$home/client" XDG_STATE_HOME="$home/client" ./vt "$@"
+  on "$client_host" env VT_SERVER="https://$registry" VT_CA_FILE="$home/server/ca.pem" \
+    XDG_CONFIG_HOME="$home/client" XDG_DATA_HOME="$home/client" XDG_STATE_HOME="$home/client" "$vt_program" "$@"
 }
-start_server() { role server 1 server run --data-dir "$home/server" --dev --listen 127.0.0.1:8440 --grpc-listen '[fd99::1]:8441'; }
+start_server() {
+  role server 1 server run --data-dir "$home/server" --listen '[::]:8440' --grpc-listen '[fd99::1]:8441' "${server_flags[@]}"
+}
 start_agent() {
   role "agent-$1" "$1" agent run --data-dir "$home/agent-$1" --run-dir "$run/$1" --kernel-bundle "$(readlink -f $bundle_link)" \
     --server '[fd99::1]:8441' --allow-emulation --overlay-device "vtw$tag$1" "${agent_flags[@]}"
@@ -91,28 +99,27 @@ start_edge() {
     "${edge_flags[@]}"
 }
 
-# The API speaks plain HTTP on loopback only, so that loopback is one place on all hosts: images are pulled from there.
-share_loopback() {
-  local n
-  on 1 socat TCP6-LISTEN:8440,bind=[fd99::1],fork,reuseaddr TCP4:127.0.0.1:8440 2>>"$home/socat.log" &
-  for n in "${nodes[@]}"; do
-    on "$n" socat TCP4-LISTEN:8440,bind=127.0.0.1,fork,reuseaddr 'TCP6:[fd99::1]:8440' 2>>"$home/socat.log" &
-  done
+# skopeo_push TOKEN SOURCE REPOSITORY:TAG: skopeo takes no IPv6 address in a reference, so it runs on the server's host.
+skopeo_push() {
+  mkdir -p "$home/skopeo-certs"
+  cp "$home/server/ca.pem" "$home/skopeo-certs/ca.crt"
+  on 1 skopeo copy --quiet --dest-cert-dir "$home/skopeo-certs" --dest-creds "owner:$1" "$2" "docker://localhost:8440/$3"
 }
 
-serves() { on 1 curl -sf --max-time 2 http://127.0.0.1:8440/healthz -o /dev/null; }
+serves() { on "$client_host" curl -sf -g --max-time 2 --cacert "$home/server/ca.pem" "https://$registry/healthz" -o /dev/null; }
 online() { [ "$(operator nodes list --json | jq '[.items[] | select(.health == "online")] | length')" = "$1" ]; }
 
 # The hosts, a server, its operator signed in, nodes and edges that joined.
 cluster_up() {
   hosts_up
-  share_loopback
   start_server
   expect_within 300 serves
   join_all
 }
 join_all() {
   operator auth login --bootstrap-code-file "$home/server/bootstrap-code" --email owner@example.com --org dev >/dev/null
+  # The scripts poll the API far more often than users do.
+  operator config set limits.reads_per_minute=60000 limits.writes_per_minute=6000 >/dev/null
   local n
   for n in "${nodes[@]}"; do
     operator tokens create --kind node --format ids >"$home/token"

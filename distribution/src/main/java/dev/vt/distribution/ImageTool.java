@@ -11,9 +11,12 @@ import dev.vt.images.RegistryCredentials;
 import dev.vt.images.client.ImagePusher;
 import dev.vt.images.client.RegistryClient;
 import dev.vt.images.client.RegistryOptions;
+import dev.vt.images.client.RegistryRoute;
+import dev.vt.images.client.RegistryTrust;
 import dev.vt.images.layout.LayoutWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,18 +78,21 @@ final class ImageTool {
         return 0;
     }
 
-    private static int push(Path layout, String to) throws InterruptedException {
+    private static int push(Path layout, String to) throws IOException, InterruptedException {
         ImageReference reference = ImageReference.parse(to);
-        try (RegistryClient client = new RegistryClient(
-                RegistryOptions.withPlainHttp(loopback(reference.host()) ? Set.of(reference.host()) : Set.of()))) {
-            OciDigest digest = new ImagePusher(client).push(layout, reference, credentials());
+        Session session = new Session(Main.shell(new Interrupts()), new Globals());
+        boolean plain = reference.registry().isLoopback() && session.server().startsWith("http://");
+        RegistryTrust trust = RegistryTrust.SYSTEM;
+        if (session.caFile().isPresent()) {
+            trust = RegistryTrust.systemAnd(
+                    Files.readString(Path.of(session.caFile().get())));
+        }
+        try (RegistryClient client = new RegistryClient(RegistryOptions.withPlainHttp(Set.of()))) {
+            OciDigest digest = new ImagePusher(client)
+                    .push(layout, reference, credentials(), RegistryRoute.unguarded(plain, trust));
             System.out.println(reference.repository() + "@" + digest);
             return 0;
         }
-    }
-
-    private static boolean loopback(String host) {
-        return host.startsWith("127.0.0.1:") || host.startsWith("[::1]:") || host.startsWith("localhost:");
     }
 
     /** The token of the server in force, as any registry client would give it. */

@@ -1,5 +1,6 @@
 package dev.vt.images;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,22 +11,37 @@ public final class ImageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ImageFailure failure;
+    private final String fix;
 
     public ImageException(ImageFailure failure, String message) {
         this(failure, message, null);
     }
 
     public ImageException(ImageFailure failure, String message, @Nullable Throwable cause) {
+        this(failure, message, "", cause);
+    }
+
+    private ImageException(ImageFailure failure, String message, String fix, @Nullable Throwable cause) {
         super(message, cause);
         this.failure = failure;
+        this.fix = fix;
     }
 
     public ImageFailure failure() {
         return failure;
     }
 
+    /** What the user can do about it, as a command where possible. */
+    public Optional<String> fix() {
+        return fix.isEmpty() ? Optional.empty() : Optional.of(fix);
+    }
+
+    public ImageException withFix(String other) {
+        return new ImageException(failure, String.valueOf(getMessage()), other, getCause());
+    }
+
     /** The same failure for another waiter, whose stack trace is its own. */
     public ImageException again() {
-        return new ImageException(failure, String.valueOf(getMessage()), this);
+        return new ImageException(failure, String.valueOf(getMessage()), fix, this);
     }
 }

@@ -4,6 +4,12 @@ package dev.vt.images;
 public enum ImageFailure {
     NETWORK("image_pull_failed", "network", true),
     TIMEOUT("image_pull_failed", "timeout", true),
+    UNKNOWN_HOST("image_pull_failed", "unknown_host", true),
+    CONNECTION_REFUSED("image_pull_failed", "connection_refused", true),
+    PRIVATE_ADDRESS("image_pull_failed", "private_address", true),
+    UNTRUSTED_CERTIFICATE("image_pull_failed", "untrusted_certificate", true),
+    TLS("image_pull_failed", "tls", true),
+    RATE_LIMITED("image_pull_failed", "rate_limited", true),
     AUTH("image_pull_failed", "auth", true),
     NOT_FOUND("image_pull_failed", "not_found", true),
     DIGEST_MISMATCH("image_pull_failed", "digest_mismatch", false),

@@ -83,6 +83,16 @@ public record ImageReference(String host, String path, Optional<String> tag, Opt
         return TAG.matcher(text).matches();
     }
 
+    /** The host in normal form, for comparisons. */
+    public RegistryHost registry() {
+        return RegistryHost.parse(host);
+    }
+
+    /** The same image at another host. */
+    public ImageReference at(RegistryHost other) {
+        return new ImageReference(other.toString(), path, tag, digest);
+    }
+
     /** {@code host[:port]/path}, as workload specifications carry it. */
     public String repository() {
         return host + "/" + path;

@@ -6,12 +6,11 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageFailure;
 import dev.vt.images.OciDigest;
-import dev.vt.images.RegistryCredentials;
 import dev.vt.images.rootfs.ImageCache;
 import dev.vt.images.rootfs.ImageRequest;
 import dev.vt.images.rootfs.RootFilesystem;
 import java.util.EnumSet;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,34 +18,27 @@ import java.util.Set;
  * all that wait, and an interrupted waiter leaves the others alone.
  */
 public final class CachedImages implements NodeServices.Images {
-    /** What another host may do better: this one is down, or has not heard of the image yet. */
-    private static final Set<ImageFailure> ELSEWHERE =
-            EnumSet.of(ImageFailure.NETWORK, ImageFailure.TIMEOUT, ImageFailure.NOT_FOUND);
+    /** Failures of one host, after which the next one is tried. */
+    private static final Set<ImageFailure> ELSEWHERE = EnumSet.of(
+            ImageFailure.NETWORK,
+            ImageFailure.TIMEOUT,
+            ImageFailure.NOT_FOUND,
+            ImageFailure.UNKNOWN_HOST,
+            ImageFailure.CONNECTION_REFUSED,
+            ImageFailure.UNTRUSTED_CERTIFICATE,
+            ImageFailure.TLS);
+
+    /** Failures that the answer of a server may have prevented. */
+    private static final Set<ImageFailure> NEEDS_SERVER =
+            EnumSet.of(ImageFailure.AUTH, ImageFailure.PRIVATE_ADDRESS, ImageFailure.UNTRUSTED_CERTIFICATE);
 
     private final ImageCache cache;
     private final Credentials credentials;
 
-    /** Short-lived rights to pull, from a server. */
+    /** Asks the servers how to pull an image. */
     public interface Credentials {
-        /** Anonymous and TLS if no server answers: the image may be in the cache, or public. */
-        Pull forPull(String repository, String instanceId) throws InterruptedException;
-    }
-
-    /**
-     * @param plainHttp whether the cluster allows this registry without TLS
-     * @param hosts that have the same images, in the order in which to ask; empty: only the one in the image's name
-     */
-    public record Pull(RegistryCredentials credentials, boolean plainHttp, List<String> hosts) {
-        public Pull {
-            hosts = List.copyOf(hosts);
-        }
-
-        private List<String> repositories(String named) {
-            String path = named.substring(named.indexOf('/'));
-            return hosts.isEmpty()
-                    ? List.of(named)
-                    : hosts.stream().map(host -> host + path).toList();
-        }
+        /** Empty if no server answers. */
+        Optional<ImagePull> forPull(String repository, String instanceId) throws InterruptedException;
     }
 
     public CachedImages(ImageCache cache, Credentials credentials) {
@@ -55,24 +47,41 @@ public final class CachedImages implements NodeServices.Images {
     }
 
     @Override
-    public RootFilesystem rootfs(String instanceId, WorkloadSpec.Image image) throws InterruptedException {
+    public RootFilesystem rootfs(String instanceId, String orgId, WorkloadSpec.Image image)
+            throws InterruptedException {
+        Optional<ImagePull> pull = credentials.forPull(image.repository(), instanceId);
         try {
-            Pull pull = credentials.forPull(image.repository(), instanceId);
-            return rootfs(image, pull);
+            return rootfs(orgId, image, pull.orElse(ImagePull.WITHOUT_SERVER));
         } catch (ImageException e) {
-            throw new BootException(e.failure().reason(), e.failure().detail(), e);
+            if (pull.isEmpty() && NEEDS_SERVER.contains(e.failure())) {
+                throw new BootException(
+                        e.failure().reason(),
+                        "network: the image is not cached, and no server gave this node the credentials to pull it",
+                        e);
+            }
+            throw new BootException(e.failure().reason(), detail(e), e);
         } catch (IllegalArgumentException e) {
             throw new BootException("driver_start_failed", "spec_invalid", e);
         }
     }
 
+    /** The code, then cause and fix of a failed pull. A final failure has the code alone: the restart policy compares it. */
+    private static String detail(ImageException e) {
+        ImageFailure failure = e.failure();
+        if (!failure.retryable() || !failure.reason().equals(ImageFailure.NETWORK.reason())) {
+            return failure.detail();
+        }
+        return failure.detail() + ": " + e.getMessage()
+                + e.fix().map(fix -> "; fix: " + fix).orElse("");
+    }
+
     /** From the first host that has it. */
-    private RootFilesystem rootfs(WorkloadSpec.Image image, Pull pull) throws InterruptedException {
+    private RootFilesystem rootfs(String orgId, WorkloadSpec.Image image, ImagePull pull) throws InterruptedException {
         ImageException first = null;
         for (String repository : pull.repositories(image.repository())) {
             try {
                 return cache.rootfs(
-                        new ImageRequest(repository, image.digest(), image.os(), image.arch(), pull.plainHttp()),
+                        new ImageRequest(repository, image.digest(), image.os(), image.arch(), pull.route(), orgId),
                         pull.credentials());
             } catch (ImageException e) {
                 if (!ELSEWHERE.contains(e.failure())) {

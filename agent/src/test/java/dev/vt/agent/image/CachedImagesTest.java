@@ -9,6 +9,7 @@ import dev.vt.images.ImageConfig;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageFailure;
 import dev.vt.images.RegistryCredentials;
+import dev.vt.images.client.RegistryRoute;
 import dev.vt.images.rootfs.ImageCache;
 import dev.vt.images.rootfs.ImageRequest;
 import dev.vt.images.rootfs.RootFilesystem;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CachedImagesTest {
@@ -58,9 +60,9 @@ class CachedImagesTest {
     private RootFilesystem pull(String... hosts) throws InterruptedException {
         return new CachedImages(
                         registries,
-                        (repository, instance) ->
-                                new CachedImages.Pull(RegistryCredentials.anonymous(), true, List.of(hosts)))
-                .rootfs("inst_1", IMAGE);
+                        (repository, instance) -> Optional.of(
+                                new ImagePull(RegistryCredentials.anonymous(), RegistryRoute.DEFAULT, List.of(hosts))))
+                .rootfs("inst_1", "org_1", IMAGE);
     }
 
     @Test

@@ -38,7 +38,7 @@ public final class ServerTls {
     }
 
     /**
-     * Issues a certificate for {@code localhost}, this host's name, and the addresses that the server listens on; of a wildcard
+     * Issues a certificate for {@code localhost}, the given hosts, and the addresses that the server listens on; of a wildcard
      * address, all addresses of this host.
      *
      * @param hosts other names and addresses by which it is reached

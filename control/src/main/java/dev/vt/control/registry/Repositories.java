@@ -48,6 +48,22 @@ final class Repositories implements RegistryCatalog {
 
     /** The org whose repository it is; empty if there is none yet. */
     Optional<String> owner(String path) {
+        return owner(state, path);
+    }
+
+    /** @param orgId of the owner; empty for any */
+    static boolean holds(StateReader state, String orgId, String path, String digest) {
+        return state.read(
+                handle -> handle.createQuery("SELECT m.digest" + OF_MANIFEST + " AND (:org = '' OR r.org_id = :org)")
+                        .bind("path", path)
+                        .bind("digest", digest)
+                        .bind("org", orgId)
+                        .mapTo(String.class)
+                        .findFirst()
+                        .isPresent());
+    }
+
+    static Optional<String> owner(StateReader state, String path) {
         return state.read(handle -> handle.createQuery("SELECT org_id FROM repositories WHERE path = :path")
                 .bind("path", path)
                 .mapTo(String.class)

@@ -1,47 +1,45 @@
 package dev.vt.control.release;
 
-import dev.vt.control.http.OrgScope;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageFailure;
+import dev.vt.images.ImageLimits;
 import dev.vt.images.ImageReference;
 import dev.vt.images.Platform;
 import dev.vt.images.RegistryCredentials;
 import dev.vt.images.client.ImageResolver;
+import dev.vt.images.client.RegistryClient;
+import dev.vt.images.client.RegistryRoute;
 import dev.vt.images.client.ResolvedImage;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.List;
-import java.util.function.BiFunction;
 
 /** Resolves with the registry client. Thread-safe. */
-public final class RegistryImageLookup implements ImageLookup {
+public final class RegistryImageLookup implements ImageSource {
+    private final RegistryClient registries;
     private final ImageResolver resolver;
     private final List<Platform> platforms;
-    private final BiFunction<OrgScope, ImageReference, RegistryCredentials> credentials;
 
     /** @param platforms the nodes' platforms, the preferred one first; not empty */
-    public RegistryImageLookup(
-            ImageResolver resolver,
-            List<Platform> platforms,
-            BiFunction<OrgScope, ImageReference, RegistryCredentials> credentials) {
-        this.resolver = resolver;
+    public RegistryImageLookup(RegistryClient registries, List<Platform> platforms) {
+        this.registries = registries;
+        this.resolver = new ImageResolver(registries, ImageLimits.DEFAULT);
         this.platforms = List.copyOf(platforms);
-        this.credentials = credentials;
     }
 
     @Override
-    public ReleaseImage resolve(OrgScope org, String reference) {
-        ImageReference parsed = parse(reference);
-        RegistryCredentials with = credentials.apply(org, parsed);
+    public ReleaseImage resolve(String reference, RegistryCredentials credentials, RegistryRoute route) {
+        RegistryClient.Repository repository =
+                registries.repository(ImageReference.parse(reference), credentials, route);
         ImageException first = null;
         for (Platform platform : platforms) {
             try {
-                return image(resolver.resolve(parsed, platform, with));
+                return image(resolver.resolve(repository, platform));
             } catch (ImageException e) {
                 if (e.failure() != ImageFailure.UNSUPPORTED) {
-                    throw new ProblemException(problem(e));
+                    throw new ProblemException(ImageProblems.of(e));
                 }
                 first = first == null ? e : first;
             } catch (InterruptedException e) {
@@ -52,15 +50,7 @@ public final class RegistryImageLookup implements ImageLookup {
         if (first == null) {
             throw new IllegalStateException("no platform to resolve for");
         }
-        throw new ProblemException(problem(first));
-    }
-
-    private static ImageReference parse(String reference) {
-        try {
-            return ImageReference.parse(reference);
-        } catch (IllegalArgumentException e) {
-            throw new ProblemException(Problem.of(ErrorCode.INVALID_ARGUMENT, "image_ref is not an OCI reference"));
-        }
+        throw new ProblemException(ImageProblems.of(first));
     }
 
     private static ReleaseImage image(ResolvedImage resolved) {
@@ -73,24 +63,5 @@ public final class RegistryImageLookup implements ImageLookup {
                                 each.digest().toString()))
                         .toList(),
                 Json.toTree(resolved.config()));
-    }
-
-    private static Problem problem(ImageException e) {
-        String what = String.valueOf(e.getMessage());
-        return switch (e.failure()) {
-            case NOT_FOUND ->
-                Problem.of(ErrorCode.IMAGE_NOT_FOUND, what).withHint("push the image, or correct image_ref");
-            case AUTH ->
-                Problem.of(ErrorCode.IMAGE_NOT_FOUND, what)
-                        .withHint("the registry hides it: push the image to a repository the platform can read");
-            case UNSUPPORTED,
-                    DIGEST_MISMATCH,
-                    TOO_LARGE_COMPRESSED,
-                    TOO_LARGE_UNCOMPRESSED,
-                    TOO_MANY_LAYERS,
-                    TOO_MANY_ENTRIES,
-                    LAYER_INVALID -> Problem.of(ErrorCode.IMAGE_UNSUPPORTED, what);
-            case NETWORK, TIMEOUT, BUILDER, DISK_FULL -> Problem.of(ErrorCode.REGISTRY_UNAVAILABLE, what);
-        };
     }
 }

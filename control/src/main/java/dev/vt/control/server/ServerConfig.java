@@ -1,14 +1,17 @@
 package dev.vt.control.server;
 
 import dev.vt.control.cluster.ServerAddresses;
-import dev.vt.images.client.AddressGuard;
+import dev.vt.control.registry.RegistrySettings;
+import dev.vt.images.RegistryHost;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.NearestName;
 import dev.vt.overlay.address.Ipv6Prefix;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,28 +79,23 @@ public record ServerConfig(
         return scheme + "://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
     }
 
-    /** By which images of the built-in registry are named: this server's own HTTP address. */
-    public Set<String> ownRegistryHosts() {
-        String host = listen.getAddress().getHostAddress();
-        String literal = host.contains(":") ? "[" + host.replaceFirst("^0:0:0:0:0:0:0:1$", "::1") + "]" : host;
-        return Set.of(literal + ":" + listen.getPort(), "localhost:" + listen.getPort());
+    /** The registry options, and the names of this server: the advertised one and its host name. */
+    public RegistrySettings registrySettings() {
+        List<String> names = Stream.of(advertise, hostName())
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+        return new RegistrySettings(advertise, names, plainRegistries, privateRegistries);
     }
 
-    /** The operator's, and in {@code --dev} the built-in one. */
-    public Set<String> allPlainRegistries() {
-        Set<String> all = new TreeSet<>(plainRegistries);
-        if (dev) {
-            all.addAll(ownRegistryHosts());
+    /** Read from the kernel, because {@link InetAddress#getLocalHost} waits for DNS. Empty if it is no valid DNS name. */
+    private static String hostName() {
+        try {
+            String name = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+            return name.matches("[A-Za-z]([A-Za-z0-9.-]*[A-Za-z0-9])?") ? name : "";
+        } catch (IOException e) {
+            return "";
         }
-        return all;
-    }
-
-    /** Whom this server asks for images that others name (SC-18): besides the internet its own registry, and whom the operator has named. */
-    public AddressGuard registryGuard() {
-        Set<String> allowed = new TreeSet<>(privateRegistries);
-        allowed.addAll(allPlainRegistries());
-        allowed.addAll(ownRegistryHosts());
-        return AddressGuard.publicOnly(allowed);
     }
 
     /** The verb. */
@@ -143,7 +142,8 @@ public record ServerConfig(
               --grpc-listen HOST:PORT    for agents and edges, default [::1]:8441
               --mode MODE                direct: this server alone (default); raft: several servers keep the log
               --raft-listen HOST:PORT    for the other servers, default 127.0.0.1:8442
-              --advertise HOST           by which the other servers reach this one, if it listens on all addresses
+              --advertise HOST           the name or address at which clients, nodes and other servers reach this one;
+                                         it is added to the TLS certificate
               --server HOST:PORT         the gRPC port of a server of the cluster
               --token-file FILE          holds an enrollment token of kind server
               --ca FILE                  the cluster's ca.pem
@@ -155,7 +155,7 @@ public record ServerConfig(
               --overlay-prefix PREFIX    of nodes and instances, a /48, /56 or /64, local (fd00::/8) or yours in the internet;
                                          fixed once the cluster is there; default: a random local /48
               --plain-registries LIST    image registries that are spoken to without TLS
-              --private-registries LIST  image registries that may have private addresses; plain ones may
+              --private-registries LIST  adds to the configuration key registry.private_hosts; plain registries are included
             """;
 
     private static final Set<String> JOIN_VALUES = Set.of("--server", "--token-file", "--ca", "--master-key", "--name");
@@ -257,6 +257,9 @@ public record ServerConfig(
         if (listen != null && grpc != null && raftListen != null && (mode.equals("raft") || join != null)) {
             reachable(advertise, join, List.of(listen, grpc, raftListen), errors);
         }
+        list(given, "--plain-registries").stream()
+                .filter(host -> !RegistryHost.isValid(host))
+                .forEach(host -> errors.add("--plain-registries: " + host + " is not HOST[:PORT]"));
         if (!errors.isEmpty() || dataDir == null || listen == null || grpc == null || raftListen == null) {
             throw new InvalidException(errors);
         }

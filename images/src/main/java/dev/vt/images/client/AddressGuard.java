@@ -1,12 +1,12 @@
 package dev.vt.images.client;
 
 import dev.vt.images.ImageException;
-import dev.vt.images.ImageFailure;
+import dev.vt.images.RegistryHost;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.util.Set;
+import java.util.Collection;
 
 /**
  * Which addresses may be asked on behalf of others (security.md SC-18): whoever names an image, and whoever a registry redirects to,
@@ -20,25 +20,22 @@ public interface AddressGuard {
     /** @throws ImageException if it may not be asked */
     void check(URI target);
 
-    /** @param allowed {@code host[:port]} of those that may have any address */
-    static AddressGuard publicOnly(Set<String> allowed) {
-        Set<String> known = Set.copyOf(allowed);
+    /** @param allowed entries of {@link PrivateHosts}: the registries that may have private addresses */
+    static AddressGuard publicOnly(Collection<String> allowed) {
+        PrivateHosts known = new PrivateHosts(allowed);
         return target -> {
-            if (known.contains(target.getAuthority()) || known.contains(target.getHost())) {
+            RegistryHost host = RegistryHost.of(target);
+            if (known.allows(host)) {
                 return;
             }
             try {
                 for (InetAddress address : InetAddress.getAllByName(target.getHost())) {
-                    if (isInternal(address)) {
-                        throw new ImageException(
-                                ImageFailure.NETWORK,
-                                "the registry " + target.getHost()
-                                        + " has a private address; an operator allows it: vt server run --private-registries "
-                                        + target.getHost());
+                    if (isInternal(address) && !known.allows(address, host.port())) {
+                        throw RegistryErrors.privateAddress(host, address);
                     }
                 }
             } catch (UnknownHostException e) {
-                throw new ImageException(ImageFailure.NETWORK, "there is no registry " + target.getHost(), e);
+                throw RegistryErrors.unknownHost(host, e);
             }
         };
     }

@@ -35,8 +35,14 @@ public final class ImagePusher {
      */
     public OciDigest push(Path layoutDirectory, ImageReference reference, RegistryCredentials credentials)
             throws InterruptedException {
+        return push(layoutDirectory, reference, credentials, RegistryRoute.DEFAULT);
+    }
+
+    public OciDigest push(
+            Path layoutDirectory, ImageReference reference, RegistryCredentials credentials, RegistryRoute route)
+            throws InterruptedException {
         RegistrySession session =
-                registries.writableRepository(reference, credentials).session();
+                registries.writableRepository(reference, credentials, route).session();
         try {
             ImageLayout layout = ImageLayout.open(layoutDirectory);
             Descriptor top = layout.image();

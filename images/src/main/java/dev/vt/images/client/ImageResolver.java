@@ -34,7 +34,12 @@ public final class ImageResolver {
      */
     public ResolvedImage resolve(ImageReference reference, Platform platform, RegistryCredentials credentials)
             throws InterruptedException {
-        RegistryClient.Repository repository = registries.repository(reference, credentials, false);
+        return resolve(registries.repository(reference, credentials, RegistryRoute.DEFAULT), platform);
+    }
+
+    /** Resolves the repository's reference; fails in the same ways. */
+    public ResolvedImage resolve(RegistryClient.Repository repository, Platform platform) throws InterruptedException {
+        ImageReference reference = repository.reference();
         FetchedManifest top = repository.manifest(reference.target());
         Optional<OciDigest> indexDigest = Optional.empty();
         List<PlatformDigest> platforms = List.of(new PlatformDigest(platform, top.digest()));

@@ -7,34 +7,36 @@ import dev.vt.images.ImageReference;
 import dev.vt.images.MediaTypes;
 import dev.vt.images.OciDigest;
 import dev.vt.images.RegistryCredentials;
+import dev.vt.images.RegistryHost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /** The way to all registries: connections, retries, verification. Safe for use by many threads. */
 public final class RegistryClient implements AutoCloseable {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(8);
     private static final String ACCEPT = String.join(
             ", ", MediaTypes.OCI_INDEX, MediaTypes.OCI_MANIFEST, MediaTypes.DOCKER_INDEX, MediaTypes.DOCKER_MANIFEST);
 
-    private final HttpClient http;
+    private static final int MAX_HTTP_CLIENTS = 32;
+
+    /** In order of last use. Guarded by this. */
+    private final SequencedMap<RegistryTrust, HttpClient> clients = new LinkedHashMap<>();
+
     private final RegistryOptions options;
     private final Retries retries;
 
     public RegistryClient(RegistryOptions options, Retries retries) {
         this.options = options;
         this.retries = retries;
-        HttpClient.Builder builder = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(CONNECT_TIMEOUT);
-        options.tls().ifPresent(builder::sslContext);
-        this.http = builder.build();
     }
 
     public RegistryClient(RegistryOptions options) {
@@ -60,7 +62,17 @@ public final class RegistryClient implements AutoCloseable {
          * @throws ImageException {@code digest_mismatch} if it was asked for by digest and has another
          */
         public FetchedManifest manifest(String target) throws InterruptedException {
-            return retries.run(() -> fetchManifest(target));
+            try {
+                return retries.run(() -> fetchManifest(target));
+            } catch (ImageException e) {
+                if (e.failure() != ImageFailure.NOT_FOUND) {
+                    throw e;
+                }
+                String what =
+                        OciDigest.isValid(target) ? "image " + reference.path() + "@" : "tag " + reference.path() + ":";
+                throw new ImageException(
+                        ImageFailure.NOT_FOUND, "registry " + session.registry() + " has no " + what + target, e);
+            }
         }
 
         private FetchedManifest fetchManifest(String target) throws IOException, InterruptedException {
@@ -132,14 +144,57 @@ public final class RegistryClient implements AutoCloseable {
         }
     }
 
-    /** @param plainHttp speak HTTP with this registry although it is not in the list of options */
-    public Repository repository(ImageReference reference, RegistryCredentials credentials, boolean plainHttp) {
-        return new Repository(reference, new RegistrySession(http, options, reference, credentials, plainHttp, "pull"));
+    public Repository repository(ImageReference reference, RegistryCredentials credentials, RegistryRoute route) {
+        return new Repository(reference, session(reference.host(), reference.path(), credentials, route, "pull"));
     }
 
-    Repository writableRepository(ImageReference reference, RegistryCredentials credentials) {
-        return new Repository(
-                reference, new RegistrySession(http, options, reference, credentials, false, "pull,push"));
+    Repository writableRepository(ImageReference reference, RegistryCredentials credentials, RegistryRoute route) {
+        return new Repository(reference, session(reference.host(), reference.path(), credentials, route, "pull,push"));
+    }
+
+    /**
+     * Checks that the registry is reachable and accepts the credentials, as {@code docker login} does.
+     *
+     * @throws ImageException with the cause if it does not
+     */
+    public void verifyLogin(RegistryHost host, RegistryCredentials credentials, RegistryRoute route)
+            throws InterruptedException {
+        RegistrySession session = session(host.toString(), "", credentials, route, "");
+        retries.run(() -> {
+            RegistrySession.discard(session.get(session.root(), Map.of()));
+            return true;
+        });
+    }
+
+    /** The realm in which the registry asks for credentials; empty if it asks for none. Sends no credentials. */
+    public Optional<String> realm(RegistryHost host, RegistryRoute route) throws InterruptedException {
+        RegistrySession session = session(host.toString(), "", RegistryCredentials.anonymous(), route, "");
+        return retries.run(session::challenges).stream()
+                .flatMap(challenge -> Stream.ofNullable(challenge.parameters().get("realm")))
+                .findFirst();
+    }
+
+    private RegistrySession session(
+            String host, String path, RegistryCredentials credentials, RegistryRoute route, String actions) {
+        return new RegistrySession(http(route.trust()), options, host, path, credentials, route, actions);
+    }
+
+    /** An evicted client is not closed: pulls may still use it, and the JDK shuts it down once it is unreferenced. */
+    private synchronized HttpClient http(RegistryTrust trust) {
+        HttpClient client = clients.get(trust);
+        if (client == null) {
+            client = HttpClient.newBuilder()
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .followRedirects(HttpClient.Redirect.NEVER)
+                    .connectTimeout(CONNECT_TIMEOUT)
+                    .sslContext(trust.context())
+                    .build();
+        }
+        clients.putLast(trust, client);
+        if (clients.size() > MAX_HTTP_CLIENTS) {
+            clients.pollFirstEntry();
+        }
+        return client;
     }
 
     Retries retries() {
@@ -147,8 +202,8 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        http.shutdownNow();
+    public synchronized void close() {
+        clients.values().forEach(HttpClient::shutdownNow);
     }
 
     private static String withoutParameters(String contentType) {

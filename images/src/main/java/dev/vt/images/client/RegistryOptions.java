@@ -1,29 +1,25 @@
 package dev.vt.images.client;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.SSLContext;
 
 /**
- * How registries are reached.
+ * Settings of a client that apply to all registries.
  *
- * @param plainHttpHosts {@code host[:port]} of registries that are spoken to without TLS
- * @param tls trust for registries with a certificate of the cluster's own authority; empty: the JVM's trust store
- * @param stallTimeout a request or transfer without a byte for so long is broken off
- * @param guard asked before each request
+ * @param plainHttpHosts {@code host[:port]} of registries and redirect targets that use HTTP without TLS
+ * @param stallTimeout a request or transfer that receives nothing for this long is aborted
  */
-public record RegistryOptions(
-        Set<String> plainHttpHosts, Optional<SSLContext> tls, Duration stallTimeout, AddressGuard guard) {
+public record RegistryOptions(Set<String> plainHttpHosts, Duration stallTimeout) {
     public RegistryOptions {
         plainHttpHosts = Set.copyOf(plainHttpHosts);
     }
 
-    public static RegistryOptions withPlainHttp(Set<String> hosts) {
-        return new RegistryOptions(hosts, Optional.empty(), Duration.ofSeconds(60), AddressGuard.NONE);
+    /** For a server: with {@link Retries#brief}, a silent registry is reported before the API client's 30 s timeout. */
+    public static RegistryOptions forApiCalls(Set<String> plainHttpHosts) {
+        return new RegistryOptions(plainHttpHosts, Duration.ofSeconds(12));
     }
 
-    public RegistryOptions with(AddressGuard other) {
-        return new RegistryOptions(plainHttpHosts, tls, stallTimeout, other);
+    public static RegistryOptions withPlainHttp(Set<String> hosts) {
+        return new RegistryOptions(hosts, Duration.ofSeconds(60));
     }
 }

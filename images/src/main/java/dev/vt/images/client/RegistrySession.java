@@ -3,8 +3,8 @@ package dev.vt.images.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageFailure;
-import dev.vt.images.ImageReference;
 import dev.vt.images.RegistryCredentials;
+import dev.vt.images.RegistryHost;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +16,6 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -37,32 +36,42 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistrySession {
     private static final int MAX_REDIRECTS = 5;
+    private static final int MAX_PORT = 65_535;
     private static final int MAX_TOKEN_ANSWER = 64 << 10;
     private static final String DOCKER_HUB = "docker.io";
     private static final String DOCKER_HUB_API = "registry-1.docker.io";
 
     private final HttpClient http;
     private final RegistryOptions options;
-    private final ImageReference repository;
+    private final String host;
+    private final String path;
+    private final AddressGuard guard;
     private final RegistryCredentials credentials;
     private final boolean plainHttp;
     private final String scope;
     private volatile @Nullable String authorization;
+    private volatile boolean reached;
 
-    /** @param actions of a token that the session asks for: {@code pull} or {@code pull,push} */
+    /**
+     * @param path of the repository; empty for a session that only checks a login
+     * @param actions of a token that the session asks for: {@code pull} or {@code pull,push}
+     */
     RegistrySession(
             HttpClient http,
             RegistryOptions options,
-            ImageReference repository,
+            String host,
+            String path,
             RegistryCredentials credentials,
-            boolean plainHttp,
+            RegistryRoute route,
             String actions) {
         this.http = http;
         this.options = options;
-        this.repository = repository;
+        this.host = host;
+        this.path = path;
+        this.guard = route.guard();
         this.credentials = credentials;
-        this.plainHttp = plainHttp || options.plainHttpHosts().contains(repository.host());
-        this.scope = "repository:" + repository.path() + ":" + actions;
+        this.plainHttp = route.plainHttp() || options.plainHttpHosts().contains(host);
+        this.scope = path.isEmpty() ? "" : "repository:" + path + ":" + actions;
         this.authorization = switch (credentials) {
             case RegistryCredentials.Anonymous ignored -> null;
             case RegistryCredentials.Basic basic -> basicHeader(basic);
@@ -72,8 +81,37 @@ final class RegistrySession {
 
     /** @param rest of the path below the repository, for example {@code manifests/v1} */
     URI uri(String rest) {
-        String host = repository.host().equals(DOCKER_HUB) ? DOCKER_HUB_API : repository.host();
-        return URI.create((plainHttp ? "http://" : "https://") + host + "/v2/" + repository.path() + "/" + rest);
+        return URI.create(root() + path + "/" + rest);
+    }
+
+    /** The API root, which answers 200 to a valid login. */
+    URI root() {
+        String api = host.equals(DOCKER_HUB) ? DOCKER_HUB_API : host;
+        return URI.create((plainHttp ? "http://" : "https://") + api + "/v2/");
+    }
+
+    /** The challenges that the API root gives to a request without credentials. */
+    List<AuthChallenge> challenges() throws IOException, InterruptedException {
+        return challenges(once("GET", root(), Map.of(), BodyPublishers.noBody(), null));
+    }
+
+    private static List<AuthChallenge> challenges(HttpResponse<InputStream> response) throws IOException {
+        discard(response);
+        return response.headers().allValues("WWW-Authenticate").stream()
+                .map(AuthChallenge::parse)
+                .toList();
+    }
+
+    RegistryHost registry() {
+        return RegistryHost.of(root());
+    }
+
+    private boolean isAnonymous() {
+        return credentials instanceof RegistryCredentials.Anonymous;
+    }
+
+    private ImageException unauthorized() {
+        return isAnonymous() ? RegistryErrors.loginNeeded(registry()) : RegistryErrors.loginRejected(registry());
     }
 
     /** Sends a GET; the answer has a status below 300 and its body must be closed. */
@@ -90,14 +128,11 @@ final class RegistrySession {
             throws IOException, InterruptedException {
         HttpResponse<InputStream> response = followingRedirects(method, uri, headers, body);
         if (response.statusCode() == 401) {
-            List<AuthChallenge> challenges = response.headers().allValues("WWW-Authenticate").stream()
-                    .map(AuthChallenge::parse)
-                    .toList();
-            discard(response);
+            List<AuthChallenge> challenges = challenges(response);
             Optional<AuthChallenge> bearer =
                     challenges.stream().filter(c -> c.scheme().equals("bearer")).findFirst();
             if (bearer.isEmpty() || credentials instanceof RegistryCredentials.Bearer) {
-                throw new ImageException(ImageFailure.AUTH, "the registry does not accept the credentials");
+                throw unauthorized();
             }
             authorization = "Bearer " + fetchToken(bearer.get());
             response = followingRedirects(method, uri, headers, body);
@@ -135,7 +170,10 @@ final class RegistrySession {
         }
         boolean mayBePlain = (plainHttp && sameHost(from, target))
                 || options.plainHttpHosts().contains(target.getAuthority());
-        if (location.isEmpty() || target.getHost() == null || !isAllowedScheme(target, mayBePlain)) {
+        if (location.isEmpty()
+                || target.getHost() == null
+                || target.getPort() > MAX_PORT
+                || !isAllowedScheme(target, mayBePlain)) {
             throw new ImageException(ImageFailure.NETWORK, "the registry redirects to an address that is not allowed");
         }
         return target;
@@ -147,7 +185,7 @@ final class RegistrySession {
 
     /** Credentials are shown to the registry's own host only. */
     private boolean isOwnHost(URI uri) {
-        return sameHost(uri, uri(""));
+        return sameHost(uri, root());
     }
 
     private static boolean sameHost(URI a, URI b) {
@@ -162,7 +200,7 @@ final class RegistrySession {
             BodyPublisher body,
             @Nullable String authorizationHeader)
             throws IOException, InterruptedException {
-        options.guard().check(uri);
+        guard.check(uri);
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(uri).method(method, body).timeout(options.stallTimeout());
         headers.forEach(request::header);
@@ -170,10 +208,11 @@ final class RegistrySession {
             request.header("Authorization", authorizationHeader);
         }
         try {
-            return http.send(request.build(), BodyHandlers.ofInputStream());
-        } catch (HttpTimeoutException e) {
-            throw new TransientRegistryException(
-                    ImageFailure.TIMEOUT, "the registry did not answer in time", Optional.empty(), e);
+            HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
+            reached = true;
+            return response;
+        } catch (IOException e) {
+            throw RegistryErrors.noResponse(RegistryHost.of(uri), e, reached);
         }
     }
 
@@ -184,13 +223,15 @@ final class RegistrySession {
         if (service != null) {
             query.add("service=" + URLEncoder.encode(service, StandardCharsets.UTF_8));
         }
-        query.add("scope=" + URLEncoder.encode(scope, StandardCharsets.UTF_8));
-        URI uri = resolve(uri(""), realm + (realm.contains("?") ? "&" : "?") + String.join("&", query));
+        if (!scope.isEmpty()) {
+            query.add("scope=" + URLEncoder.encode(scope, StandardCharsets.UTF_8));
+        }
+        URI uri = resolve(root(), realm + (realm.contains("?") ? "&" : "?") + String.join("&", query));
         String basic = credentials instanceof RegistryCredentials.Basic b ? basicHeader(b) : null;
         HttpResponse<InputStream> response = once("GET", uri, Map.of(), BodyPublishers.noBody(), basic);
         if (response.statusCode() == 401) {
             discard(response);
-            throw new ImageException(ImageFailure.AUTH, "the token service does not accept the credentials");
+            throw unauthorized();
         }
         requireSuccess(response);
         try (InputStream body = response.body()) {
@@ -214,24 +255,31 @@ final class RegistrySession {
         return "Basic " + Base64.getEncoder().encodeToString(pair);
     }
 
-    private static void requireSuccess(HttpResponse<InputStream> response) throws IOException {
+    private void requireSuccess(HttpResponse<InputStream> response) throws IOException {
         int status = response.statusCode();
         if (status < 300 || status == 416) {
             return;
         }
         discard(response);
         switch (status) {
-            case 401, 403 -> throw new ImageException(ImageFailure.AUTH, "the registry denies access");
-            case 404 -> throw new ImageException(ImageFailure.NOT_FOUND, "the registry does not have it");
-            case 429 ->
-                throw new TransientRegistryException(
-                        ImageFailure.NETWORK, "the registry limits requests", retryAfter(response), null);
+            case 401, 403 ->
+                throw isAnonymous()
+                        ? RegistryErrors.loginNeeded(registry())
+                        : RegistryErrors.accessDenied(registry(), path);
+            case 404 ->
+                throw new ImageException(
+                        ImageFailure.NOT_FOUND,
+                        path.isEmpty()
+                                ? registry() + " is not an image registry: it has no /v2/ API"
+                                : "registry " + registry() + " lacks content of " + path);
+            case 429 -> throw RegistryErrors.rateLimited(registry(), isAnonymous(), retryAfter(response));
             default -> {
-                String message = "the registry answered with status " + status;
+                ImageException error = new ImageException(
+                        ImageFailure.NETWORK, "registry " + registry() + " answered with HTTP status " + status);
                 if (status == 408 || status >= 500) {
-                    throw new TransientRegistryException(ImageFailure.NETWORK, message, Optional.empty(), null);
+                    throw new TransientRegistryException(error);
                 }
-                throw new ImageException(ImageFailure.NETWORK, message);
+                throw error;
             }
         }
     }

@@ -1,15 +1,14 @@
 package dev.vt.images.client;
 
-import dev.vt.images.ImageException;
-import dev.vt.images.ImageFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Tries again after transient failures: 1 s, 2 s, 4 s, 8 s, 16 s, or as long as the registry asks, at most a minute. */
+/** Retries transient failures with exponential backoff from 1 s, or after the wait that the registry requests. */
 public final class Retries {
     private static final int MAX_RETRIES = 5;
-    private static final Duration LONGEST = Duration.ofMinutes(1);
+    private static final int MAX_RETRIES_NEVER_REACHED = 2;
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /** Lets time pass; tests hand in one that only notes the duration. */
     @FunctionalInterface
@@ -24,9 +23,22 @@ public final class Retries {
     }
 
     private final Pause pause;
+    private final int maxRetries;
+    private final Duration maxWait;
 
     public Retries(Pause pause) {
+        this(pause, MAX_RETRIES, MAX_WAIT);
+    }
+
+    private Retries(Pause pause, int maxRetries, Duration maxWait) {
         this.pause = pause;
+        this.maxRetries = maxRetries;
+        this.maxWait = maxWait;
+    }
+
+    /** One retry, for an API call whose client is waiting. */
+    public static Retries brief(Pause pause) {
+        return new Retries(pause, 1, Duration.ofSeconds(2));
     }
 
     public static Retries sleeping() {
@@ -52,20 +64,17 @@ public final class Retries {
                     reached = progress.getAsLong();
                     failures = 0;
                 }
-                if (failures == MAX_RETRIES) {
-                    ImageFailure failure =
-                            e instanceof TransientRegistryException t ? t.failure() : ImageFailure.NETWORK;
-                    throw new ImageException(failure, "the registry failed " + (failures + 1) + " times", e);
+                TransientRegistryException last = e instanceof TransientRegistryException known
+                        ? known
+                        : new TransientRegistryException(RegistryErrors.interrupted("a transfer from the registry", e));
+                int allowed = last.isNeverReached() ? Math.min(maxRetries, MAX_RETRIES_NEVER_REACHED) : maxRetries;
+                Duration wait = last.retryAfter().orElse(Duration.ofSeconds(1L << failures));
+                if (failures >= allowed || wait.compareTo(maxWait) > 0) {
+                    throw last.error();
                 }
-                pause.pause(delay(failures++, e));
+                failures++;
+                pause.pause(wait);
             }
         }
-    }
-
-    private static Duration delay(int failures, IOException failure) {
-        Duration backoff = Duration.ofSeconds(1L << failures);
-        Duration wanted =
-                failure instanceof TransientRegistryException t ? t.retryAfter().orElse(backoff) : backoff;
-        return wanted.compareTo(LONGEST) > 0 ? LONGEST : wanted;
     }
 }

@@ -1,12 +1,12 @@
 package dev.vt.images.client;
 
+import dev.vt.images.ImageException;
 import dev.vt.images.ImageFailure;
 import java.io.Closeable;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +71,7 @@ final class StallGuard extends FilterInputStream {
 
     private static IOException stall(@Nullable IOException cause) {
         return new TransientRegistryException(
-                ImageFailure.TIMEOUT, "the registry stopped sending", Optional.empty(), cause);
+                new ImageException(ImageFailure.TIMEOUT, "the registry stopped sending", cause));
     }
 
     @Override

@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -57,11 +56,7 @@ class RegistryClientTest {
         registry = new RegistryFixture(directory.resolve("registry"));
         proxy = new FaultyProxy(registry.host());
         client = new RegistryClient(
-                new RegistryOptions(
-                        Set.of(registry.host(), proxy.host()),
-                        Optional.empty(),
-                        Duration.ofMillis(500),
-                        AddressGuard.NONE),
+                new RegistryOptions(Set.of(registry.host(), proxy.host()), Duration.ofMillis(500)),
                 new Retries(pauses::add));
         byte[] noise = new byte[200_000];
         new Random(1).nextBytes(noise);
@@ -102,18 +97,17 @@ class RegistryClientTest {
     /** SC-18: who names an image does not choose which host of ours is asked. */
     @Test
     void aPrivateAddressIsAskedOnlyIfTheOperatorAllowsIt_SC18() throws Exception {
-        RegistryOptions plain = RegistryOptions.withPlainHttp(Set.of(registry.host()));
-        try (RegistryClient careful =
-                new RegistryClient(plain.with(AddressGuard.publicOnly(Set.of())), new Retries(pauses::add))) {
-            assertFails(
-                    ImageFailure.NETWORK,
-                    () -> new ImageResolver(careful, ImageLimits.DEFAULT).resolve(pushed, Platform.LINUX_AMD64, TOKEN));
+        assertFails(ImageFailure.PRIVATE_ADDRESS, () -> manifestAllowing());
+        assertThat(pauses).as("it is not retried").isEmpty();
+        assertFails(ImageFailure.PRIVATE_ADDRESS, () -> manifestAllowing("127.0.0.1:1", "127.0.1.0/24", "::/0"));
+        for (String entry : List.of(registry.host(), "127.0.0.1", "127.0.0.0/8")) {
+            assertThat(manifestAllowing(entry).content()).as(entry).isNotEmpty();
         }
-        assertThat(pauses).as("it is not tried again").isEmpty();
-        try (RegistryClient allowed = new RegistryClient(
-                plain.with(AddressGuard.publicOnly(Set.of(registry.host()))), new Retries(pauses::add))) {
-            new ImageResolver(allowed, ImageLimits.DEFAULT).resolve(pushed, Platform.LINUX_AMD64, TOKEN);
-        }
+    }
+
+    private RegistryClient.FetchedManifest manifestAllowing(String... entries) throws InterruptedException {
+        RegistryRoute route = new RegistryRoute(true, RegistryTrust.SYSTEM, AddressGuard.publicOnly(List.of(entries)));
+        return client.repository(pushed, TOKEN, route).manifest("v1");
     }
 
     @ParameterizedTest
@@ -212,7 +206,7 @@ class RegistryClientTest {
         ImageReference byDigest = ImageReference.parse(proxy.host() + "/acme/web@" + OciDigest.of(new byte[] {1}));
         assertFails(
                 ImageFailure.NOT_FOUND,
-                () -> client.repository(byDigest, TOKEN, false).manifest(byDigest.target()));
+                () -> client.repository(byDigest, TOKEN, RegistryRoute.DEFAULT).manifest(byDigest.target()));
     }
 
     @Test
@@ -231,7 +225,7 @@ class RegistryClientTest {
             proxy.script((method, path, nth) -> new Fault.Status(307, "Location", "http://" + other.host() + path));
             Path target = directory.resolve("redirected");
             withOther
-                    .repository(ImageReference.parse(proxy.host() + "/acme/web"), TOKEN, false)
+                    .repository(ImageReference.parse(proxy.host() + "/acme/web"), TOKEN, RegistryRoute.DEFAULT)
                     .download(layer, target, LIMIT);
             assertThat(Files.readAllBytes(target)).isEqualTo(layerBytes);
             assertThat(proxy.authorizations()).containsExactly("Bearer all");
@@ -274,7 +268,7 @@ class RegistryClientTest {
                     .repository(
                             ImageReference.parse(proxy.host() + "/acme/web"),
                             new RegistryCredentials.Basic("me", "pw".getBytes(UTF_8)),
-                            false)
+                            RegistryRoute.DEFAULT)
                     .download(layer, target, LIMIT);
             assertThat(Files.readAllBytes(target)).isEqualTo(layerBytes);
             assertThat(asked).containsExactly("service=reg&scope=repository:acme/web:pull Basic bWU6cHc=");
@@ -290,7 +284,7 @@ class RegistryClientTest {
     }
 
     private RegistryClient.Repository repository(String host, RegistryCredentials credentials) {
-        return client.repository(ImageReference.parse(host + "/acme/web"), credentials, false);
+        return client.repository(ImageReference.parse(host + "/acme/web"), credentials, RegistryRoute.DEFAULT);
     }
 
     private static void assertFails(ImageFailure failure, ThrowingCallable action) {

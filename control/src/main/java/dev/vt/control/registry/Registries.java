@@ -1,0 +1,96 @@
+package dev.vt.control.registry;
+
+import dev.vt.control.cluster.ServerAddresses;
+import dev.vt.control.cluster.Servers;
+import dev.vt.control.feature.StateReader;
+import dev.vt.images.RegistryCredentials;
+import dev.vt.images.RegistryHost;
+import java.net.InetSocketAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Decides how, and with which credentials, servers and nodes connect to a registry. Thread-safe. */
+public final class Registries {
+    /**
+     * @param listen of the API
+     * @param plainHttp whether the API, and so the built-in registry, runs without TLS
+     * @param clusterCa the PEM certificates of the cluster's CAs
+     * @param privateHosts the configuration key {@code registry.private_hosts}
+     */
+    public record Wiring(
+            StateReader state,
+            Servers servers,
+            String serverId,
+            InetSocketAddress listen,
+            boolean plainHttp,
+            RegistrySettings settings,
+            PullTokens pullTokens,
+            Supplier<String> clusterCa,
+            Supplier<List<String>> privateHosts) {}
+
+    private final Wiring wiring;
+    private final RegistryHosts hosts;
+
+    public Registries(Wiring wiring) {
+        this.wiring = wiring;
+        this.hosts = new RegistryHosts(wiring.listen(), wiring.settings(), this::advertised);
+    }
+
+    private List<RegistryHost> advertised() {
+        return wiring.servers().live().stream()
+                .sorted(Comparator.comparing(server -> !server.id().equals(wiring.serverId())))
+                .flatMap(server -> server.addresses().stream())
+                .map(ServerAddresses::api)
+                .map(RegistryHost::of)
+                .toList();
+    }
+
+    RegistryHosts builtIn() {
+        return hosts;
+    }
+
+    boolean builtInIsPlain() {
+        return wiring.plainHttp();
+    }
+
+    String clusterCa() {
+        return wiring.clusterCa().get();
+    }
+
+    /** A short-lived token for one repository of the built-in registry. */
+    String pullToken(String repository) {
+        return wiring.pullTokens().issue(repository);
+    }
+
+    /** False if another org owns the repository, which it created under the same org name. */
+    boolean builtInMayBelongTo(String orgId, String repository) {
+        return Repositories.owner(wiring.state(), repository).map(orgId::equals).orElse(true);
+    }
+
+    /**
+     * Whether a repository of the built-in registry has this manifest, even if it is deleted.
+     *
+     * @param orgId of the repository's owner; empty for any
+     */
+    boolean builtInHolds(String orgId, String repository, String digest) {
+        return Repositories.holds(wiring.state(), orgId, repository, digest);
+    }
+
+    /** @param orgId whose login is used; empty for a standalone VM, which has none */
+    RegistryConnection external(String orgId, RegistryHost host) {
+        return external(host, RegistryCredentials.anonymous(), "");
+    }
+
+    RegistryConnection external(RegistryHost host, RegistryCredentials credentials, String caPem) {
+        RegistrySettings settings = wiring.settings();
+        boolean plain =
+                settings.plainRegistries().stream().map(RegistryHost::parse).anyMatch(host::equals);
+        List<String> allowed = Stream.of(
+                        wiring.privateHosts().get(), settings.privateRegistries(), settings.plainRegistries())
+                .flatMap(entries -> entries.stream().sorted())
+                .toList();
+        return new RegistryConnection(credentials, plain, caPem, allowed);
+    }
+}
