@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
@@ -25,8 +26,13 @@ final class PemFile {
         if (name.equals("-")) {
             bytes = session.shell().in().readNBytes(MAX_BYTES + 1);
         } else {
-            try (InputStream in =
-                    Files.newInputStream(session.shell().workingDirectory().resolve(name))) {
+            Path file = session.shell().workingDirectory().resolve(name);
+            if (Files.isDirectory(file)) {
+                throw refusal(
+                        name + " is a directory",
+                        "name its files: --cert " + name + "/fullchain.pem --key " + name + "/privkey.pem");
+            }
+            try (InputStream in = Files.newInputStream(file)) {
                 bytes = in.readNBytes(MAX_BYTES + 1);
             }
         }

@@ -38,7 +38,6 @@ import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
-import org.shredzone.acme4j.exception.AcmeProtocolException;
 import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.exception.AcmeServerException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
@@ -96,10 +95,12 @@ final class AcmeClient implements AutoCloseable {
                 throw new IssuanceException(Reason.CA_REJECTED, "the CA returned a certificate for another key");
             }
             return new Identity(key.getPrivate(), chain);
-        } catch (AcmeException | AcmeProtocolException | IllegalArgumentException e) {
-            throw failure(e);
         } catch (AcmeLazyLoadingException e) {
             throw failure(Objects.requireNonNullElse(e.getCause(), e));
+        } catch (AcmeException | RuntimeException e) {
+            // acme4j reports malformed responses with unchecked exceptions. Without a recorded failure there would be
+            // no backoff.
+            throw failure(e);
         }
     }
 

@@ -90,7 +90,7 @@ record DnsAdvice(
         }
         if (families(actual) < families(wanted)) {
             return new DnsAdvice(
-                    Status.INCOMPLETE, records, hostname + " is reachable over only one of IPv4 and IPv6; add " + add);
+                    Status.INCOMPLETE, records, hostname + " has records for only one of IPv4 and IPv6; add " + add);
         }
         return new DnsAdvice(Status.OK, records, null);
     }

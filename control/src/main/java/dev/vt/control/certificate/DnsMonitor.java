@@ -22,14 +22,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Looks up the addresses of hostnames and records what changed: every 15 s for a name without a valid certificate or with a
- * failed renewal, otherwise every 10 minutes.
+ * Looks up the addresses of hostnames and records what changed: every 15 s for a name without a valid certificate, with a failed renewal or with a change in the last hour, otherwise every 10 minutes.
  */
 final class DnsMonitor implements Reconciler {
     private static final int MAX_LOOKUPS = 20;
     private static final int MAX_ADDRESSES = 32;
     private static final Duration URGENT = Duration.ofSeconds(15);
     private static final Duration ROUTINE = Duration.ofMinutes(10);
+
+    /** For this long after a change, a user is likely to be correcting records. */
+    private static final Duration RECENT = Duration.ofHours(1);
 
     /** Name servers that rotate addresses would otherwise cause an event with each lookup. */
     private static final Duration MIN_EVENT_GAP = Duration.ofHours(1);
@@ -98,7 +100,8 @@ final class DnsMonitor implements Reconciler {
 
     private boolean isDue(Certificate certificate, Instant now) {
         boolean urgent = !certificate.state().validAt(now)
-                || certificate.state().attempts().last() != null;
+                || certificate.state().attempts().last() != null
+                || now.isBefore(certificate.row().updatedAt().plus(RECENT));
         Instant last = lastChecked(certificate);
         return !now.isBefore(last.plus(urgent ? URGENT : ROUTINE)) || wasIssuedSince(certificate, last);
     }

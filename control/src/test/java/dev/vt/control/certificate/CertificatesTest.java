@@ -53,7 +53,7 @@ class CertificatesTest {
         return shop;
     }
 
-    private static String route(Shop shop, String hostname, String prefix) {
+    static String route(Shop shop, String hostname, String prefix) {
         ObjectNode body =
                 Json.object().put("kind", "http").put("hostname", hostname).put("path_prefix", prefix);
         body.putObject("target").put("process_type", "web").put("port", "https");
