@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param user null: the image's
  * @param vars {@code env.vars} and the process's own, which win
  * @param prestart in order: that of {@code env}, then the process's own
- * @param health null: ready when the command has run 2 s (M1)
+ * @param health null: ready when the command has run 2 s and its declared ports accept connections
  * @param mounts not empty: at most one replica, replaced in place
  */
 public record ProcessSpec(

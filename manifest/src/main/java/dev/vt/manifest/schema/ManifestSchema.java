@@ -159,7 +159,7 @@ public final class ManifestSchema {
                             .or(1),
                     key("failure_threshold", new WholeShape(1, 100), "Failures until not ready.")
                             .or(3)),
-            "When an instance is ready; without it, when its command has run 2 s.");
+            "When an instance is ready; without it, when it has run 2 s and its ports accept connections.");
 
     private static final KnownKey MOUNTS = key(
                     "mounts",
