@@ -230,6 +230,7 @@ public final class Instances implements InstanceDirectory {
     private static boolean says(Instance instance, InstanceReport report) {
         return instance.status() == report.status()
                 && Objects.equals(instance.statusReason(), report.reasonCode())
+                && Objects.toString(instance.detail(), "").equals(Objects.toString(shortened(report.detail()), ""))
                 && instance.bootId().equals(report.bootId())
                 && instance.restartCount() == report.restartCount();
     }
