@@ -145,15 +145,29 @@ final class HealthChecks {
         }
         NotReady why = failure();
         if (starting) {
-            // Waiting does not help a listener on loopback, so that is reported without the check's grace period.
-            boolean certain = after.healthy() != null
-                    || (why.reason().equals(NotReady.LISTENS_ON_LOOPBACK) && !now.isBefore(afterStart(known, YOUNG)));
-            boolean reported = known.history().reason().equals(why.reason());
-            return certain && !reported
+            return isNews(why, after.healthy() != null, known, now)
                     ? known.withHistory(known.history().withReason(why.reason(), why.detail()))
                     : known;
         }
         return after.healthy() != null && known.phase() == Phase.READY ? known.unready(why) : known;
+    }
+
+    /**
+     * Whether a boot that has not been ready yet should report this cause now. Each report is an event, so a health check that alternates
+     * between kinds of failure is reported once.
+     *
+     * @param failed the check has failed often enough, after its grace period
+     */
+    private static boolean isNews(NotReady why, boolean failed, InstanceRecord known, Instant now) {
+        History reported = known.history();
+        if (reported.reason().equals(why.reason())) {
+            return !why.reason().equals(NotReady.HEALTHCHECK_FAILED)
+                    && !reported.detail().equals(why.detail());
+        }
+        // A listener on loopback fails a deploy early, so it is reported, and withdrawn, without the grace period.
+        return failed
+                || reported.reason().equals(NotReady.LISTENS_ON_LOOPBACK)
+                || (why.reason().equals(NotReady.LISTENS_ON_LOOPBACK) && !now.isBefore(afterStart(known, YOUNG)));
     }
 
     /** Young workloads listen soon: they are looked at quickly, so that ready follows closely. */

@@ -16,7 +16,7 @@ record NotReady(String reason, String detail) {
         return switch (failure) {
             case Probe.IPV4_LOOPBACK -> onLoopback("127.0.0.1", port);
             case Probe.IPV6_LOOPBACK -> onLoopback("[::1]", port);
-            default -> checked ? new NotReady(HEALTHCHECK_FAILED, failure) : notListening(failure, port);
+            default -> checked ? new NotReady(HEALTHCHECK_FAILED, failure) : notListening(port);
         };
     }
 
@@ -27,10 +27,10 @@ record NotReady(String reason, String detail) {
                         .formatted(address, port, port, port));
     }
 
-    private static NotReady notListening(String failure, int port) {
+    private static NotReady notListening(int port) {
         return new NotReady(
                 PORT_NOT_LISTENING,
-                "declared port %d accepts no connections (%s); make the process listen on 0.0.0.0:%d, or correct or remove the port in vt.toml"
-                        .formatted(port, failure, port));
+                "declared port %d accepts no connections; make the process listen on 0.0.0.0:%d, or correct or remove the port in vt.toml"
+                        .formatted(port, port));
     }
 }

@@ -56,6 +56,8 @@ class FirstReadinessTest extends SimulatedInstances {
         start(Workloads.of(ID).health(DEFAULT_CHECK), new Startup(120, 8080, false), NodeServices.Probe.IPV4_LOOPBACK);
         awaitReason("listens_on_loopback");
         assertThat(newest().status().detail()).contains("127.0.0.1:8080");
+        probeAnswers.put(ID, Optional.of("refused"));
+        awaitReason("healthcheck_failed");
     }
 
     @Test
