@@ -55,6 +55,22 @@ static void a_valid_config_is_read_whole(void) {
     config_free(&config);
 }
 
+static void optional_keys_are_checked_and_variables_are_replaced(void) {
+    refused("\"secrets\":true", "\"secrets\":true,\"secrets_env\":1", "secrets_env:");
+    refused("\"secrets\":true", "\"secrets\":true,\"x_image_stop_signal\":65", "x_image_stop_signal:");
+    struct config config;
+    char error[256] = "";
+    CHECK(read_text(VALID, &config, error, sizeof error));
+    CHECK(!config.secrets_env && !config.secrets_files && config.image_stop_signal == 0);
+    environment_set(&config.envp, "PAT", "one=two", 5);
+    environment_set(&config.envp, "A", "\n", 1);
+    CHECK_TEXT(config.envp[0], "PATH=/bin");
+    CHECK_TEXT(config.envp[1], "A=\n");
+    CHECK_TEXT(config.envp[2], "PAT=one=t");
+    CHECK(config.envp[3] == NULL);
+    config_free(&config);
+}
+
 static void a_kept_scratch_is_a_disk_of_a_size(void) {
     struct config config;
     char error[256] = "";
@@ -146,6 +162,7 @@ static void environments_merge(void) {
 
 int main(void) {
     a_valid_config_is_read_whole();
+    optional_keys_are_checked_and_variables_are_replaced();
     a_kept_scratch_is_a_disk_of_a_size();
     every_key_is_checked();
     mount_targets_are_kept_away_from_what_init_owns();

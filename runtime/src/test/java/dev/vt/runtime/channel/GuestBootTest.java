@@ -94,6 +94,51 @@ final class GuestBootTest {
         assertThat(Digests.sha256Hex(Files.readAllBytes(vm.image()))).isEqualTo(before);
     }
 
+    /** As the official PostgreSQL image does it. */
+    @Test
+    void aRootEntrypointTakesItsNewVolumeAndDropsToAUser() throws Exception {
+        String script = """
+                busybox stat -c '%a %u' /var/db; echo entries: $(ls -A /var/db); cat /var/db/conf/seed; pwd
+                echo through init > /proc/1/fd/1
+                busybox chown -R 999 /var/db
+                (trap 'echo child interrupted > /dev/stdout' USR1; while :; do sleep 0.1; done) &
+                exec busybox su db -c 'trap "sleep 0.5; exit 3" USR1; touch /var/db/data; echo $TOKEN $(cat /run/secrets/TOKEN) > /dev/stdout
+                    while :; do sleep 0.1; done'
+                """;
+        GuestConfig plain = config(script);
+        GuestConfig database = new GuestConfig(
+                plain.version(),
+                plain.instanceId(),
+                plain.hostname(),
+                new GuestConfig.Process(
+                        plain.process().argv(), "/var/db/work", plain.process().vars(), 0, 0, List.of()),
+                List.of(),
+                plain.network(),
+                true,
+                plain.scratch(),
+                null,
+                List.of(new GuestConfig.Volume("/var/db", GuestVm.VOLUME_UUID, false)),
+                "TERM",
+                5000,
+                true,
+                true,
+                10);
+        try (GuestChannel channel = vm.open(events)) {
+            channel.configure(database, TIMEOUT);
+            Await.until(
+                    TIMEOUT,
+                    () -> events.lines(LogRecord.Stream.STDOUT).contains("s3 s3")
+                            || !events.lines(LogRecord.Stream.STDERR).isEmpty());
+            channel.stop(TIMEOUT);
+            assertThat(events.await(GuestStatus.Exited.class).code()).isEqualTo(3);
+            events.awaitLost();
+            assertThat(events.lines(LogRecord.Stream.STDERR)).isEmpty();
+            assertThat(events.lines(LogRecord.Stream.STDOUT))
+                    .containsExactly(
+                            "751 0", "entries: conf work", "from the image", "/var/db/work", "through init", "s3 s3");
+        }
+    }
+
     /** Runtime.md §9 and storage.md §10.2: a host that freezes and dies does not leave the guest so. */
     @Test
     void aFrozenVolumeThawsByItself() throws Exception {

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -88,6 +89,8 @@ final class GuestVm implements AutoCloseable {
         Files.createDirectories(tree.resolve("bin"));
         Files.createDirectories(tree.resolve("etc"));
         Files.createDirectories(tree.resolve("run/app/sub"));
+        Files.writeString(Files.createDirectories(tree.resolve("var/db/conf")).resolve("seed"), "from the image\n");
+        Files.setPosixFilePermissions(tree.resolve("var/db"), PosixFilePermissions.fromString("rwxr-x--x"));
         Files.copy(Path.of("/bin/busybox"), tree.resolve("bin/busybox"));
         tree.resolve("bin/busybox").toFile().setExecutable(true, false);
         for (String applet : APPLETS) {
@@ -96,6 +99,7 @@ final class GuestVm implements AutoCloseable {
         // Links that must not lead init astray.
         Files.createSymbolicLink(tree.resolve("tmp"), Path.of("/etc"));
         Files.createSymbolicLink(tree.resolve("etc/resolv.conf"), Path.of("/bin/busybox"));
+        Files.writeString(tree.resolve("etc/passwd"), "db:x:999:999::/var/db:/bin/sh\n");
         Path image = directory.resolve("image");
         run(directory, "mksquashfs", tree.toString(), image.toString(), "-quiet", "-no-progress", "-all-root");
         return image;
