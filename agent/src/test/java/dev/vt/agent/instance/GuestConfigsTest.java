@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class GuestConfigsTest {
@@ -69,7 +70,8 @@ class GuestConfigsTest {
         assertThat(process(List.of(), null, Map.of("PORT", "1")).vars()).containsEntry("PORT", "1");
     }
 
-    private static GuestConfig.Process process(List<String> command, List<String> args, Map<String, String> vars) {
+    private static GuestConfig.Process process(
+            List<String> command, @Nullable List<String> args, Map<String, String> vars) {
         WorkloadSpec spec = Workloads.of("inst_1")
                 .running(
                         new WorkloadSpec.Process(command, null, vars, null, List.of(), args),
@@ -114,7 +116,7 @@ class GuestConfigsTest {
                 .isNull();
     }
 
-    private static Integer imageSignal(Lifecycle lifecycle, String stopSignal) {
+    private static @Nullable Integer imageSignal(Lifecycle lifecycle, String stopSignal) {
         return GuestConfigs.imageStopSignal(
                 lifecycle,
                 new ImageConfig("linux", "amd64", List.of(), List.of(), List.of(), null, null, stopSignal, List.of()));
@@ -162,7 +164,7 @@ class GuestConfigsTest {
         assertThat(config.scratchBytes()).isEqualTo(spec.resources().scratchBytes());
     }
 
-    private static RootFilesystem root(String user, List<String> entrypoint, List<String> cmd) {
+    private static RootFilesystem root(@Nullable String user, List<String> entrypoint, List<String> cmd) {
         return new RootFilesystem(
                 Path.of("/x"),
                 "squashfs",
