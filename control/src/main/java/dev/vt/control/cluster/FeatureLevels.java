@@ -11,11 +11,11 @@ import java.util.Set;
 /**
  * What servers of different programs can read of each other's log (S25). The events of a closed level are listed in
  * {@code closed-levels.json}; whatever is not there belongs to the newest level by itself, and is written only once every server runs
- * a program that knows it. A release closes its level: it adds its events to the list, and the next program has the next level.
+ * a program that knows it. A release closes its level: it adds its events to the list and their level to {@code $levels} of their schema file, and the next program has the next level.
  */
 public final class FeatureLevels {
     /** Of this program. */
-    public static final int SUPPORTED = 3;
+    public static final int SUPPORTED = 4;
 
     private FeatureLevels() {}
 
