@@ -1,5 +1,6 @@
 package dev.vt.cli.work;
 
+import dev.vt.cli.core.AccessLoss;
 import dev.vt.cli.core.CliError;
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -201,13 +203,18 @@ final class ExecConnection {
         if (own && !exit.get("exit_code").isNull()) {
             return (int) exit.number("exit_code");
         }
+        Optional<AccessLoss> loss = AccessLoss.of(exit.str("cause"));
+        if (loss.isPresent()) {
+            throw new CliException(loss.get().error("the session"));
+        }
         throw new CliException(CliError.of(
                 "transient",
                 6,
                 "unavailable",
                 "the command was cut off: "
-                        + switch (reason) {
-                            case "operator_revoked" -> "somebody ended the session, or the right to it is gone";
+                        + switch (exit.get("cause").text().orElse(reason)) {
+                            case "operator_revoked" -> "the session was revoked";
+                            case "stale_server" -> "the server lost contact with the cluster";
                             case "instance_stopped" -> "the instance does not run";
                             case "timeout" -> "its time is over";
                             case "idle" -> "nothing was typed or printed for too long";

@@ -1,16 +1,19 @@
 package dev.vt.cli.work;
 
+import dev.vt.cli.core.AccessLoss;
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
+import dev.vt.kernel.ErrorCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Reads a stream until Ctrl-C or until nobody reads the output, going on from its cursor after every loss (C11). */
+/** Reads a stream until Ctrl-C or until nobody reads the output, resuming from its cursor after a lost connection. A loss of access ends it with an error. */
 final class Follow {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
 
@@ -36,12 +39,18 @@ final class Follow {
                 session.api().stream(path(path, query, cursorName, cursor, onlyFirst), activity, connection::accept);
             } catch (IOException lost) {
                 if (!ended(session)) {
-                    session.err().println("-- connection lost, going on");
+                    session.err().println("-- connection lost, reconnecting");
                 }
             } catch (CliException e) {
                 if (!ended(session) && !e.error().retryable()) {
                     throw e;
                 }
+            }
+            // An expired access token may be renewable: the next request either renews it or is refused.
+            Optional<AccessLoss> loss =
+                    AccessLoss.of(connection.endReason).filter(found -> found.code() != ErrorCode.TOKEN_EXPIRED);
+            if (loss.isPresent()) {
+                throw new CliException(loss.get().error("the stream").during(activity));
             }
             cursor = connection.cursor.isEmpty() ? cursor : connection.cursor;
             pause = connection.any ? Duration.ofMillis(500) : shorter(pause.multipliedBy(2), MAX_PAUSE);
@@ -78,6 +87,7 @@ final class Follow {
         private final Session session;
         private final Consumer<Doc> lines;
         private String cursor = "";
+        private String endReason = "";
         private boolean any;
 
         Connection(Session session, Consumer<Doc> lines) {
@@ -89,6 +99,9 @@ final class Follow {
             any = true;
             if (!line.str("cursor").isEmpty()) {
                 cursor = line.str("cursor");
+            }
+            if (line.str("type").equals("end")) {
+                endReason = line.str("reason");
             }
             lines.accept(line);
             return !session.out().checkError();

@@ -110,8 +110,8 @@ final class PortForward implements AutoCloseable {
         });
     }
 
-    /** One session, until it ends; says why. */
-    String serve(Doc grant) throws InterruptedException, ExecutionException {
+    /** Runs one session until it ends, and returns its exit message. */
+    Doc serve(Doc grant) throws InterruptedException, ExecutionException {
         Tunnel[] made = new Tunnel[1];
         try (ExecSocket socket = ExecSocket.connect(session, grant, Map.of(), frame -> {
             if (Tunnel.carries(frame[0])) {
@@ -127,7 +127,7 @@ final class PortForward implements AutoCloseable {
             session.shell().interrupts().watch(atInterrupt);
             use(made[0]);
             try {
-                return socket.end().get().str("reason");
+                return socket.end().get();
             } finally {
                 use(null);
                 made[0].lost();

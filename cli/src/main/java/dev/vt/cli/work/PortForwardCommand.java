@@ -1,5 +1,6 @@
 package dev.vt.cli.work;
 
+import dev.vt.cli.core.AccessLoss;
 import dev.vt.cli.core.CliError;
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -78,13 +80,24 @@ public final class PortForwardCommand extends VtCommand {
             forward.announce();
             while (true) {
                 session.err().println("forwarding to " + instance + "; Ctrl-C ends it");
-                String ended = forward.serve(grant);
+                Doc exit = forward.serve(grant);
+                String ended = exit.str("reason");
+                Optional<AccessLoss> loss = AccessLoss.of(exit.str("cause"));
+                if (loss.isPresent()) {
+                    throw new CliException(CliError.of(
+                            "conflict",
+                            5,
+                            ended,
+                            "the forwarding ended because " + loss.get().cause(),
+                            loss.get().fix()));
+                }
                 if (named || !ended.equals("instance_stopped") && !ended.equals("node_lost")) {
                     throw new CliException(CliError.of(
                             "conflict",
                             5,
                             ended,
-                            "the forwarding ended: " + ended.replace('_', ' '),
+                            "the forwarding ended: "
+                                    + exit.get("cause").text().orElse(ended).replace('_', ' '),
                             named ? "vt port-forward --process TYPE goes on after a deploy" : "run the command again"));
                 }
                 session.err().println(instance + " is gone, looking for another");

@@ -72,4 +72,20 @@ public final class Credentials {
                 .put("authenticated_at", authenticatedAt.toString())
                 .put("idle_until", idleUntil.toString());
     }
+
+    /**
+     * Records that an access token of a service principal was revoked. Exec sessions know their token by id only, and outlive
+     * its record; the marker is retained for longer than any session lasts.
+     */
+    public static SideOperation revocation(String tokenId, Instant now) {
+        return new SideOperation.Put(
+                KIND,
+                revocationKey(tokenId),
+                Json.bytes(Json.object().put("kind", "revocation")),
+                now.plus(Duration.ofDays(2)));
+    }
+
+    static String revocationKey(String tokenId) {
+        return "revoked/" + tokenId;
+    }
 }

@@ -107,7 +107,10 @@ public final class Gatekeeper implements Gate {
 
     @Override
     public void recheck(Knock knock) {
-        credential(knock);
+        Rights.refusal(knock.endpoint(), credential(knock), knock.path(), owners::find)
+                .ifPresent(problem -> {
+                    throw new ProblemException(problem);
+                });
     }
 
     private Caller authenticate(Knock knock) {

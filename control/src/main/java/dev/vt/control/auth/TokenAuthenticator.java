@@ -103,8 +103,20 @@ public final class TokenAuthenticator implements Authenticator {
         if (!actor.type().equals("service_principal")) {
             return ofUser(content, null, null);
         }
+        if (state.side(Credentials.KIND, Credentials.revocationKey(tokenId)).isPresent()) {
+            throw refusal(ErrorCode.TOKEN_REVOKED, "the token was revoked");
+        }
         scopes.forEach(content.put("principal_id", actor.id()).putArray("scopes")::add);
         return ofPrincipal(content, Instant.MAX);
+    }
+
+    /** Whether the resource with this id is within what the caller's token is bound to. */
+    public boolean reaches(Caller caller, String id) {
+        Reach reach = caller.reach();
+        return reach == null
+                || state.read(handle -> Owners.find(handle, id))
+                        .filter(owner -> reach.place(owner) == Reach.Place.INSIDE)
+                        .isPresent();
     }
 
     private SideRecord record(String secret, String unknown) {

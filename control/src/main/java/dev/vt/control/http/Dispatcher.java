@@ -165,18 +165,16 @@ public final class Dispatcher implements AutoCloseable {
                 .withDetails(Map.of("limit", max)));
     }
 
-    /** Begins the life of a stream that was let in. */
+    /** Starts the life of a stream that was admitted; the caller closes it when the stream ends. */
     public StreamLife streamLife(Gate.Knock knock) {
-        boolean anonymous = knock.endpoint().access() instanceof Access.Anonymous;
-        return new StreamLife(
+        StreamLife life = new StreamLife(
                 clock,
                 options.streamLife(),
-                () -> {
-                    if (!anonymous) {
-                        gate.recheck(knock);
-                    }
-                },
                 () -> stopping ? "server_stopping" : role.diverged() ? "state_diverged" : null);
+        if (!(knock.endpoint().access() instanceof Access.Anonymous)) {
+            life.watch(role, () -> gate.recheck(knock));
+        }
+        return life;
     }
 
     /** S13: this server must not answer. */

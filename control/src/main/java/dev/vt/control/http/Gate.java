@@ -60,6 +60,6 @@ public interface Gate {
     /** The handler refused what the gate let in; a refusal for lack of rights is audited where the endpoint is. */
     void refused(Knock knock, @Nullable Caller caller, Problem problem);
 
-    /** Whether a stream may go on: {@link ProblemException} if its credential has ended. */
+    /** Throws {@link ProblemException} if the caller of an open stream has lost its credential or its permission. */
     void recheck(Knock knock);
 }

@@ -429,12 +429,12 @@ public final class HttpServer implements AutoCloseable {
     private void stream(ServerResponse response, StreamBody body, boolean sse, Gate.Knock knock) {
         response.status(200);
         response.header("Content-Type", sse ? "text/event-stream" : "application/x-ndjson");
-        WireStream stream = new WireStream(
-                response.outputStream(),
-                sse,
-                dispatcher.streamLife(knock),
-                () -> watchdog.within(options.patience().write()));
-        try {
+        try (StreamLife life = dispatcher.streamLife(knock)) {
+            WireStream stream = new WireStream(
+                    response.outputStream(),
+                    sse,
+                    life,
+                    () -> watchdog.within(options.patience().write(), life::overdue));
             body.run(stream);
             stream.finish();
         } catch (IOException | UncheckedIOException e) {

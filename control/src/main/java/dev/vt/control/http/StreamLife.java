@@ -1,6 +1,5 @@
 package dev.vt.control.http;
 
-import dev.vt.kernel.ProblemException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,27 +7,30 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** When the server must end a stream, and why (A15). Used by the stream's thread only. */
-public final class StreamLife {
-    private static final Duration TOKEN_CHECK = Duration.ofSeconds(2);
+/** When the server must end a stream, and why. Used by the stream's thread; its {@link AccessWatch} has its own. */
+public final class StreamLife implements AutoCloseable {
+    /** How long a client that has lost access may take to read the {@code end} message. */
+    private static final Duration FAREWELL = Duration.ofMillis(500);
+
+    private record Loss(String reason, long atNanos) {}
 
     private final Clock clock;
     private final Instant deadline;
-    private final Runnable tokenCheck;
     private final Supplier<@Nullable String> over;
-    private Instant nextTokenCheck;
+    private @Nullable AccessWatch watch;
+    private volatile @Nullable Loss loss;
     private @Nullable String endReason;
 
-    /**
-     * @param tokenCheck throws {@code ProblemException} once the token is dead
-     * @param over why the server ends all streams; null while it does not
-     */
-    StreamLife(Clock clock, Duration life, Runnable tokenCheck, Supplier<@Nullable String> over) {
+    /** @param over why the server ends all streams; null while it does not */
+    StreamLife(Clock clock, Duration life, Supplier<@Nullable String> over) {
         this.clock = clock;
         this.deadline = clock.instant().plus(life);
-        this.tokenCheck = tokenCheck;
         this.over = over;
-        this.nextTokenCheck = clock.instant().plus(TOKEN_CHECK);
+    }
+
+    /** Ends the stream once {@code authorize} refuses its caller. */
+    void watch(ClusterRole role, Runnable authorize) {
+        watch = AccessWatch.start(role, authorize, code -> loss = new Loss(code.code(), System.nanoTime()));
     }
 
     /** The server's time. */
@@ -44,28 +46,39 @@ public final class StreamLife {
         return endReason != null;
     }
 
-    /** Why, if {@link #ended} said so. */
+    /** Why, if {@link #ended} returned true or access was lost. */
     public Optional<String> endReason() {
-        return Optional.ofNullable(endReason);
+        Loss lost = loss;
+        return Optional.ofNullable(endReason == null && lost != null ? lost.reason() : endReason);
+    }
+
+    /** Whether the caller has lost access, so that nothing but {@code end} may be sent. Any thread may ask. */
+    public boolean accessLost() {
+        return loss != null;
+    }
+
+    /** Whether to drop the connection of a client that has lost access and does not read. Any thread may ask. */
+    public boolean overdue() {
+        Loss lost = loss;
+        return lost != null && System.nanoTime() - lost.atNanos() > FAREWELL.toNanos();
     }
 
     private @Nullable String findEnd() {
-        Instant now = clock.instant();
         String reason = over.get();
         if (reason != null) {
             return reason;
         }
-        if (!now.isBefore(deadline)) {
-            return "max_duration";
+        Loss lost = loss;
+        if (lost != null) {
+            return lost.reason();
         }
-        if (!now.isBefore(nextTokenCheck)) {
-            nextTokenCheck = now.plus(TOKEN_CHECK);
-            try {
-                tokenCheck.run();
-            } catch (ProblemException e) {
-                return e.problem().code().code();
-            }
+        return clock.instant().isBefore(deadline) ? null : "max_duration";
+    }
+
+    @Override
+    public void close() {
+        if (watch != null) {
+            watch.close();
         }
-        return null;
     }
 }

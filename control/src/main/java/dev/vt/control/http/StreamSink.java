@@ -19,8 +19,8 @@ public interface StreamSink {
     void send(String type, @Nullable String cursor, ObjectNode data);
 
     /**
-     * Whether the stream must end now: an hour is over, the token died, the server stops. Looks at the token at most every
-     * two seconds, so it may be asked in a loop; ask at least every second. The server then sends {@code end} itself.
+     * Whether the stream must end now: its time is over, its caller has lost access, or the server stops. Cheap; call it at
+     * least twice a second. The server then sends {@code end} itself. After a loss of access, {@link #send} drops everything.
      */
     boolean ended();
 }

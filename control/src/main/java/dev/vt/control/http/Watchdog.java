@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +23,16 @@ final class Watchdog implements AutoCloseable {
     final class Guard implements AutoCloseable {
         private final Thread waiter = Thread.currentThread();
         private final long deadline;
+        private final BooleanSupplier abort;
         private final AtomicInteger state = new AtomicInteger(WAITING);
 
-        Guard(Duration limit) {
+        Guard(Duration limit, BooleanSupplier abort) {
+            this.abort = abort;
             this.deadline = System.nanoTime() + limit.toNanos();
         }
 
         private void look(long now) {
-            if (now - deadline > 0) {
+            if (now - deadline > 0 || abort.getAsBoolean()) {
                 guards.remove(this);
                 if (state.compareAndSet(WAITING, FIRED)) {
                     waiter.interrupt();
@@ -60,7 +63,12 @@ final class Watchdog implements AutoCloseable {
     }
 
     Guard within(Duration limit) {
-        Guard guard = new Guard(limit);
+        return within(limit, () -> false);
+    }
+
+    /** @param abort ends the wait before the limit; called on the watchdog's thread */
+    Guard within(Duration limit, BooleanSupplier abort) {
+        Guard guard = new Guard(limit, abort);
         guards.put(guard, true);
         return guard;
     }

@@ -27,6 +27,12 @@ final class WireStream implements StreamSink {
 
     @Override
     public void send(String type, @Nullable String cursor, ObjectNode data) {
+        if (!life.accessLost()) {
+            write(type, cursor, data);
+        }
+    }
+
+    private void write(String type, @Nullable String cursor, ObjectNode data) {
         ObjectNode object = Json.object();
         object.put("type", type);
         object.put("ts", life.now().toString());
@@ -64,7 +70,7 @@ final class WireStream implements StreamSink {
     void finish() throws IOException {
         Optional<String> reason = life.endReason();
         if (reason.isPresent()) {
-            send("end", null, Json.object().put("reason", reason.get()));
+            write("end", null, Json.object().put("reason", reason.get()));
         }
         out.close();
     }

@@ -8,6 +8,7 @@ import dev.vt.control.http.Dispatcher;
 import dev.vt.control.http.Gate;
 import dev.vt.control.http.HttpMethod;
 import dev.vt.control.http.Reply;
+import dev.vt.control.http.StreamLife;
 import dev.vt.control.plane.GrpcProblems;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -212,8 +213,8 @@ final class RpcCall extends ServerCall.Listener<Message> {
     }
 
     private void stream(Reply.Stream stream, Gate.Knock knock) {
-        try {
-            RpcSink writing = new RpcSink(method, call, wiring.dispatcher().streamLife(knock), wiring.patience());
+        try (StreamLife life = wiring.dispatcher().streamLife(knock)) {
+            RpcSink writing = new RpcSink(method, call, life, wiring.patience());
             sink = writing;
             // It may have left before the sink was there to be told.
             wake();

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Sending waits while the transport's buffer is full: nothing is queued here (ADR 21).
  */
 final class RpcSink implements StreamSink {
+    private static final Duration RECHECK = Duration.ofMillis(250);
+
     private final RpcMethod method;
     private final ServerCall<Message, Message> call;
     private final StreamLife life;
@@ -43,6 +45,12 @@ final class RpcSink implements StreamSink {
 
     @Override
     public void send(String type, @Nullable String cursor, ObjectNode data) {
+        if (!life.accessLost()) {
+            write(type, cursor, data);
+        }
+    }
+
+    private void write(String type, @Nullable String cursor, ObjectNode data) {
         ObjectNode object = Json.object().put("ts", life.now().toString()).put("cursor", cursor);
         Message.Builder out = method.newResponse();
         FieldDescriptor field = out.getDescriptorForType().findFieldByName(type);
@@ -60,11 +68,11 @@ final class RpcSink implements StreamSink {
         try {
             while (!cancelled && !call.isReady()) {
                 long left = deadline - System.nanoTime();
-                if (left <= 0) {
+                if (left <= 0 || life.overdue()) {
                     throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the stream was not read in time")
                             .withHint("read on after the last cursor"));
                 }
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+                TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, RECHECK.toNanos()));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -82,6 +90,6 @@ final class RpcSink implements StreamSink {
 
     /** Says why, if the server ended it. */
     void finish() {
-        life.endReason().ifPresent(reason -> send("end", null, Json.object().put("reason", reason)));
+        life.endReason().ifPresent(reason -> write("end", null, Json.object().put("reason", reason)));
     }
 }
