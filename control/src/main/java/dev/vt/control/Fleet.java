@@ -151,6 +151,7 @@ final class Fleet {
                 new TokenAuthenticator(store, core.clock),
                 secretDelivery::bundle,
                 group.execServers(),
+                group.leadership(),
                 core.serverId,
                 core.random,
                 core.clock);

@@ -228,6 +228,10 @@ public final class ApiClient {
     public boolean stream(String path, String activity, Duration silence, LineConsumer lines) throws IOException {
         try (Http.Response response = exchange("GET", path, null, null, null, "application/x-ndjson", silence)) {
             debug("GET", path, response.status());
+            if (response.status() == 503) {
+                // For example a server that is cut off from the leader; another one may serve the stream.
+                connection.servers().advance();
+            }
             if (response.status() >= 300) {
                 throw new CliException(CliError.fromProblem(response.status(), problem(response.readAll()), activity));
             }

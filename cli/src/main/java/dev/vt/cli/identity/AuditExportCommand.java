@@ -1,6 +1,7 @@
 package dev.vt.cli.identity;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.cli.core.AccessLoss;
 import dev.vt.cli.core.CliError;
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
@@ -49,7 +50,10 @@ public final class AuditExportCommand extends VtCommand {
                 switch (line.str("type")) {
                     case "record" -> check(line);
                     case "head" -> whole = true;
-                    case "end" -> throw incomplete(line.str("reason"));
+                    case "end" ->
+                        throw incomplete(AccessLoss.of(line.str("reason"))
+                                .map(AccessLoss::cause)
+                                .orElse(line.str("reason")));
                     default -> {
                         // A newer server's kind of line (A4).
                     }

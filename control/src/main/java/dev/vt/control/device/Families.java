@@ -214,8 +214,10 @@ final class Families {
             case Credentials.PRINCIPAL -> {
                 String principal = content.orElseThrow().path("principal_id").asText();
                 writes.run(new Actor("service_principal", principal), draft -> {
-                    draft.side(new SideOperation.Delete(Credentials.KIND, hash));
-                    audit(draft, content.get().path("token_id").asText(), client);
+                    String tokenId = content.get().path("token_id").asText();
+                    draft.side(new SideOperation.Delete(Credentials.KIND, hash))
+                            .side(Credentials.revocation(tokenId, draft.now()));
+                    audit(draft, tokenId, client);
                 });
             }
             default -> {}
