@@ -7,6 +7,7 @@ import dev.vt.control.feature.Mutations;
 import dev.vt.control.feature.Reconciler;
 import dev.vt.control.feature.StateReader;
 import dev.vt.control.feature.SystemMutations;
+import dev.vt.control.http.ClusterRole;
 import dev.vt.control.http.Endpoint;
 import dev.vt.control.key.KeyWrapper;
 import dev.vt.control.plane.InstanceDirectory;
@@ -53,6 +54,7 @@ public final class ExecFeature implements Feature {
             TokenAuthenticator callers,
             SecretWords secrets,
             ExecServers servers,
+            ClusterRole role,
             String self,
             SecureRandom random,
             Clock clock) {
@@ -71,7 +73,7 @@ public final class ExecFeature implements Feature {
                 limits,
                 random,
                 clock);
-        this.rights = new ExecRights(callers, envProtected);
+        this.rights = new ExecRights(callers, envProtected, role);
         this.reaper = new ExecReaper(state, sessions, relays::isOpen, servers, self, clock);
         this.authority = new ExecAuthority(sessions, servers, self, ExecAuthority.LEADER_WITHIN);
     }

@@ -3,7 +3,10 @@ package dev.vt.control.exec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.auth.Gatekeeper;
+import dev.vt.control.http.AccessWatch;
+import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.ProblemException;
 import dev.vt.kernel.tunnel.Tunnel;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.http.HeaderNames;
@@ -34,7 +37,7 @@ final class ExecSocket implements WsListener {
     private static final Duration HELLO_LIMIT = Duration.ofSeconds(5);
     private static final Duration ATTACH_LIMIT = Duration.ofSeconds(10);
     private static final Duration PING_PERIOD = Duration.ofSeconds(15);
-    private static final Duration RIGHTS_PERIOD = Duration.ofMillis(1500);
+    private static final String REVOKED = "operator_revoked";
     private static final int CLOSE_NORMAL = 1000;
     private static final int CLOSE_TOO_BIG = 1009;
     /** IANA, WebSocket Close Code Number Registry: Try Again Later. */
@@ -52,6 +55,7 @@ final class ExecSocket implements WsListener {
     private String execId = "";
     private volatile @Nullable ExecRelay relay;
     private volatile @Nullable ExecRequest request;
+    private volatile @Nullable ErrorCode loss;
     private volatile boolean closed;
     private volatile boolean greeted;
     private volatile long lastHeard = System.nanoTime();
@@ -204,6 +208,15 @@ final class ExecSocket implements WsListener {
 
     private void granted(WsSession session, ObjectNode hello, ExecRequest granted) {
         request = granted;
+        try {
+            // Access may have been lost since the grant, and a command needs no time to do harm.
+            rights.require(granted.holder());
+        } catch (ProblemException refused) {
+            relays.revoke(execId, granted.nodeId());
+            sessions.end(execId, ExecEnd.uncounted(REVOKED));
+            reportLoss(session, granted, refused.problem().code());
+            return;
+        }
         int cols = Math.clamp(hello.path("cols").asInt(granted.cols()), 1, 1000);
         int rows = Math.clamp(hello.path("rows").asInt(granted.rows()), 1, 1000);
         long received = Math.max(0, hello.path("received_bytes").asLong(0));
@@ -222,7 +235,7 @@ final class ExecSocket implements WsListener {
         Thread.ofVirtual().name("exec-" + execId).start(() -> pump(session, granted, to));
         try {
             // The client's first input must not overtake the agent's stream.
-            if (!to.awaitAttached(ATTACH_LIMIT)) {
+            if (!to.awaitAttached(ATTACH_LIMIT) && loss == null) {
                 lost(session, to);
             }
         } catch (InterruptedException e) {
@@ -232,14 +245,18 @@ final class ExecSocket implements WsListener {
 
     /** Node → client, until the exit frame or until either side is gone. */
     private void pump(WsSession session, ExecRequest granted, ExecRelay from) {
-        try {
-            if (!from.awaitAttached(ATTACH_LIMIT)) {
+        try (AccessWatch _ = rights.watch(granted.holder(), cause -> accessLost(granted, from, cause))) {
+            if (!from.awaitAttached(ATTACH_LIMIT) && loss == null) {
                 return;
             }
             long nextPing = System.nanoTime() + PING_PERIOD.toNanos();
-            long nextLook = System.nanoTime() + RIGHTS_PERIOD.toNanos();
             while (!closed) {
-                byte[] frame = from.next(Duration.ofMillis(500));
+                byte[] frame = from.next(Duration.ofMillis(200));
+                ErrorCode cause = loss;
+                if (cause != null) {
+                    reportLoss(session, granted, cause);
+                    return;
+                }
                 if (frame != null && frame.length == 0) {
                     lost(session, from);
                     return;
@@ -252,14 +269,6 @@ final class ExecSocket implements WsListener {
                     send(session, frame);
                 }
                 long now = System.nanoTime();
-                if (now > nextLook) {
-                    nextLook = now + RIGHTS_PERIOD.toNanos();
-                    if (!mayGoOn(granted)) {
-                        relays.revoke(execId);
-                        finish(session, from, "operator_revoked");
-                        return;
-                    }
-                }
                 if (now > nextPing) {
                     if (now - lastHeard > PING_PERIOD.toNanos() * 4) {
                         close(session, CLOSE_TRY_AGAIN, "client_disconnect");
@@ -278,14 +287,31 @@ final class ExecSocket implements WsListener {
         }
     }
 
-    private boolean mayGoOn(ExecRequest granted) {
-        try {
-            return rights.hold(granted.holder());
-        } catch (RuntimeException e) {
-            // Who cannot look knows of no loss; and nothing is revoked while the database is away.
-            log.warn("rights of a session cannot be looked up exec={}", execId, e);
-            return true;
+    /** Runs on the watch's thread, because the pump may be blocked by a client that does not read. */
+    private void accessLost(ExecRequest granted, ExecRelay to, ErrorCode cause) {
+        loss = cause;
+        if (resumableElsewhere(granted, cause)) {
+            relays.forget(execId, to);
+            return;
         }
+        relays.revoke(execId);
+        relays.forget(execId, to);
+        sessions.end(execId, ended(to, null, REVOKED));
+    }
+
+    /** A server that is merely cut off leaves the process running, so that the client can resume through another. */
+    private static boolean resumableElsewhere(ExecRequest granted, ErrorCode cause) {
+        return cause == ErrorCode.STALE_SERVER && granted.resumeGraceS() > 0;
+    }
+
+    private void reportLoss(WsSession session, ExecRequest granted, ErrorCode cause) {
+        if (resumableElsewhere(granted, cause)) {
+            close(session, CLOSE_TRY_AGAIN, cause.code());
+            return;
+        }
+        ObjectNode exit = Json.object().put("reason", REVOKED).put("cause", cause.code());
+        send(session, ExecFrame.of(ExecFrame.EXIT, Json.bytes(exit.putNull("exit_code"))));
+        close(session, CLOSE_NORMAL, REVOKED);
     }
 
     private void exited(WsSession session, ExecRelay from, byte[] frame) {

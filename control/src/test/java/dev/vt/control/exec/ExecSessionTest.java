@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -321,8 +322,77 @@ class ExecSessionTest {
             TestReply gone = shop.client().post("/v1/users/" + admin.userId() + "/disable", Json.object());
             assertThat(gone.status()).as(gone.toString()).isEqualTo(200);
 
-            assertThat(Json.parse(socket.next(EXIT)).path("reason").asText()).isEqualTo("operator_revoked");
+            JsonNode exit = Json.parse(socket.next(EXIT));
+            assertThat(exit.path("reason").asText()).isEqualTo("operator_revoked");
+            assertThat(exit.path("cause").asText()).isEqualTo("user_disabled");
             assertThat(node.nextRevoke().getExecId()).isEqualTo(grant.id());
+        }
+    }
+
+    @Test
+    void aSessionOfAPrincipalEndsWhenItsTokenIsRevokedItsResourceChangesOrTheEnvironmentIsProtected() {
+        ObjectNode body = Json.object().put("name", "ci");
+        body.putArray("scopes").add("exec:write");
+        TestReply principal = shop.client().post(shop.org() + "/service-principals", body);
+        String path = shop.org() + "/service-principals/" + principal.id();
+        Supplier<String> mint = () -> server.anonymous()
+                .post(
+                        "/v1/auth/token",
+                        Json.object()
+                                .put("grant_type", "client_credentials")
+                                .put(
+                                        "client_id",
+                                        principal.resource().path("client_id").asText())
+                                .put("client_secret", token(principal)))
+                .json()
+                .path("access_token")
+                .asText();
+
+        String revoked = mint.get();
+        assertThat(causeOfEnd(
+                        revoked,
+                        () -> server.anonymous()
+                                .post("/v1/auth/revoke", Json.object().put("token", revoked))))
+                .isEqualTo("token_revoked");
+
+        String token = mint.get();
+        assertThat(causeOfEnd(
+                        token,
+                        () -> shop.client().patch(shop.env(), Json.object().put("protected", true))))
+                .isEqualTo("protected_env");
+        shop.client().patch(shop.env(), Json.object().put("protected", false));
+
+        String elsewhere = shop.another("blog").envId();
+        assertThat(causeOfEnd(
+                        token, () -> shop.client().patch(path, Json.object().put("resource", elsewhere))))
+                .isEqualTo("not_found");
+    }
+
+    private String causeOfEnd(String token, Supplier<TestReply> loseAccess) {
+        TestReply grant = server.with(token).post(shop.org() + "/instances/" + instance + "/exec", command("sh"));
+        assertThat(grant.status()).as(grant.toString()).isEqualTo(201);
+        try (TestSocket socket = connect(grant)) {
+            socket.send(CONTROL, hello(token(grant)));
+            node.dialExec(node.nextExec().getExecId());
+            assertThat(socket.next(CONTROL)).contains("welcome");
+            TestReply lost = loseAccess.get();
+            assertThat(lost.status()).as(lost.toString()).isEqualTo(200);
+            String cause = Json.parse(socket.next(EXIT)).path("cause").asText();
+            assertThat(node.nextRevoke().getExecId()).isEqualTo(grant.id());
+            await("the record", () -> session(grant).path("end_reason").asText().equals("operator_revoked"));
+            return cause;
+        }
+    }
+
+    @Test
+    void aGrantIsWorthlessOnceItsHolderHasLostAccess() {
+        People.Person admin = People.member(server, "late@example.com", "admin");
+        TestReply grant = admin.token(List.of("exec:write"), null)
+                .post(shop.org() + "/instances/" + instance + "/exec", command("rm", "-r", "/data"));
+        shop.client().post("/v1/users/" + admin.userId() + "/disable", Json.object());
+        try (TestSocket socket = connect(grant)) {
+            socket.send(CONTROL, hello(token(grant)));
+            assertThat(socket.next()[0]).as("no welcome").isEqualTo((byte) EXIT);
         }
     }
 
