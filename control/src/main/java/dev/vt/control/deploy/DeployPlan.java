@@ -21,6 +21,7 @@ import java.util.TreeMap;
  * @param strategy {@code rolling}, {@code replace} or {@code mixed}
  * @param previous release by process type, where there is one
  * @param needsSecrets process types with {@code secrets.required}
+ * @param weakenings changes that remove nothing but need an admin in a protected environment, such as {@code switching backups of data off}
  */
 record DeployPlan(
         String hash,
@@ -33,7 +34,8 @@ record DeployPlan(
         List<VolumeAction> volumes,
         String strategy,
         SortedMap<String, String> previous,
-        List<String> needsSecrets) {
+        List<String> needsSecrets,
+        List<String> weakenings) {
     DeployPlan {
         changes = List.copyOf(changes);
         sets = List.copyOf(sets);
@@ -43,6 +45,7 @@ record DeployPlan(
         volumes = List.copyOf(volumes);
         previous = new TreeMap<>(previous);
         needsSecrets = List.copyOf(needsSecrets);
+        weakenings = List.copyOf(weakenings);
     }
 
     boolean destructive() {

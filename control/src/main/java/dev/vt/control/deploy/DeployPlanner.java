@@ -10,6 +10,8 @@ import dev.vt.control.route.Route;
 import dev.vt.control.route.RouteAction;
 import dev.vt.control.route.RouteDefinition;
 import dev.vt.control.route.RoutePlanner;
+import dev.vt.control.volume.Volume;
+import dev.vt.control.volume.VolumeAction;
 import dev.vt.control.volume.VolumePlanner;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
@@ -106,7 +108,29 @@ final class DeployPlanner {
                 volumes.actions(),
                 strategy(sets),
                 previous(sets, removes),
-                sets.stream().filter(name -> spec(name).secretsRequired()).toList());
+                sets.stream().filter(name -> spec(name).secretsRequired()).toList(),
+                weakenings(sets, volumes.actions()));
+    }
+
+    private List<String> weakenings(NavigableSet<String> sets, List<VolumeAction> volumes) {
+        List<String> found = new ArrayList<>();
+        for (VolumeAction action : volumes) {
+            if (action instanceof VolumeAction.SetBackup(Volume volume, boolean enabled) && !enabled) {
+                found.add("switching backups of " + volume.name() + " off");
+            }
+        }
+        for (String name : sets) {
+            DesiredProcess running = present.processes().get(name);
+            if (running != null && replicas(name, running.spec()) > 0 && replicas(name, spec(name)) == 0) {
+                found.add("scaling " + name + " to zero");
+            }
+        }
+        return found;
+    }
+
+    private int replicas(String name, ProcessSpec spec) {
+        return spec.scaling()
+                .clamp(present.scales().getOrDefault(name, spec.scaling().min()));
     }
 
     private ProcessSpec spec(String process) {
@@ -156,8 +180,7 @@ final class DeployPlanner {
     private void process(String name) {
         ProcessSpec spec = spec(name);
         DesiredProcess running = present.processes().get(name);
-        int wanted = spec.scaling()
-                .clamp(present.scales().getOrDefault(name, spec.scaling().min()));
+        int wanted = replicas(name, spec);
         if (running == null) {
             add("create", "process", null, name, "starts " + wanted + " (" + ProcessDiff.size(spec.resources()) + ")");
             return;

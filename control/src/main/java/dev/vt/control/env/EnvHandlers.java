@@ -120,17 +120,24 @@ final class EnvHandlers {
                     String name = patch.requiredText("name", env.name());
                     boolean guarded = patch.flag("protected", env.guarded());
                     if (!guarded) {
-                        Protection.requireAdmin(call, env, "taking the protection away");
+                        Protection.requireAdmin(call, env, "removing the protection");
                     }
                     long logDays = patch.number("log_days", env.logDays());
                     boolean redaction = patch.flag("log_redaction", env.logRedaction());
                     if (!redaction && env.logRedaction()) {
-                        Protection.requireAdmin(call, env, "leaving secrets in logs");
+                        Protection.requireAdmin(call, env, "switching log redaction off");
                     }
                     new Checks()
                             .shortName("/name", name)
                             .between("/log_days", logDays, 1, Env.MAX_LOG_DAYS)
                             .done();
+                    if (!name.equals(env.name())) {
+                        // The name selects the manifest's overrides, and is what scripts and confirmations refer to.
+                        Protection.requireAdmin(call, env, "changing the name");
+                    }
+                    if (logDays < env.logDays()) {
+                        Protection.requireAdmin(call, env, "shortening the log retention");
+                    }
                     draft.target(env.key(), env.row().resourceVersion())
                             .id("env", env.id())
                             .resource(env.id());

@@ -1,6 +1,7 @@
 package dev.vt.control.env;
 
 import dev.vt.control.feature.StateReader;
+import dev.vt.control.http.Call;
 import dev.vt.control.http.OrgScope;
 import dev.vt.control.http.Refusals;
 import dev.vt.kernel.ProblemException;
@@ -33,6 +34,17 @@ public final class Envs {
             throw Refusals.deleted();
         }
         return env;
+    }
+
+    /** As {@link Protection#requireAdmin}, for each environment of an app. */
+    public void requireAdminOfApp(Call call, String appId, String what) {
+        state.read(handle -> handle.createQuery(
+                                "SELECT * FROM envs WHERE org_id = :org AND app_id = :app AND protected AND deleted_at IS NULL")
+                        .bind("org", call.org().orgId())
+                        .bind("app", appId)
+                        .map((row, context) -> Env.of(row))
+                        .list())
+                .forEach(env -> Protection.requireAdmin(call, env, what));
     }
 
     /** Those whose lines keep the values of secrets; deleted ones included. */

@@ -12,14 +12,14 @@ public final class Protection {
     private Protection() {}
 
     /**
-     * @param what completes "… in a protected environment"
+     * @param what completes "… needs an admin"
      * @throws ProblemException {@code protected_env} if the environment is protected and the caller neither an admin of the
      *     org nor a principal whose resource is this environment
      */
     public static void requireAdmin(Call call, Env env, String what) {
         if (env.guarded() && !mayChange(call.caller(), call.org().orgId(), env.id())) {
             throw new ProblemException(Problem.of(
-                    ErrorCode.PROTECTED_ENV, what + " in a protected environment needs an admin of the org"));
+                    ErrorCode.PROTECTED_ENV, env.name() + " is protected: " + what + " needs an admin of the org"));
         }
     }
 

@@ -32,7 +32,8 @@ class DeployDeciderTest {
                 List.of(),
                 "rolling",
                 new TreeMap<>(),
-                needsSecrets);
+                needsSecrets,
+                List.of());
     }
 
     private static Start start(String kind, DeployPlan plan, @Nullable String hash, boolean destructive) {
