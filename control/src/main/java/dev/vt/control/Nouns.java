@@ -321,7 +321,12 @@ final class Nouns {
                 core.clock);
         return List.of(
                 new ProjectFeature(mutations, store, projects),
-                new AppFeature(mutations, store, apps, projects),
+                new AppFeature(
+                        mutations,
+                        store,
+                        apps,
+                        projects,
+                        (call, app) -> envs.requireAdminOfApp(call, app, "renaming its app")),
                 new EnvFeature(
                         mutations,
                         store,

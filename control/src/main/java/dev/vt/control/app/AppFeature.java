@@ -3,18 +3,22 @@ package dev.vt.control.app;
 import dev.vt.control.feature.Feature;
 import dev.vt.control.feature.Mutations;
 import dev.vt.control.feature.StateReader;
+import dev.vt.control.http.Call;
 import dev.vt.control.http.Endpoint;
 import dev.vt.control.project.Projects;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** Registers the noun. */
 public final class AppFeature implements Feature {
     private final AppHandlers handlers;
 
-    public AppFeature(Mutations mutations, StateReader state, Apps apps, Projects projects) {
-        this.handlers = new AppHandlers(mutations, state, apps, projects);
+    /** @param mayRename refuses by exception the caller who may not rename the app with this id */
+    public AppFeature(
+            Mutations mutations, StateReader state, Apps apps, Projects projects, BiConsumer<Call, String> mayRename) {
+        this.handlers = new AppHandlers(mutations, state, apps, projects, mayRename);
     }
 
     @Override

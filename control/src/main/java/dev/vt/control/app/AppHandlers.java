@@ -25,6 +25,7 @@ import dev.vt.kernel.ErrorCode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP: parse, dispatch, view. */
@@ -42,12 +43,15 @@ final class AppHandlers {
     private final StateReader state;
     private final Apps apps;
     private final Projects projects;
+    private final BiConsumer<Call, String> mayRename;
 
-    AppHandlers(Mutations mutations, StateReader state, Apps apps, Projects projects) {
+    AppHandlers(
+            Mutations mutations, StateReader state, Apps apps, Projects projects, BiConsumer<Call, String> mayRename) {
         this.mutations = mutations;
         this.state = state;
         this.apps = apps;
         this.projects = projects;
+        this.mayRename = mayRename;
     }
 
     List<Endpoint> endpoints() {
@@ -126,6 +130,7 @@ final class AppHandlers {
                         draft.change(Change.update("app", app.id(), name, "updated"));
                     }
                     if (!name.equals(app.name())) {
+                        mayRename.accept(call, app.id());
                         String projectId = Objects.requireNonNull(app.row().projectId());
                         draft.require(new Precondition.Release(nameScope(projectId), app.name(), app.key()));
                         claim(draft, projectId, name, app.key());

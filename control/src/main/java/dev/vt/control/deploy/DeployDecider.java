@@ -68,6 +68,12 @@ final class DeployDecider {
             return Decision.refuse(
                     ErrorCode.PROTECTED_ENV, "removing things from a protected environment needs an admin of the org");
         }
+        if (!plan.weakenings().isEmpty() && facts.guarded() && !facts.admin()) {
+            return Decision.refuse(
+                    ErrorCode.PROTECTED_ENV,
+                    facts.envName() + " is protected: " + String.join(" and ", plan.weakenings())
+                            + " needs an admin of the org");
+        }
         // A rollback passes the gate its target passed.
         if (facts.gate() == Gate.CLOSED && command.kind().equals("deploy")) {
             return Decision.refuse(Problem.of(

@@ -7,6 +7,7 @@ import dev.vt.control.config.ClusterConfig;
 import dev.vt.control.egress.Egress.Mode;
 import dev.vt.control.env.Env;
 import dev.vt.control.env.Envs;
+import dev.vt.control.env.Protection;
 import dev.vt.control.feature.Change;
 import dev.vt.control.feature.Mutations;
 import dev.vt.control.feature.StateReader;
@@ -75,6 +76,7 @@ final class EgressHandlers {
                             .id("env", env.id())
                             .resource(env.id());
                     if (!wanted.equals(of(env))) {
+                        Protection.requireAdmin(call, env, "changing egress");
                         draft.append(new NewEvent(env.key(), EgressProjection.SET, env.owner(), wanted.json()))
                                 .change(Change.update("egress", env.id(), env.name(), summary(wanted)));
                         Audit.allowed(draft, call, "egress.set", env.id());

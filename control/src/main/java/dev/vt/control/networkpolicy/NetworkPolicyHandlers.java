@@ -3,6 +3,7 @@ package dev.vt.control.networkpolicy;
 import dev.vt.control.audit.Audit;
 import dev.vt.control.env.Env;
 import dev.vt.control.env.Envs;
+import dev.vt.control.env.Protection;
 import dev.vt.control.feature.Change;
 import dev.vt.control.feature.ListQuery;
 import dev.vt.control.feature.Mutations;
@@ -87,6 +88,7 @@ final class NetworkPolicyHandlers {
                 draft -> {
                     Env to = envs.require(call.org(), call.pathParameter("env_id"));
                     Env from = envs.require(call.org(), Objects.requireNonNull(body.fromEnvId()));
+                    Protection.requireAdmin(call, to, "opening a port to another environment");
                     Opening opening = new Opening(from.id(), to.id(), Objects.requireNonNull(port));
                     Optional<NetworkPolicy> known = policies.find(opening);
                     String id = known.map(policy -> policy.row().id()).orElseGet(() -> draft.newId("npol"));
@@ -124,6 +126,9 @@ final class NetworkPolicyHandlers {
                     NetworkPolicy policy = find(call);
                     String id = policy.row().id();
                     Env to = envs.find(call.org(), policy.opening().toEnvId()).orElseThrow(Refusals::notFound);
+                    Protection.requireAdmin(call, to, "deleting a network policy");
+                    envs.find(call.org(), policy.opening().fromEnvId())
+                            .ifPresent(from -> Protection.requireAdmin(call, from, "deleting a network policy"));
                     draft.target(policy.key(), policy.row().resourceVersion())
                             .id("env", to.id())
                             .id("network_policy", id);

@@ -6,6 +6,7 @@ import dev.vt.control.desired.DesiredProcess;
 import dev.vt.control.desired.DesiredReleases;
 import dev.vt.control.env.Env;
 import dev.vt.control.env.Envs;
+import dev.vt.control.env.Protection;
 import dev.vt.control.feature.Change;
 import dev.vt.control.feature.Draft;
 import dev.vt.control.feature.Mutations;
@@ -83,6 +84,9 @@ final class ScaleHandlers {
                         wanted.forEach((process, replicas) -> {
                             Scaling limit = limits.get(process);
                             int before = stored.getOrDefault(process, limit == null ? 0 : limit.min());
+                            if (before > 0 && replicas == 0) {
+                                Protection.requireAdmin(call, env, "scaling " + process + " to zero");
+                            }
                             if (before != replicas) {
                                 draft.change(Change.update("scale", env.id(), process, before + " -> " + replicas));
                             }

@@ -5,7 +5,6 @@ import dev.vt.control.desired.DesiredProcess;
 import dev.vt.control.desired.DesiredReleases;
 import dev.vt.control.env.Env;
 import dev.vt.control.env.Envs;
-import dev.vt.control.env.Protection;
 import dev.vt.control.feature.Change;
 import dev.vt.control.feature.Draft;
 import dev.vt.control.feature.ListQuery;
@@ -61,6 +60,7 @@ final class VolumeHandlers {
     private final Volumes volumes;
     private final DesiredReleases desired;
     private final Scales scales;
+    private final VolumeProtection protection;
 
     VolumeHandlers(
             Mutations mutations,
@@ -75,6 +75,7 @@ final class VolumeHandlers {
         this.volumes = volumes;
         this.desired = desired;
         this.scales = scales;
+        this.protection = new VolumeProtection(state);
     }
 
     List<Endpoint> endpoints() {
@@ -229,6 +230,10 @@ final class VolumeHandlers {
                             patch.flag("backup_enabled", volume.definition().backupEnabled());
                     if (!name.equals(volume.name())) {
                         new Checks().name("/name", name).done();
+                        protection.requireAdmin(call, volume.id(), "renaming a volume");
+                    }
+                    if (!backup && volume.definition().backupEnabled()) {
+                        protection.requireAdmin(call, volume.id(), "switching backups off");
                     }
                     target(draft, volume);
                     VolumeWriter writer =
@@ -277,7 +282,7 @@ final class VolumeHandlers {
                 call,
                 draft -> {
                     Volume volume = find(call);
-                    requireAdmin(call, volume, "adopting a volume");
+                    protection.requireAdmin(call, volume.id(), "adopting a volume");
                     target(draft, volume);
                     String pool = Objects.requireNonNullElse(
                             body.pool(), volume.definition().pool());
@@ -305,7 +310,7 @@ final class VolumeHandlers {
                 call,
                 draft -> {
                     Volume volume = find(call);
-                    requireAdmin(call, volume, "deleting a volume");
+                    protection.requireAdmin(call, volume.id(), "deleting a volume");
                     target(draft, volume);
                     VolumeWriter writer =
                             new VolumeWriter(volumes, draft, call.org().orgId(), null);
@@ -336,13 +341,6 @@ final class VolumeHandlers {
                     writer.finish();
                 },
                 reader(call));
-    }
-
-    private void requireAdmin(Call call, Volume volume, String what) {
-        String envId = volume.row().envId();
-        if (envId != null) {
-            envs.find(call.org(), envId).ifPresent(env -> Protection.requireAdmin(call, env, what));
-        }
     }
 
     private static void target(Draft draft, Volume volume) {

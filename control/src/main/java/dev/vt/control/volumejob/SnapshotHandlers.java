@@ -12,6 +12,7 @@ import dev.vt.control.http.Endpoint;
 import dev.vt.control.http.Refusals;
 import dev.vt.control.http.Reply;
 import dev.vt.control.volume.Volume;
+import dev.vt.control.volume.VolumeProtection;
 import dev.vt.control.volume.Volumes;
 import java.util.List;
 import java.util.Objects;
@@ -29,12 +30,14 @@ final class SnapshotHandlers {
     private final StateReader state;
     private final Volumes volumes;
     private final VolumeJobs jobs;
+    private final VolumeProtection protection;
 
     SnapshotHandlers(Mutations mutations, StateReader state, Volumes volumes, VolumeJobs jobs) {
         this.mutations = mutations;
         this.state = state;
         this.volumes = volumes;
         this.jobs = jobs;
+        this.protection = new VolumeProtection(state);
     }
 
     List<Endpoint> endpoints() {
@@ -94,6 +97,7 @@ final class SnapshotHandlers {
                 call,
                 draft -> {
                     Snapshot snapshot = find(call);
+                    protection.requireAdmin(call, snapshot.made().volumeId(), "deleting a snapshot");
                     draft.target(snapshot.key(), snapshot.row().resourceVersion())
                             .id("snapshot", snapshot.id())
                             .resource(snapshot.id());

@@ -14,6 +14,7 @@ import dev.vt.control.http.Endpoint;
 import dev.vt.control.http.Refusals;
 import dev.vt.control.http.Reply;
 import dev.vt.control.volume.Volume;
+import dev.vt.control.volume.VolumeProtection;
 import dev.vt.control.volume.Volumes;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -77,7 +78,7 @@ final class MoveHandlers {
                 draft -> {
                     Volume volume = volumes.find(call.org(), call.pathParameter("volume_id"))
                             .orElseThrow(Refusals::notFound);
-                    requireAdmin(call, volume.row().envId());
+                    new VolumeProtection(state).requireAdmin(call, volume.id(), "moving a volume");
                     draft.id("volume", volume.id());
                     if (volume.definition().homeNodeId().equals(target)) {
                         return;
