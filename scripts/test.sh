@@ -53,8 +53,9 @@ stage_network() {
 }
 
 stage_images() {
-  need_packages images
+  need_packages images test
   build_all
+  e2e/registries.sh
   e2e/images.sh
 }
 

@@ -57,6 +57,7 @@ paths:
                   features: { type: array, items: { type: string } }
                   schemas: { type: array, items: { type: string } }
                   drivers: { type: array, items: { type: string }, description: "By which VMs can be run, on whatever node." }
+                  architectures: { type: array, items: { type: string }, description: "CPU architectures of active nodes, such as amd64." }
                   limits:
                     type: object
                     additionalProperties: { type: integer }

@@ -23,6 +23,8 @@ import dev.vt.cli.identity.MemberCommands;
 import dev.vt.cli.identity.PrincipalCommands;
 import dev.vt.cli.identity.QuotaCommands;
 import dev.vt.cli.identity.UserCommands;
+import dev.vt.cli.image.PushCommand;
+import dev.vt.cli.image.RegistryCommands;
 import dev.vt.cli.local.ApiCommand;
 import dev.vt.cli.local.AuthCommands;
 import dev.vt.cli.local.CompletionCommand;
@@ -149,6 +151,9 @@ final class CommandTree {
                     command.addSubcommand("status", make(new ServerCommands.Status()));
                     command.addSubcommand("leave", make(new ServerCommands.Leave()));
                 }
+                if (role.equals("image")) {
+                    command.addSubcommand("push", make(new PushCommand()));
+                }
                 String only = role.equals("admin") ? "keys" : role.equals("bench") ? "boot" : "";
                 if (!only.isEmpty()) {
                     command.addSubcommand(only, about(new CommandLine(new RoleCommand(role, shell)), about));
@@ -221,6 +226,12 @@ final class CommandTree {
             group.addSubcommand("create", make(new ReleaseCommands.Create()));
             group.addSubcommand("diff", make(new ReleaseCommands.Diff()));
             group.addSubcommand("promote", make(new DeployCommand.Promote()));
+        });
+        group(root, "registries", "Logins at private image registries", group -> {
+            group.addSubcommand("login", make(new RegistryCommands.Login()));
+            group.addSubcommand("list", make(new RegistryCommands.ListAll()));
+            group.addSubcommand("logout", make(new RegistryCommands.Logout()));
+            group.addSubcommand("allow", make(new RegistryCommands.Allow()));
         });
         resource(root, Kind.DEPLOY, group -> {});
         resource(root, Kind.PROCESS, group -> {});

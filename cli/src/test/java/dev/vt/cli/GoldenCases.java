@@ -36,6 +36,7 @@ abstract class GoldenCases {
                 new VmGoldens(),
                 new NetworkGoldens(),
                 new HttpsGoldens(),
+                new RegistryGoldens(),
                 new ClusterGoldens(),
                 new ConfigGoldens());
         groups.forEach(GoldenCases::define);

@@ -51,6 +51,8 @@ import dev.vt.control.quota.QuotaFeature;
 import dev.vt.control.registry.Registries;
 import dev.vt.control.registry.RegistryFeature;
 import dev.vt.control.registry.TenantImages;
+import dev.vt.control.registrylogin.LoginVault;
+import dev.vt.control.registrylogin.RegistryLoginFeature;
 import dev.vt.control.release.ReleaseFeature;
 import dev.vt.control.release.Releases;
 import dev.vt.control.route.RouteFeature;
@@ -120,6 +122,8 @@ final class Nouns {
     private final Orgs orgs;
     private final Secrets secrets;
     private final TenantImages images;
+    private final LoginVault logins;
+    private final Registries registries;
 
     Nouns(Core core, ServerGroup group, Running running) {
         this.core = core;
@@ -136,7 +140,8 @@ final class Nouns {
         this.orgs = new Orgs(store, new Members(store));
         this.secrets = new Secrets(store);
         this.secretDelivery = new SecretDelivery(store, secrets, options.keys());
-        Registries registries = new Registries(new Registries.Wiring(
+        this.logins = new LoginVault(store, options.keys(), core.random);
+        this.registries = new Registries(new Registries.Wiring(
                 store,
                 core.servers,
                 core.serverId,
@@ -144,6 +149,7 @@ final class Nouns {
                 options.plainHttp(),
                 options.registries(),
                 options.pullTokens(),
+                logins,
                 () -> core.authorities.get().pem(),
                 () -> store.read(ConfigWatch::asOf).registry().privateHosts()));
         this.images = new TenantImages(
@@ -189,7 +195,8 @@ final class Nouns {
                 this::openApi,
                 running::readiness,
                 () -> core.config.get().limits(),
-                fleet.nodes::drivers));
+                fleet.nodes::drivers,
+                fleet.nodes::architectures));
         return List.copyOf(all);
     }
 
@@ -333,6 +340,7 @@ final class Nouns {
                         envs,
                         apps,
                         () -> store.read(ConfigWatch::asOf).retention().workloadLogs()),
+                new RegistryLoginFeature(mutations, system, store, logins, registries::verifyLogin),
                 new ReleaseFeature(mutations, store, releases, apps, images),
                 new DesiredFeature(),
                 new ScaleFeature(mutations, envs, desired, scales, fleet.volumes),

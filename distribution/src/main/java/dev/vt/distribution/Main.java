@@ -40,9 +40,12 @@ public final class Main {
         Runtime.getRuntime().halt(exit);
     }
 
-    /** {@code server status} and {@code server leave} ask a running server, as a client. */
+    /** {@code server status} and {@code server leave} ask a running server, as a client; so does {@code image push}. */
     private static boolean isRole(String[] args) {
         if (args.length > 1 && args[0].equals("server") && (args[1].equals("status") || args[1].equals("leave"))) {
+            return false;
+        }
+        if (args.length > 1 && args[0].equals("image") && args[1].equals("push")) {
             return false;
         }
         return args.length > 0 && Role.of(args[0]).isPresent();

@@ -37,7 +37,7 @@ class ModuleArrowsTest {
             Map.entry(
                     "control",
                     Set.of("kernel", "api", "manifest", "eventlog", "eventlog-raft", "scheduler", "images", "overlay")),
-            Map.entry("cli", Set.of("kernel", "manifest")),
+            Map.entry("cli", Set.of("kernel", "manifest", "images")),
             Map.entry("simulation", Set.of("kernel")));
 
     @Test

@@ -29,6 +29,11 @@ public record Problem(
         return new Problem(code, detail, hint, more);
     }
 
+    /** As its code is, unless the detail {@code permanent} states that this cause needs a fix first. */
+    public boolean retryable() {
+        return code.retryable() && !details.containsKey("permanent");
+    }
+
     /** When a retryable one is worth trying again: what the details say, else one second. */
     public long retryAfterSeconds() {
         return details.get("retry_after_seconds") instanceof Number seconds ? seconds.longValue() : 1;

@@ -74,8 +74,11 @@ final class RestartPolicy {
                 .toList();
         history = history.withEnds(ends, exponent + 1);
         if (ends.size() >= CRASH_LOOP_ENDS) {
-            return new Decision.Fail(
-                    history.withNextAttempt(now.plus(LONGEST_DELAY)), "crash_loop_backoff", outcome.reason());
+            // A failed pull leaves no log lines, so its cause and fix must stay in the status.
+            String detail = outcome.reason().equals("image_pull_failed")
+                    ? outcome.reason() + ": " + outcome.detail()
+                    : outcome.reason();
+            return new Decision.Fail(history.withNextAttempt(now.plus(LONGEST_DELAY)), "crash_loop_backoff", detail);
         }
         return new Decision.Retry(history.withNextAttempt(now.plus(delay(lifecycle, exponent, random))));
     }

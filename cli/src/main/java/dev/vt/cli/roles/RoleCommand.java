@@ -24,7 +24,7 @@ public final class RoleCommand implements Callable<Integer> {
             "dev", "run server, agent and edge on this machine, to try things out",
             "admin", "keep a server's master key: replace it, split it into shares, restore it",
             "bench", "measure how fast VMs begin on this machine",
-            "image", "make an image from a directory, and push it to a registry"));
+            "image", "push an image archive to a registry, or create an image from a directory"));
 
     private final String role;
     private final Shell shell;

@@ -4,6 +4,7 @@ import dev.vt.cli.core.CliError;
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.local.ManifestFile;
 import dev.vt.cli.output.Confirm;
@@ -29,6 +30,9 @@ import picocli.CommandLine.Option;
 public final class DeployCommand extends VtCommand {
     @Mixin
     private ReleaseSource source;
+
+    @Mixin
+    private ImageBuild build = new ImageBuild();
 
     @Option(names = "--process", paramLabel = "TYPE", description = "only this process type; repeat for more")
     private List<String> processes = List.of();
@@ -78,6 +82,7 @@ public final class DeployCommand extends VtCommand {
 
     @Override
     protected int run(Session session) throws IOException {
+        source.buildWith(build);
         source.check(session);
         Doc env = session.target().env();
         if (dryRun) {

@@ -6,6 +6,7 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.core.Target;
 import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.http.ApiClient;
+import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Text;
@@ -98,7 +99,7 @@ public final class LaunchCommand extends VtCommand {
     }
 
     private void checkOptions(Starter template, Path directory) {
-        if (image == null && !Files.exists(directory.resolve("Dockerfile"))) {
+        if (image == null && ImageBuild.defaultFile(directory).isEmpty()) {
             throw usage("give --image, or run this in a directory with a Dockerfile");
         }
         if (image != null && !image.matches("[\\p{Graph}&&[^\"\\\\]]+")) {
@@ -120,7 +121,8 @@ public final class LaunchCommand extends VtCommand {
             return Objects.requireNonNullElse(port, 0);
         }
         return image == null
-                ? LaunchDefaults.portOfDockerfile(template, directory.resolve("Dockerfile"))
+                ? LaunchDefaults.portOfDockerfile(
+                        template, ImageBuild.defaultFile(directory).orElseThrow())
                 : defaults.portOfImage(template, app, image);
     }
 

@@ -35,6 +35,8 @@ public final class Sensitive {
                 "secrets.rotate",
                 "secrets.rollback",
                 "secrets.confirm_none",
+                "registry_logins.set",
+                "registry_logins.delete",
                 "routes.create",
                 "routes.update",
                 "routes.delete",

@@ -463,7 +463,7 @@ public final class HttpServer implements AutoCloseable {
         if (problem.code().status() == 401) {
             response.header("WWW-Authenticate", "Bearer");
         }
-        if (problem.code().retryable()) {
+        if (problem.retryable()) {
             response.header("Retry-After", Long.toString(problem.retryAfterSeconds()));
         }
         byte[] body = Json.bytes(ProblemDocument.of(problem, path, requestId));

@@ -20,8 +20,8 @@ final class ProblemDocument {
         out.put("instance", path);
         out.put("code", code);
         out.put("request_id", requestId);
-        out.put("retryable", problem.code().retryable());
-        if (problem.code().retryable()) {
+        out.put("retryable", problem.retryable());
+        if (problem.retryable()) {
             out.put("retry_after_seconds", problem.retryAfterSeconds());
         }
         if (problem.hint() != null) {

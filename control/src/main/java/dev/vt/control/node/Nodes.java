@@ -51,6 +51,14 @@ public final class Nodes {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
+    /** The CPU architectures of active nodes. */
+    public Set<String> architectures() {
+        return all().stream()
+                .filter(node -> node.state() == NodeState.Admission.ACTIVE)
+                .map(node -> node.inventory().arch())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     /** As {@link #all()}, within a transaction of the caller's. */
     public static List<Node> all(Handle handle) {
         return handle.createQuery("SELECT * FROM nodes WHERE deleted_at IS NULL ORDER BY id")

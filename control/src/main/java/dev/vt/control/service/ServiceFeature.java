@@ -34,6 +34,7 @@ public final class ServiceFeature implements Feature {
     private final Supplier<Map<String, String>> readiness;
     private final Supplier<ClusterConfig.Limits> configured;
     private final Supplier<Set<String>> drivers;
+    private final Supplier<Set<String>> architectures;
 
     /**
      * @param features names of what this server has
@@ -46,7 +47,9 @@ public final class ServiceFeature implements Feature {
             Supplier<ObjectNode> openApi,
             Supplier<Map<String, String>> readiness,
             Supplier<ClusterConfig.Limits> configured,
-            Supplier<Set<String>> drivers) {
+            Supplier<Set<String>> drivers,
+            Supplier<Set<String>> architectures) {
+        this.architectures = architectures;
         this.drivers = drivers;
         this.features = List.copyOf(features);
         this.openApi = openApi;
@@ -99,6 +102,7 @@ public final class ServiceFeature implements Feature {
         SCHEMAS.forEach(schemas::add);
         ArrayNode offered = out.putArray("drivers");
         drivers.get().stream().sorted().forEach(offered::add);
+        architectures.get().stream().sorted().forEach(out.putArray("architectures")::add);
         ClusterConfig.Limits limits = configured.get();
         out.putObject("limits")
                 .put("body_bytes", limits.body().bytes())

@@ -241,8 +241,8 @@ class RightsMatrixTest {
                         .filter(segment -> segment.startsWith("{"))
                         .count()
                 == 1;
-        // Members and principals are the org's own: visible in principle, but not through this token.
-        boolean ofOrg = endpoint.path().text().matches(".*\\{(member|principal)_id}.*");
+        // Members, principals and logins are the org's own: visible in principle, but not through this token.
+        boolean ofOrg = endpoint.path().text().matches(".*\\{(member|principal|registry_login)_id}.*");
         if (!orgLevel && !ofOrg) {
             return INVISIBLE;
         }
@@ -336,6 +336,14 @@ class RightsMatrixTest {
                         .put("to_env_id", shop.envId())
                         .put("port", 5432));
         out.put("network_policy_id", policy);
+        String login = "rlog_" + "1".repeat(26);
+        append(
+                Owner.org(server.orgId()),
+                "registry_login",
+                login,
+                "registry_login.created",
+                Json.object().put("host", "registry.example.com"));
+        out.put("registry_login_id", login);
         append(owner, "instance", instance, "instance.allocated", allocated(out.get("release_id")));
         for (Map.Entry<String, String> each : Map.of(
                         "volume",

@@ -10,6 +10,7 @@ import dev.vt.images.ImageManifest;
 import dev.vt.images.MediaTypes;
 import dev.vt.images.OciDigest;
 import dev.vt.images.client.RegistryClient;
+import dev.vt.images.rootfs.CacheGrants.Tenant;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Verified manifests, configurations and layers of a node, by digest. A file is here only after its digest was checked.
- * Safe for use by many threads; one download per digest, at most four at a time.
+ * Safe for use by many threads; one download per digest and tenant, at most four at a time.
  */
 final class BlobStore {
     private static final int MAX_DOWNLOADS = 4;
@@ -31,29 +32,33 @@ final class BlobStore {
     private final Path partial;
     private final ImageLimits limits;
     private final Clock clock;
-    private final SharedWork<OciDigest, Path> downloads = new SharedWork<>("blob-download");
+    private final CacheGrants grants;
+    private final SharedWork<String, Path> downloads = new SharedWork<>("blob-download");
     private final Semaphore places = new Semaphore(MAX_DOWNLOADS);
 
-    BlobStore(Path directory, ImageLimits limits, Clock clock) throws IOException {
+    BlobStore(Path directory, CacheGrants grants, ImageLimits limits, Clock clock) throws IOException {
+        this.grants = grants;
         this.blobs = Files.createDirectories(directory.resolve("blobs"));
         this.partial = Files.createDirectories(directory.resolve("partial").resolve("blobs"));
         this.limits = limits;
         this.clock = clock;
     }
 
-    /** A blob as a file, downloaded if it is not here. */
-    Path fetch(RegistryClient.Repository from, Descriptor blob) throws InterruptedException {
+    /** A blob as a file; downloaded unless it is cached and the tenant may use it. */
+    Path fetch(RegistryClient.Repository from, Descriptor blob, Tenant tenant) throws InterruptedException {
         Path file = path(blob.digest());
-        if (isHere(file)) {
+        if (isUsable(blob.digest(), tenant)) {
             return file;
         }
-        return downloads.run(blob.digest(), limits.imageTime(), () -> {
-            if (!isHere(file)) {
+        // Bytes that were received with credentials are resumed only by the same tenant.
+        String name = blob.digest().hex() + (tenant.authenticated() ? "." + tenant.fileName() : "");
+        return downloads.run(name, limits.imageTime(), () -> {
+            if (!isUsable(blob.digest(), tenant)) {
                 places.acquire();
                 try {
-                    Path growing = partial.resolve(blob.digest().hex());
+                    Path growing = partial.resolve(name);
                     from.download(blob, growing, limits.layerTime());
-                    keep(growing, file);
+                    keep(growing, blob.digest(), tenant);
                 } finally {
                     places.release();
                 }
@@ -63,14 +68,15 @@ final class BlobStore {
     }
 
     /** The manifest of an image, from here or from the registry. */
-    ImageManifest manifest(RegistryClient.Repository from, OciDigest digest) throws IOException, InterruptedException {
+    ImageManifest manifest(RegistryClient.Repository from, OciDigest digest, Tenant tenant)
+            throws IOException, InterruptedException {
         Path file = path(digest);
-        if (!isHere(file)) {
+        if (!isUsable(digest, tenant)) {
             byte[] content = from.manifest(digest.toString()).content();
             parse(content);
             Path temporary = Files.createTempFile(partial, "manifest-", "");
             Files.write(temporary, content);
-            keep(temporary, file);
+            keep(temporary, digest, tenant);
         }
         byte[] content = Files.readAllBytes(file);
         if (!OciDigest.of(content).equals(digest)) {
@@ -99,6 +105,10 @@ final class BlobStore {
         return ImageManifest.parse(mediaType.asText(MediaTypes.OCI_MANIFEST), content, limits);
     }
 
+    private boolean isUsable(OciDigest digest, Tenant tenant) {
+        return isHere(path(digest)) && grants.allows(digest.hex(), tenant);
+    }
+
     private boolean isHere(Path file) {
         if (!Files.exists(file)) {
             return false;
@@ -115,8 +125,14 @@ final class BlobStore {
         }
     }
 
-    private static void keep(Path finished, Path target) throws IOException {
+    private synchronized void keep(Path finished, OciDigest digest, Tenant tenant) throws IOException {
+        Path target = path(digest);
         try {
+            if (!tenant.authenticated()) {
+                grants.makePublic(digest.hex());
+            } else if (!Files.exists(target) || !grants.isPublic(digest.hex())) {
+                grants.grant(digest.hex(), tenant);
+            }
             Files.setPosixFilePermissions(finished, PosixFilePermissions.fromString("rw-r--r--"));
             DurableFiles.publish(finished, target);
         } catch (IOException e) {

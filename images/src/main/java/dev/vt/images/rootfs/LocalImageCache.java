@@ -16,6 +16,7 @@ import dev.vt.images.client.RegistryClient;
 import dev.vt.images.layer.Layer;
 import dev.vt.images.layer.LayerMerger;
 import dev.vt.images.layer.MergedImage;
+import dev.vt.images.rootfs.CacheGrants.Tenant;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
 import java.io.IOException;
@@ -51,6 +52,7 @@ import org.slf4j.LoggerFactory;
  * blobs/HEX                 manifests, configurations, layers: verified
  * roots/KEY.squashfs        finished root file systems, mode 0444
  * roots/KEY.json            what is known about them, written last
+ * access/                   which tenants may use content that was pulled with credentials
  * partial/                  downloads (kept to be resumed) and builds (removed at start)
  * </pre>
  *
@@ -67,6 +69,7 @@ public final class LocalImageCache implements ImageCache {
     private final SquashfsBuilder builder;
     private final ImageLimits limits;
     private final Clock clock;
+    private final CacheGrants grants;
     private final BlobStore blobs;
     private final CacheCollector collector;
     private final SharedWork<String, RootFilesystem> builds = new SharedWork<>("image-build");
@@ -92,7 +95,8 @@ public final class LocalImageCache implements ImageCache {
         Files.createDirectories(roots());
         DurableFiles.deleteTree(directory.resolve("partial").resolve("builds"));
         Files.createDirectories(directory.resolve("partial").resolve("builds"));
-        this.blobs = new BlobStore(directory, limits, clock);
+        this.grants = new CacheGrants(directory);
+        this.blobs = new BlobStore(directory, grants, limits, clock);
         this.collector = new CacheCollector(directory, cacheLimits);
     }
 
@@ -100,10 +104,11 @@ public final class LocalImageCache implements ImageCache {
     public RootFilesystem rootfs(ImageRequest request, RegistryCredentials credentials) throws InterruptedException {
         OciDigest digest = OciDigest.parse(request.digest());
         String key = key(digest);
-        return builds.run(key, limits.imageTime(), () -> {
+        Tenant tenant = new Tenant(request.tenant(), !(credentials instanceof RegistryCredentials.Anonymous));
+        RootFilesystem root = builds.run(key, limits.imageTime(), () -> {
             try {
                 Optional<RootFilesystem> finished = finished(key, request.platform());
-                return finished.isPresent() ? finished.get() : pullAndBuild(request, digest, key, credentials);
+                return finished.isPresent() ? finished.get() : pullAndBuild(request, digest, key, credentials, tenant);
             } catch (IOException e) {
                 boolean full = Files.getFileStore(directory).getUsableSpace() < MIN_USABLE_BYTES;
                 throw new ImageException(
@@ -112,6 +117,22 @@ public final class LocalImageCache implements ImageCache {
                 inUse.remove(key);
             }
         });
+        if (!grants.allows(key, tenant)) {
+            proveAccess(registries.repository(request.reference(), credentials, request.route()), digest, key, tenant);
+        }
+        return root;
+    }
+
+    /** Another tenant pulled this image with credentials. This one may use it once it has downloaded the private parts too. */
+    private void proveAccess(RegistryClient.Repository repository, OciDigest digest, String key, Tenant tenant)
+            throws InterruptedException {
+        try {
+            ImageManifest manifest = blobs.manifest(repository, digest, tenant);
+            layers(repository, manifest, config(repository, manifest, tenant), tenant);
+            grants.grant(key, tenant);
+        } catch (IOException e) {
+            throw new ImageException(ImageFailure.BUILDER, "the image cache failed", e);
+        }
     }
 
     @Override
@@ -136,6 +157,10 @@ public final class LocalImageCache implements ImageCache {
             blobs.manifestHere(digest).ifPresent(manifest -> keptBlobs.addAll(parts(manifest)));
         }
         long removed = collector.collect(keys, keptBlobs);
+        grants.prune(
+                name -> Files.exists(rootFile(name))
+                        || Files.exists(blobs.directory().resolve(name)),
+                clock.instant());
         if (removed > 0) {
             log.info("image cache cleaned bytes={}", removed);
         }
@@ -181,17 +206,22 @@ public final class LocalImageCache implements ImageCache {
     }
 
     private RootFilesystem pullAndBuild(
-            ImageRequest request, OciDigest digest, String key, RegistryCredentials credentials)
+            ImageRequest request, OciDigest digest, String key, RegistryCredentials credentials, Tenant tenant)
             throws IOException, InterruptedException {
         collect();
         long start = System.nanoTime();
         RegistryClient.Repository repository = registries.repository(request.reference(), credentials, request.route());
-        ImageManifest manifest = blobs.manifest(repository, digest);
+        ImageManifest manifest = blobs.manifest(repository, digest, tenant);
         inUse.put(key, parts(manifest));
-        JsonNode configDocument = config(repository, manifest);
+        JsonNode configDocument = config(repository, manifest, tenant);
         ImageConfig config = ImageConfig.ofOci(configDocument);
         requirePlatform(config, request.platform());
-        List<Layer> layers = layers(repository, manifest, configDocument);
+        List<Layer> layers = layers(repository, manifest, configDocument, tenant);
+        if (grants.isPublic(digest.hex()) && parts(manifest).stream().allMatch(grants::isPublic)) {
+            grants.makePublic(key);
+        } else {
+            grants.grant(key, tenant);
+        }
         long pulled = System.nanoTime();
         buildPlaces.acquire();
         try {
@@ -219,9 +249,9 @@ public final class LocalImageCache implements ImageCache {
         return Duration.ofNanos(nanos).toMillis();
     }
 
-    private JsonNode config(RegistryClient.Repository repository, ImageManifest manifest)
+    private JsonNode config(RegistryClient.Repository repository, ImageManifest manifest, Tenant tenant)
             throws IOException, InterruptedException {
-        Path file = blobs.fetch(repository, manifest.config());
+        Path file = blobs.fetch(repository, manifest.config(), tenant);
         try {
             return Json.parse(Files.readAllBytes(file));
         } catch (IllegalArgumentException e) {
@@ -230,7 +260,8 @@ public final class LocalImageCache implements ImageCache {
     }
 
     /** All layers as files; several are downloaded at a time. */
-    private List<Layer> layers(RegistryClient.Repository repository, ImageManifest manifest, JsonNode configDocument)
+    private List<Layer> layers(
+            RegistryClient.Repository repository, ImageManifest manifest, JsonNode configDocument, Tenant tenant)
             throws InterruptedException {
         List<OciDigest> diffIds = new ArrayList<>();
         for (JsonNode diffId : configDocument.path("rootfs").path("diff_ids")) {
@@ -246,7 +277,7 @@ public final class LocalImageCache implements ImageCache {
         try (ExecutorService downloads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
                 for (Descriptor layer : manifest.layers()) {
-                    files.add(downloads.submit(() -> blobs.fetch(repository, layer)));
+                    files.add(downloads.submit(() -> blobs.fetch(repository, layer, tenant)));
                 }
                 List<Layer> layers = new ArrayList<>();
                 for (int i = 0; i < files.size(); i++) {
