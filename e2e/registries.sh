@@ -16,9 +16,10 @@ client_host=3
 agent_flags=(--driver container --allow-weak-isolation)
 nodes_begin registries
 
+export VT_ORG=dev
 target=(--org dev --project images --app web --env prod)
 
-all_steps() { printf '%s\n' up built_in; }
+all_steps() { printf '%s\n' up built_in private archives build; }
 
 deploy() { operator deploy "${target[@]}" --manifest "$home/vt.toml" --yes --wait --wait-timeout 3m "$@"; }
 plan() { operator plan "${target[@]}" --manifest "$home/vt.toml" "$@"; }
@@ -44,6 +45,91 @@ step_built_in() {
   # On the node, localhost is not the server.
   skopeo_push "$(operator auth tokens create skopeo --format ids)" oci:guest/build/samples/hello-1 dev/copied:1
   expect_exit 0 deploy --image localhost:8440/dev/copied:1
+}
+
+# Debian's registry on the client's host, with a password and a certificate from a CA of its own.
+private='[fd99::3]:5000'
+password='correct horse battery staple'
+start_private_registry() {
+  local dir=$home/private key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2)
+  mkdir -p "$dir"
+  openssl req -x509 "${key[@]}" -subj '/CN=Test CA' -keyout "$dir/ca.key" -out "$dir/ca.pem" 2>/dev/null
+  openssl req -x509 "${key[@]}" -subj /CN=registry -keyout "$dir/key.pem" -out "$dir/cert.pem" -CA "$dir/ca.pem" -CAkey "$dir/ca.key" \
+    -addext basicConstraints=CA:FALSE -addext subjectAltName=IP:fd99::3 2>/dev/null
+  htpasswd -Bin ci <<<"$password" >"$dir/htpasswd"
+  jq -n --arg dir "$dir" '{version: "0.1", log: {level: "error"}, storage: {filesystem: {rootdirectory: "\($dir)/data"}},
+    auth: {htpasswd: {realm: "private", path: "\($dir)/htpasswd"}},
+    http: {addr: ":5000", tls: {certificate: "\($dir)/cert.pem", key: "\($dir)/key.pem"}}}' >"$dir/config.yml"
+  ip netns exec "$(host 3)" docker-registry serve "$dir/config.yml" >"$home/private.log" 2>&1 &
+  echo $! >"$home/private.pid"
+  disown
+  expect_within 30 on 1 curl -s -g --cacert "$dir/ca.pem" "https://$private/v2/" -o /dev/null
+}
+with_password() { operator "${@:2}" --username ci --password-stdin <<<"$1"; }
+# refused CODE PATTERN COMMAND...
+refused() {
+  expect_exit "$1" "${@:3}"
+  expect_text "$work/err" "$2"
+  sed 's/^/   /' "$work/err" >&2
+}
+
+step_private() {
+  start_private_registry
+  samples/hello/build.sh 2 >&2
+  local image=$private/team/hello:2 ca=(--ca-file "$home/private/ca.pem")
+  expect_exit 0 with_password "$password" image push guest/build/samples/hello-2 "$image" "${ca[@]}"
+  refused 6 'private address.*registry.private_hosts' plan --image "$image"
+  expect_exit 0 operator registries allow "$private"
+  refused 6 'certificate .* is untrusted' plan --image "$image"
+  refused 2 'rejected the username or password' with_password wrong registries login "$private" "${ca[@]}"
+  expect_exit 0 with_password "$password" registries login "$private" "${ca[@]}"
+  expect_exit 0 operator registries list
+  expect_text "$work/out" ' ci +CN=Test CA'
+  refused 2 'has no tag team/hello:3' plan --image "$private/team/hello:3"
+
+  # A node that cannot pull reports the cause.
+  expect_exit 0 operator releases create "${target[@]}" --manifest "$home/vt.toml" --image "$image" --format ids
+  local release
+  release=$(cat "$work/out")
+  expect_exit 0 operator registries logout "$private"
+  expect_exit 0 operator deploy "${target[@]}" --release "$release" --yes --no-wait
+  expect_within 60 prints 'untrusted_certificate: .*vt registries login' operator instances list "${target[@]}" --json
+  operator status "${target[@]}" >&2 || true
+  expect_exit 0 with_password "$password" registries login "$private" "${ca[@]}"
+  expect_within 180 runs_version 2
+  ! grep -rqF "$password" "$home/server" "$home/agent-2" "$home"/*.log || fail "the password is stored in plain text"
+}
+runs_version() {
+  local instance
+  instance=$(operator instances list "${target[@]}" --status ready --format ids | tail -n 1)
+  prints "HELLO_VERSION=$1" operator exec "$instance" "${target[@]}" -- env
+}
+
+step_archives() {
+  skopeo copy --quiet oci:guest/build/samples/hello-1 "docker-archive:$home/saved.tar:saved:1"
+  gzip -c "$home/saved.tar" | operator image push - >"$work/out"
+  expect_text "$work/out" '/dev/saved@sha256:'
+  expect_exit 0 plan --image "$registry/dev/saved:1"
+  head -c 100000 "$home/saved.tar" >"$home/cut.tar"
+  refused 1 'damaged or incomplete' operator image push "$home/cut.tar" cut:1
+}
+
+step_build() {
+  mkdir -p "$home/app"
+  cp "$home/vt.toml" guest/build/samples/hello /bin/busybox "$home/app"
+  cat >"$home/app/Dockerfile" <<'DOCKERFILE'
+FROM scratch
+ARG VERSION
+ENV HELLO_VERSION=$VERSION PATH=/bin
+COPY hello /hello
+COPY busybox /bin/env
+DOCKERFILE
+  printf '[storage]\ndriver = "vfs"\ngraphroot = "%s"\nrunroot = "%s"\n' "$home/buildah" "$run/buildah" >"$home/storage.conf"
+  # No Docker daemon listens there, so the build falls back to Buildah.
+  DOCKER_HOST=unix://$home/no-docker.sock CONTAINERS_STORAGE_CONF=$home/storage.conf \
+    expect_exit 0 operator deploy "${target[@]}" --manifest "$home/app/vt.toml" --build-arg VERSION=built --yes --wait --wait-timeout 3m
+  sed 's/^/   /' "$work/err" >&2
+  expect_within 60 runs_version built
 }
 
 run_steps registries "$@"

@@ -1,38 +1,23 @@
 package dev.vt.distribution;
 
-import dev.vt.cli.core.Globals;
-import dev.vt.cli.core.Interrupts;
-import dev.vt.cli.core.Session;
 import dev.vt.images.ImageConfig;
 import dev.vt.images.ImageException;
-import dev.vt.images.ImageReference;
 import dev.vt.images.OciDigest;
-import dev.vt.images.RegistryCredentials;
-import dev.vt.images.client.ImagePusher;
-import dev.vt.images.client.RegistryClient;
-import dev.vt.images.client.RegistryOptions;
-import dev.vt.images.client.RegistryRoute;
-import dev.vt.images.client.RegistryTrust;
 import dev.vt.images.layout.LayoutWriter;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code vt image}: makes an OCI layout from a directory and pushes a layout, so that the sample app needs no other image tool.
- * Any OCI client does the same against the built-in registry, with a token as its password.
- */
+/** {@code vt image layout}: creates an OCI layout from a directory, so that the sample app needs no other image tool. */
 final class ImageTool {
     private static final String USAGE = """
             Usage: vt image layout DIRECTORY LAYOUT [--env NAME=VALUE]... [--cmd ARG]... [--user NAME]
-                   vt image push LAYOUT HOST/REPOSITORY:TAG
-            Makes an OCI image layout from a directory, and pushes a layout to a registry. Any other tool for images will do, too.
+                   vt image push SOURCE [DESTINATION] [OPTIONS]
+
+              layout  creates an OCI image layout from a directory
+              push    pushes a docker save archive, an OCI archive or an OCI layout; see vt image push --help
             """;
 
     private ImageTool() {}
@@ -46,15 +31,9 @@ final class ImageTool {
             if (args.length >= 3 && args[0].equals("layout")) {
                 return layout(args);
             }
-            if (args.length == 3 && args[0].equals("push")) {
-                return push(Path.of(args[1]), args[2]);
-            }
         } catch (IOException | ImageException | IllegalArgumentException e) {
             System.err.println("error: vt image " + args[0] + ": " + e.getMessage());
             return 1;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return 130;
         }
         System.err.print(USAGE);
         return 2;
@@ -76,30 +55,5 @@ final class ImageTool {
         OciDigest digest = new LayoutWriter().tree(Path.of(args[1]), "").write(Path.of(args[2]), config);
         System.out.println(digest);
         return 0;
-    }
-
-    private static int push(Path layout, String to) throws IOException, InterruptedException {
-        ImageReference reference = ImageReference.parse(to);
-        Session session = new Session(Main.shell(new Interrupts()), new Globals());
-        boolean plain = reference.registry().isLoopback() && session.server().startsWith("http://");
-        RegistryTrust trust = RegistryTrust.SYSTEM;
-        if (session.caFile().isPresent()) {
-            trust = RegistryTrust.systemAnd(
-                    Files.readString(Path.of(session.caFile().get())));
-        }
-        try (RegistryClient client = new RegistryClient(RegistryOptions.withPlainHttp(Set.of()))) {
-            OciDigest digest = new ImagePusher(client)
-                    .push(layout, reference, credentials(), RegistryRoute.unguarded(plain, trust));
-            System.out.println(reference.repository() + "@" + digest);
-            return 0;
-        }
-    }
-
-    /** The token of the server in force, as any registry client would give it. */
-    private static RegistryCredentials credentials() {
-        Optional<String> token = new Session(Main.shell(new Interrupts()), new Globals()).token();
-        return token.<RegistryCredentials>map(
-                        secret -> new RegistryCredentials.Basic("vt", secret.getBytes(StandardCharsets.UTF_8)))
-                .orElseGet(RegistryCredentials::anonymous);
     }
 }

@@ -4,15 +4,19 @@ import dev.vt.cli.core.CliError;
 import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.Target;
+import dev.vt.cli.image.ImageBuild;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.local.ManifestFile;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What to deploy: a known release, or a manifest and an image. */
+/** What to deploy: a known release, or a manifest and an image. Without an image, a Dockerfile is built. */
 public final class ReleaseSource {
     @Option(names = "--manifest", paramLabel = "FILE", description = "default vt.toml")
     private @Nullable String manifest;
@@ -24,6 +28,7 @@ public final class ReleaseSource {
     private @Nullable String release;
 
     private @Nullable ManifestFile file;
+    private ImageBuild build = new ImageBuild();
 
     /** For {@code releases promote}, which names the release in another way. */
     static ReleaseSource ofRelease(String release) {
@@ -40,6 +45,11 @@ public final class ReleaseSource {
         return source;
     }
 
+    /** For {@code deploy}, which has the build flags. */
+    void buildWith(ImageBuild flags) {
+        build = flags;
+    }
+
     /** Reads and validates what is on this machine, before anything is asked of the server. */
     void check(Session session) throws IOException {
         if (release != null && (manifest != null || image != null)) {
@@ -48,15 +58,21 @@ public final class ReleaseSource {
                     "--release names the image and the manifest already",
                     "leave out --image and --manifest"));
         }
-        if (release == null) {
-            imageRef(session);
+        if ((release != null || image != null) && build.isRequested()) {
+            throw new CliException(CliError.usage(
+                    "invalid_argument",
+                    "the build flags have no effect with --image or --release",
+                    "leave out one or the other"));
+        }
+        if (release == null && imageRef(session).isEmpty()) {
+            Path _ = build.check(session, context(session));
         }
     }
 
     /** The body of {@code POST plan} that names this source without creating anything. */
     Map<String, Object> planBody(Session session) throws IOException {
         return release == null
-                ? manifestBody(session)
+                ? manifestBody(session, imageRef(session).orElseGet(() -> latestImage(session)))
                 : Map.of("release_id", release(session).str("id"));
     }
 
@@ -70,7 +86,9 @@ public final class ReleaseSource {
 
     /** The whole answer of the server, with its receipt. */
     Doc create(Session session, String key) throws IOException {
-        return session.api().mutate("POST", releases(session), manifestBody(session), key, "creating a release");
+        Optional<String> named = imageRef(session);
+        String ref = named.isPresent() ? named.get() : build.buildAndPush(session, context(session));
+        return session.api().mutate("POST", releases(session), manifestBody(session, ref), key, "creating a release");
     }
 
     /** @param wanted id or number */
@@ -99,19 +117,40 @@ public final class ReleaseSource {
         return file;
     }
 
-    private String imageRef(Session session) throws IOException {
+    /** Empty if the image is to be built; a build flag overrides the manifest's image.ref. */
+    private Optional<String> imageRef(Session session) throws IOException {
         ManifestFile read = file(session);
-        String ref = image != null ? image : read == null ? "" : read.imageRef();
-        if (ref.isEmpty()) {
-            throw new CliException(CliError.usage(
-                    "invalid_argument", "no image: the manifest has no image.ref", "add --image REFERENCE"));
+        String ref = image != null ? image : read == null || build.isRequested() ? "" : read.imageRef();
+        if (image != null && image.isEmpty()) {
+            throw new CliException(CliError.usage("invalid_argument", "--image is empty", "add --image REFERENCE"));
         }
-        return ref;
+        return Optional.of(ref).filter(text -> !text.isEmpty());
     }
 
-    private Map<String, Object> manifestBody(Session session) throws IOException {
+    private Path context(Session session) {
+        return ManifestFile.locate(session, manifest)
+                .toAbsolutePath()
+                .resolveSibling("")
+                .normalize();
+    }
+
+    /** A plan creates nothing, so it builds and pushes nothing either. */
+    private static String latestImage(Session session) {
+        Doc latest = session.api().list(releases(session), "listing releases").stream()
+                .max(Comparator.comparingLong(item -> item.number("number")))
+                .orElseThrow(() -> new CliException(CliError.usage(
+                        "invalid_argument",
+                        "a plan does not build the Dockerfile, and the app has no release whose image it could use",
+                        "vt releases create")));
+        session.err()
+                .println("warning: a plan does not build the Dockerfile; it assumes the image of release v"
+                        + latest.number("number"));
+        return latest.str("image_ref").replaceFirst("@.*", "") + "@" + latest.str("image_digest");
+    }
+
+    private Map<String, Object> manifestBody(Session session, String imageRef) throws IOException {
         Map<String, Object> body = new LinkedHashMap<>();
-        body.put("image_ref", imageRef(session));
+        body.put("image_ref", imageRef);
         ManifestFile read = file(session);
         body.put("manifest", read == null ? "" : read.text());
         return body;

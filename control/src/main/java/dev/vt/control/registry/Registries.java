@@ -3,8 +3,18 @@ package dev.vt.control.registry;
 import dev.vt.control.cluster.ServerAddresses;
 import dev.vt.control.cluster.Servers;
 import dev.vt.control.feature.StateReader;
-import dev.vt.images.RegistryCredentials;
+import dev.vt.control.registrylogin.LoginSecret;
+import dev.vt.control.registrylogin.LoginVault;
+import dev.vt.control.release.ImageProblems;
+import dev.vt.images.ImageException;
+import dev.vt.images.ImageFailure;
 import dev.vt.images.RegistryHost;
+import dev.vt.images.client.RegistryClient;
+import dev.vt.images.client.RegistryOptions;
+import dev.vt.images.client.Retries;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
 import java.util.List;
@@ -27,8 +37,11 @@ public final class Registries {
             boolean plainHttp,
             RegistrySettings settings,
             PullTokens pullTokens,
+            LoginVault logins,
             Supplier<String> clusterCa,
             Supplier<List<String>> privateHosts) {}
+
+    private static final LoginSecret NO_LOGIN = new LoginSecret("", "", "");
 
     private final Wiring wiring;
     private final RegistryHosts hosts;
@@ -80,10 +93,33 @@ public final class Registries {
 
     /** @param orgId whose login is used; empty for a standalone VM, which has none */
     RegistryConnection external(String orgId, RegistryHost host) {
-        return external(host, RegistryCredentials.anonymous(), "");
+        return external(host, wiring.logins().open(orgId, host).orElse(NO_LOGIN));
     }
 
-    RegistryConnection external(RegistryHost host, RegistryCredentials credentials, String caPem) {
+    /** @throws ProblemException {@code invalid_argument} if the registry rejects the login, else {@code registry_unavailable} */
+    public void verifyLogin(RegistryHost host, LoginSecret login) {
+        if (hosts.contains(host)) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.INVALID_ARGUMENT, host + " is the built-in registry, which needs no login")
+                            .withHint("vt image push ARCHIVE NAME:TAG"));
+        }
+        RegistryConnection connection = external(host, login);
+        try (RegistryClient client = new RegistryClient(
+                RegistryOptions.forApiCalls(wiring.settings().plainRegistries()), Retries.brief(Thread::sleep))) {
+            client.verifyLogin(host, connection.credentials(), connection.route());
+        } catch (ImageException e) {
+            boolean wrongInput = e.failure() == ImageFailure.AUTH || e.failure() == ImageFailure.NOT_FOUND;
+            Problem problem =
+                    ImageProblems.of(wrongInput ? ErrorCode.INVALID_ARGUMENT : ErrorCode.REGISTRY_UNAVAILABLE, e);
+            boolean needsCa = e.failure() == ImageFailure.AUTH && !login.caPem().isEmpty() && problem.hint() != null;
+            throw new ProblemException(needsCa ? problem.withHint(problem.hint() + " --ca-file CA.pem") : problem);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the server is stopping"));
+        }
+    }
+
+    private RegistryConnection external(RegistryHost host, LoginSecret login) {
         RegistrySettings settings = wiring.settings();
         boolean plain =
                 settings.plainRegistries().stream().map(RegistryHost::parse).anyMatch(host::equals);
@@ -91,6 +127,6 @@ public final class Registries {
                         wiring.privateHosts().get(), settings.privateRegistries(), settings.plainRegistries())
                 .flatMap(entries -> entries.stream().sorted())
                 .toList();
-        return new RegistryConnection(credentials, plain, caPem, allowed);
+        return new RegistryConnection(login.credentials(), plain, login.caPem(), allowed);
     }
 }

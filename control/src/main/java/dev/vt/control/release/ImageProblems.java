@@ -1,12 +1,18 @@
 package dev.vt.control.release;
 
 import dev.vt.images.ImageException;
+import dev.vt.images.ImageFailure;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.Map;
+import java.util.Set;
 
 /** Maps a failed registry request to an API error; {@code details.cause} has the same code as an instance's detail. */
 public final class ImageProblems {
+    /** Causes of {@code registry_unavailable} that clients should not retry. */
+    private static final Set<ImageFailure> PERMANENT =
+            Set.of(ImageFailure.PRIVATE_ADDRESS, ImageFailure.UNTRUSTED_CERTIFICATE, ImageFailure.TLS);
+
     private ImageProblems() {}
 
     static Problem of(ImageException e) {
@@ -34,8 +40,12 @@ public final class ImageProblems {
     }
 
     public static Problem of(ErrorCode code, ImageException e) {
+        String cause = e.failure().detail();
         Problem problem = Problem.of(code, String.valueOf(e.getMessage()))
-                .withDetails(Map.of("cause", e.failure().detail()));
+                .withDetails(
+                        PERMANENT.contains(e.failure())
+                                ? Map.of("cause", cause, "permanent", true)
+                                : Map.of("cause", cause));
         return e.fix().map(problem::withHint).orElse(problem);
     }
 }

@@ -8,6 +8,7 @@ import dev.vt.images.MediaTypes;
 import dev.vt.images.OciDigest;
 import dev.vt.images.RegistryCredentials;
 import dev.vt.images.layout.ImageLayout;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,53 +16,67 @@ import java.net.URI;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Pushes an image that lies on disk as an OCI layout. Blobs that the repository has are not sent again. */
+/** Pushes a local image. Blobs that the repository has are not sent again. */
 public final class ImagePusher {
+    /** Receives the progress of a push, on any thread. */
+    public interface Listener {
+        Listener NONE = new Listener() {};
+
+        default void exists(Descriptor blob) {}
+
+        default void sending(Descriptor blob, long bytes) {}
+
+        default void stored(Descriptor blob) {}
+    }
+
     private final RegistryClient registries;
+    private final Listener listener;
 
     public ImagePusher(RegistryClient registries) {
-        this.registries = registries;
+        this(registries, Listener.NONE);
     }
 
-    /**
-     * Pushes the layout's image under the reference's tag (or digest, if it has one).
-     *
-     * @return the digest of the pushed manifest or index
-     * @throws ImageException if the registry refuses or cannot be reached
-     * @throws UncheckedIOException if the layout cannot be read
-     */
+    public ImagePusher(RegistryClient registries, Listener listener) {
+        this.registries = registries;
+        this.listener = listener;
+    }
+
+    /** Pushes the only image of an OCI layout over the default route. */
     public OciDigest push(Path layoutDirectory, ImageReference reference, RegistryCredentials credentials)
             throws InterruptedException {
-        return push(layoutDirectory, reference, credentials, RegistryRoute.DEFAULT);
-    }
-
-    public OciDigest push(
-            Path layoutDirectory, ImageReference reference, RegistryCredentials credentials, RegistryRoute route)
-            throws InterruptedException {
-        RegistrySession session =
-                registries.writableRepository(reference, credentials, route).session();
         try {
-            ImageLayout layout = ImageLayout.open(layoutDirectory);
-            Descriptor top = layout.image();
-            pushManifest(session, layout, top, reference.target());
-            return top.digest();
+            return push(ImageLayout.open(layoutDirectory), reference, credentials, RegistryRoute.DEFAULT);
         } catch (IOException e) {
             throw new UncheckedIOException("the image layout could not be read", e);
         }
     }
 
+    /**
+     * Pushes the image under the reference's tag, or its digest if it has one.
+     *
+     * @return the digest of the pushed manifest or index
+     * @throws ImageException if the image is damaged, or the registry refuses or is unreachable
+     */
+    public OciDigest push(
+            ImageLayout layout, ImageReference reference, RegistryCredentials credentials, RegistryRoute route)
+            throws IOException, InterruptedException {
+        RegistrySession session =
+                registries.writableRepository(reference, credentials, route).session();
+        pushManifest(session, layout, layout.image(), reference.target());
+        return layout.image().digest();
+    }
+
     private void pushManifest(RegistrySession session, ImageLayout layout, Descriptor manifest, String target)
             throws IOException, InterruptedException {
-        if (MediaTypes.INDEXES.contains(manifest.mediaType())) {
-            for (Descriptor child : layout.children(manifest)) {
+        for (Descriptor child : layout.children(manifest)) {
+            if (MediaTypes.INDEXES.contains(manifest.mediaType())) {
                 pushManifest(session, layout, child, child.digest().toString());
-            }
-        } else {
-            for (Descriptor blob : layout.children(manifest)) {
-                pushBlob(session, blob, layout.blob(blob.digest()));
+            } else {
+                pushBlob(session, layout, child);
             }
         }
         byte[] content = layout.read(manifest);
@@ -75,10 +90,15 @@ public final class ImagePusher {
         });
     }
 
-    private void pushBlob(RegistrySession session, Descriptor blob, Path file) throws InterruptedException {
+    private void pushBlob(RegistrySession session, ImageLayout layout, Descriptor blob)
+            throws IOException, InterruptedException {
+        Path file = layout.verifiedBlob(blob);
         registries.retries().run(() -> {
-            if (!exists(session, blob)) {
+            if (exists(session, blob)) {
+                listener.exists(blob);
+            } else {
                 upload(session, blob, file);
+                listener.stored(blob);
             }
             return true;
         });
@@ -97,16 +117,37 @@ public final class ImagePusher {
         }
     }
 
-    private static void upload(RegistrySession session, Descriptor blob, Path file)
-            throws IOException, InterruptedException {
+    private void upload(RegistrySession session, Descriptor blob, Path file) throws IOException, InterruptedException {
         URI uploads = session.uri("blobs/uploads/");
         HttpResponse<InputStream> started = session.exchange("POST", uploads, Map.of(), BodyPublishers.noBody());
         RegistrySession.discard(started);
         String location = started.headers().firstValue("Location").orElse("");
         URI upload =
                 session.resolve(uploads, location + (location.contains("?") ? "&" : "?") + "digest=" + blob.digest());
-        BodyPublisher body = BodyPublishers.ofFile(file);
+        BodyPublisher body = blob.size() == 0
+                ? BodyPublishers.noBody()
+                : BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> reported(blob, file)), blob.size());
         RegistrySession.discard(
                 session.exchange("PUT", upload, Map.of("Content-Type", "application/octet-stream"), body));
+    }
+
+    private InputStream reported(Descriptor blob, Path file) {
+        try {
+            return new FilterInputStream(Files.newInputStream(file)) {
+                private long sent;
+
+                @Override
+                public int read(byte[] buffer, int offset, int length) throws IOException {
+                    int n = super.read(buffer, offset, length);
+                    if (n > 0) {
+                        sent += n;
+                        listener.sending(blob, sent);
+                    }
+                    return n;
+                }
+            };
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }

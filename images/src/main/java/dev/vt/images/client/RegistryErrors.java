@@ -49,6 +49,13 @@ final class RegistryErrors {
                 .withFix(login(host));
     }
 
+    static ImageException writeRefused(RegistryHost host, int status, String explanation) {
+        return new ImageException(
+                status == 403 && !explanation.contains("quota") ? ImageFailure.AUTH : ImageFailure.UNSUPPORTED,
+                "registry " + host + " refused the push: "
+                        + (explanation.isEmpty() ? "HTTP status " + status : explanation));
+    }
+
     static TransientRegistryException rateLimited(RegistryHost host, boolean anonymous, Optional<Duration> retryAfter) {
         String when =
                 retryAfter.map(wait -> "; retry in " + wait.toSeconds() + " s").orElse("");

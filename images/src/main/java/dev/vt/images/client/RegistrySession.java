@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistrySession {
     private static final int MAX_REDIRECTS = 5;
+    private static final int MIN_UPLOAD_BYTES_PER_SECOND = 32 << 10;
+    private static final int MAX_ERROR_BYTES = 4 << 10;
     private static final int MAX_PORT = 65_535;
     private static final int MAX_TOKEN_ANSWER = 64 << 10;
     private static final String DOCKER_HUB = "docker.io";
@@ -202,7 +204,7 @@ final class RegistrySession {
             throws IOException, InterruptedException {
         guard.check(uri);
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).method(method, body).timeout(options.stallTimeout());
+                HttpRequest.newBuilder(uri).method(method, body).timeout(timeout(body));
         headers.forEach(request::header);
         if (authorizationHeader != null) {
             request.header("Authorization", authorizationHeader);
@@ -214,6 +216,11 @@ final class RegistrySession {
         } catch (IOException e) {
             throw RegistryErrors.noResponse(RegistryHost.of(uri), e, reached);
         }
+    }
+
+    /** The timeout runs until the response headers arrive, so it must cover the upload of the body. */
+    private Duration timeout(BodyPublisher body) {
+        return options.stallTimeout().plusSeconds(Math.max(0, body.contentLength()) / MIN_UPLOAD_BYTES_PER_SECOND);
     }
 
     private String fetchToken(AuthChallenge challenge) throws IOException, InterruptedException {
@@ -260,6 +267,10 @@ final class RegistrySession {
         if (status < 300 || status == 416) {
             return;
         }
+        boolean write = !List.of("GET", "HEAD").contains(response.request().method());
+        if (write && List.of(400, 403, 413).contains(status)) {
+            throw RegistryErrors.writeRefused(registry(), status, errorMessage(response));
+        }
         discard(response);
         switch (status) {
             case 401, 403 ->
@@ -281,6 +292,17 @@ final class RegistrySession {
                 }
                 throw error;
             }
+        }
+    }
+
+    /** The registry's own explanation, such as an exceeded quota; empty if it gives none. */
+    private String errorMessage(HttpResponse<InputStream> response) {
+        try (InputStream body = new StallGuard(response.body(), options.stallTimeout())) {
+            return Json.parse(body.readNBytes(MAX_ERROR_BYTES))
+                    .at("/errors/0/message")
+                    .asText("");
+        } catch (IOException | IllegalArgumentException e) {
+            return "";
         }
     }
 

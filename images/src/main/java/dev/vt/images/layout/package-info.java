@@ -1,4 +1,4 @@
-/** OCI image layouts on disk: written for the sample application and for tests, read to be pushed. */
+/** Images on disk: OCI layouts are written for samples and tests; layouts and archives are read to be pushed. */
 @NullMarked
 package dev.vt.images.layout;
 

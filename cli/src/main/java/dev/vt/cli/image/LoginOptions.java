@@ -1,0 +1,83 @@
+package dev.vt.cli.image;
+
+import dev.vt.cli.core.CliError;
+import dev.vt.cli.core.CliException;
+import dev.vt.cli.core.Session;
+import dev.vt.images.client.RegistryTrust;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags that give a login at an external registry. No flag takes the password itself. */
+final class LoginOptions {
+    private static final int MAX_BYTES = 1 << 20;
+
+    @Option(
+            names = {"-u", "--username"},
+            paramLabel = "USER",
+            description = "username at the registry")
+    @Nullable
+    String username;
+
+    @Option(names = "--password-stdin", description = "read the password or token from stdin instead of prompting")
+    boolean passwordStdin;
+
+    @Option(names = "--ca-file", paramLabel = "FILE", description = "PEM file of the registry's own CA")
+    @Nullable
+    String caFile;
+
+    /** Empty if there is no username. */
+    Optional<String> password(Session session) throws IOException {
+        if (username == null || username.isEmpty()) {
+            if (passwordStdin) {
+                throw invalid("--password-stdin needs a username", "add --username USER");
+            }
+            return Optional.empty();
+        }
+        Console console = session.interactive() ? System.console() : null;
+        String password;
+        if (console != null) {
+            char[] typed = console.readPassword("Password for %s: ", username);
+            password = typed == null ? "" : new String(typed);
+        } else if (passwordStdin) {
+            password = new String(session.shell().in().readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
+                    .replaceFirst("\r?\n\\z", "");
+        } else {
+            throw invalid("there is no terminal to prompt for the password", "pipe it in and add --password-stdin");
+        }
+        if (password.isEmpty()) {
+            throw invalid("the password is empty", "pipe in the password or access token of " + username);
+        }
+        return Optional.of(password);
+    }
+
+    Optional<String> caPem(Session session) throws IOException {
+        return caFile == null ? Optional.empty() : Optional.of(certificates(session, caFile));
+    }
+
+    static String certificates(Session session, String file) throws IOException {
+        Path path = session.shell().workingDirectory().resolve(file);
+        try (InputStream in = Files.newInputStream(path)) {
+            String pem = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
+            if (pem.contains("PRIVATE KEY")) {
+                throw new IllegalArgumentException("it contains a private key");
+            }
+            var _ = RegistryTrust.certificates(pem);
+            return pem;
+        } catch (IllegalArgumentException e) {
+            throw invalid(
+                    "cannot use the CA file " + file + ": " + e.getMessage(),
+                    "give a PEM file with only the CA's certificate");
+        }
+    }
+
+    static CliException invalid(String message, String fix) {
+        return new CliException(CliError.usage("invalid_argument", message, fix));
+    }
+}
