@@ -35,6 +35,7 @@ final class Libc {
     private static final MethodHandle RECV = handle("recv", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
     private static final MethodHandle SEND = handle("send", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
     private static final MethodHandle SENDMSG = handle("sendmsg", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT);
+    private static final MethodHandle RECVMSG = handle("recvmsg", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_INT);
     private static final MethodHandle READ = handle("read", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG);
     private static final MethodHandle WRITE = handle("write", JAVA_LONG, JAVA_INT, JAVA_LONG, JAVA_LONG);
     private static final MethodHandle PIPE2 = handle("pipe2", JAVA_INT, JAVA_LONG, JAVA_INT);
@@ -195,6 +196,14 @@ final class Libc {
     long sendmsg(int fd, long message, int flags) {
         try {
             return orErrno((long) SENDMSG.invokeExact(state, fd, message, flags));
+        } catch (Throwable e) {
+            throw impossible(e);
+        }
+    }
+
+    long recvmsg(int fd, long message, int flags) {
+        try {
+            return orErrno((long) RECVMSG.invokeExact(state, fd, message, flags));
         } catch (Throwable e) {
             throw impossible(e);
         }

@@ -24,6 +24,7 @@ public final class Poller implements AutoCloseable {
     public static final int EDGE = 1 << 31;
 
     private static final int ADD = 1;
+    private static final int DELETE = 2;
     private static final int MODIFY = 3;
     private static final int CLOEXEC = 0x80000;
     private static final int NONBLOCK = 0x800;
@@ -68,6 +69,11 @@ public final class Poller implements AutoCloseable {
     /** What is ready already is told again. */
     public void modify(int fd, int interest, int token) throws ErrnoException {
         control(MODIFY, fd, interest, token);
+    }
+
+    /** Needed before closing a descriptor that was duplicated or passed to another process. */
+    public void remove(int fd) throws ErrnoException {
+        control(DELETE, fd, 0, 0);
     }
 
     private void control(int operation, int fd, int interest, int token) throws ErrnoException {
