@@ -1,17 +1,22 @@
 package dev.vt.edge;
 
+import dev.vt.edge.handoff.ProxyOptions;
+import dev.vt.edge.handoff.ProxyReport.RouteLoad;
 import dev.vt.edge.observe.AccessLog;
 import dev.vt.edge.observe.AdminServer;
 import dev.vt.edge.observe.EdgeMetrics;
 import dev.vt.edge.observe.EdgeStatus;
 import dev.vt.edge.plane.EdgeIdentity;
+import dev.vt.edge.plane.RouteCondition;
 import dev.vt.edge.plane.TableApplier;
 import dev.vt.edge.plane.TableFollower;
-import dev.vt.edge.probe.BackendProber;
-import dev.vt.edge.probe.SuspectWatch;
+import dev.vt.edge.probe.BackendProbes;
 import dev.vt.edge.relay.ConnectionObserver;
 import dev.vt.edge.relay.Relay;
 import dev.vt.edge.relay.RelaySettings;
+import dev.vt.edge.supervisor.CertificateStore;
+import dev.vt.edge.supervisor.HttpStatus;
+import dev.vt.edge.supervisor.HttpSupervisor;
 import dev.vt.edge.table.Route;
 import dev.vt.edge.table.TableStore;
 import dev.vt.identity.CertificateRenewal;
@@ -28,11 +33,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,9 +49,6 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
             .orElse("0.1.0");
     static final String ADMIN_FILE = "admin.json";
     private static final Logger log = LoggerFactory.getLogger(Edge.class);
-    private static final Duration PROBE_PERIOD = Duration.ofSeconds(5);
-    private static final Duration SUSPECT_PERIOD = Duration.ofSeconds(1);
-    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration TICK_LIMIT = Duration.ofSeconds(5);
 
     private final EdgeOptions options;
@@ -55,8 +59,8 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     private final TableApplier applier;
     private final TableFollower follower;
     private final CertificateRenewal renewal;
-    private final BackendProber prober;
-    private final SuspectWatch suspects;
+    private final BackendProbes probes;
+    private final HttpSupervisor http;
     private final AdminServer admin;
     private final OrderedDrain orderedDrain;
     private volatile boolean draining;
@@ -75,11 +79,8 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
                 accessLog.<ConnectionObserver>map(each -> each).orElse(metrics);
         this.relay = new Relay(options.clientLimits() ? standard : standard.withoutClientLimits(), observer);
         this.orderedDrain = new OrderedDrain(relay, options.unreadyTime(), options.drainTime());
-        this.applier =
-                new TableApplier(identity, relay, new TableStore(dataDir.resolve("tables")), (inForce, nanos) -> {
-                    metrics.tableApplied(inForce, nanos);
-                    orderedDrain.want(relay.table().draining());
-                });
+        this.http = new HttpSupervisor(relay, new CertificateStore(dataDir, identity.clusterId()), this::proxyOptions);
+        this.applier = new TableApplier(identity, relay, new TableStore(dataDir.resolve("tables")), this::tableApplied);
         applier.restore();
         this.admin = new AdminServer(options.adminAddress(), this);
         Files.write(dataDir.resolve(ADMIN_FILE), Json.bytes(Map.of("port", admin.port())));
@@ -95,16 +96,33 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
                 "vt tokens create --kind edge; vt edge enroll --data-dir " + dataDir);
         renewal.start();
         this.follower = new TableFollower(
-                identity, authorities, certificate, renewal, options.servers(), applier, relay, VERSION);
+                identity, authorities, certificate, renewal, options.servers(), applier, relay, http, VERSION);
+        BooleanSupplier probing =
+                () -> options.probes() || follower.isStale(relay.settings().staleAfter());
+        http.start(probing, follower::reportNow);
         follower.start();
-        this.prober = new BackendProber(
-                relay::table,
-                () -> options.probes() || follower.isStale(relay.settings().staleAfter()),
-                PROBE_PERIOD,
-                PROBE_TIMEOUT);
-        this.suspects = new SuspectWatch(relay.suspects(), relay::table, SUSPECT_PERIOD, PROBE_TIMEOUT);
+        this.probes = new BackendProbes(() -> relay.table().withoutHttp(), probing, relay.suspects());
         log.info(
                 "edge runs edge={} address={} admin_port={}", identity.edgeId(), options.listenAddress(), admin.port());
+    }
+
+    private void tableApplied(boolean inForce, long nanos) {
+        metrics.tableApplied(inForce, nanos);
+        applier.inForce().ifPresent(table -> http.setRoutes(table, relay.table().http()));
+        orderedDrain.want(relay.table().draining());
+    }
+
+    private ProxyOptions proxyOptions(String socketName) {
+        return new ProxyOptions(
+                identity.edgeId(),
+                identity.clusterId(),
+                socketName,
+                relay.settings().loops(),
+                options.accessLog()
+                        ? options.dataDir().resolve("http-access.log").toString()
+                        : null,
+                options.cutAddresses(),
+                options.clientLimits());
     }
 
     @Override
@@ -121,6 +139,10 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         if (relay.table().revision() == 0) {
             reasons.add("no table yet");
         }
+        // A proxy that fails or starts later must not take the L4 routes out of a load balancer.
+        if (http.isStartingWithEdge()) {
+            reasons.add("HTTP proxy is starting");
+        }
         Set<Integer> failed = relay.failedPorts();
         if (!failed.isEmpty()) {
             reasons.add("ports not bound: " + new TreeSet<>(failed));
@@ -130,17 +152,18 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
 
     @Override
     public String metrics() {
-        return metrics.render(relay);
+        return metrics.render(relay) + http.metrics();
     }
 
     @Override
     public EdgeStatus status() {
         Set<Integer> failed = new TreeSet<>(relay.failedPorts());
+        RouteCondition.Facts facts = RouteCondition.Facts.of(relay, http.status());
         long now = System.nanoTime();
         List<EdgeStatus.RouteStatus> routes = relay.table()
                 .routes()
                 .sorted(Comparator.comparing(Route::id))
-                .map(route -> routeStatus(route, failed.contains(route.port()), now))
+                .map(route -> routeStatus(route, RouteCondition.of(route, facts), now))
                 .toList();
         return new EdgeStatus(
                 identity.edgeId(),
@@ -154,27 +177,35 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
                 relay.openConnections(),
                 relay.boundPorts(),
                 List.copyOf(failed),
-                routes);
+                routes,
+                httpProxyStatus());
     }
 
-    private static EdgeStatus.RouteStatus routeStatus(Route route, boolean failed, long now) {
-        String kind = switch (route.kind()) {
-            case TLS_PASSTHROUGH -> "tls_passthrough";
-            case TCP_RAW -> "tcp_raw";
-        };
-        long out = route.backends().stream()
-                .filter(backend -> backend.state().isOut(now))
-                .count();
-        String state = failed ? "failed" : route.backends().isEmpty() ? "no_ready_backend" : "bound";
+    private EdgeStatus.RouteStatus routeStatus(Route route, RouteCondition condition, long now) {
+        RouteLoad load = route.kind() == Route.Kind.HTTP
+                ? http.report().routes().getOrDefault(route.id(), RouteLoad.IDLE)
+                : new RouteLoad(route.state().open(), route.backendsOut(now));
+        boolean unserved = condition == RouteCondition.BOUND && route.backends().isEmpty();
         return new EdgeStatus.RouteStatus(
                 route.id(),
-                kind,
+                route.kind().name().toLowerCase(Locale.ROOT),
                 route.hostname(),
+                route.pathPrefix(),
                 route.port(),
                 route.backends().size(),
-                (int) out,
-                route.state().open(),
-                state);
+                load.out(),
+                load.open(),
+                unserved ? "no_ready_backend" : condition.status());
+    }
+
+    private EdgeStatus.HttpProxy httpProxyStatus() {
+        HttpStatus status = http.status();
+        return new EdgeStatus.HttpProxy(
+                status.state().name().toLowerCase(Locale.ROOT),
+                http.pid().orElse(0),
+                http.isUpToDate(),
+                http.servedCertificates().orElse(0),
+                status.unusableCertificates());
     }
 
     private boolean isDraining() {
@@ -196,12 +227,12 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     @Override
     public void close() {
         orderedDrain.close();
-        suspects.close();
-        prober.close();
+        probes.close();
         follower.close();
         renewal.close();
         admin.close();
         relay.close();
+        http.close();
         accessLog.ifPresent(AccessLog::close);
     }
 }

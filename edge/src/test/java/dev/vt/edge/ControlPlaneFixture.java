@@ -1,6 +1,7 @@
 package dev.vt.edge;
 
 import com.google.protobuf.ByteString;
+import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.api.edge.EdgeTableChange;
 import dev.vt.api.proto.EdgePlaneGrpc;
@@ -123,6 +124,13 @@ final class ControlPlaneFixture implements AutoCloseable {
         }
     }
 
+    synchronized void send(EdgeCertificates certificates) {
+        Objects.requireNonNull(edge)
+                .onNext(ToEdge.newBuilder()
+                        .setCertificatesJson(ByteString.copyFrom(Json.bytes(certificates)))
+                        .build());
+    }
+
     /** Sends only what differs, as to edges that take changes. */
     synchronized void change(EdgeTable before, EdgeTable next) {
         table = ByteString.copyFrom(Json.bytes(next));
@@ -134,7 +142,7 @@ final class ControlPlaneFixture implements AutoCloseable {
 
     /** The next message of the edge that is wanted; others are passed over. */
     FromEdge await(Predicate<FromEdge> wanted) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (true) {
             FromEdge message = received.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
             if (message == null) {

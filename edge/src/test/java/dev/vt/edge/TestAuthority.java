@@ -1,5 +1,8 @@
 package dev.vt.edge;
 
+import dev.vt.api.edge.EdgeCertificates;
+import java.util.List;
+import java.util.stream.Stream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,6 +52,20 @@ final class TestAuthority {
         return new Identity(serverKey, sign(builder));
     }
 
+    /** One certificate for all the hostnames, as a server sends it for each. */
+    List<EdgeCertificates.Certificate> site(String... hostnames) throws Exception {
+        KeyPair siteKey = newKey();
+        X509v3CertificateBuilder builder = builder(new X500Principal("CN=site"), siteKey.getPublic());
+        builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(Stream.of(hostnames)
+                .map(name -> new GeneralName(GeneralName.dNSName, name))
+                .toArray(GeneralName[]::new)));
+        String chain = pem("CERTIFICATE", sign(builder).getEncoded());
+        String keyPem = pem("PRIVATE KEY", siteKey.getPrivate().getEncoded());
+        return Stream.of(hostnames)
+                .map(name -> new EdgeCertificates.Certificate(name, chain, keyPem))
+                .toList();
+    }
+
     X509Certificate member(byte[] request, String id) throws Exception {
         return member(request, id, HOUR);
     }
@@ -60,11 +77,12 @@ final class TestAuthority {
     }
 
     void write(Path file) throws Exception {
-        String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded());
-        Files.write(
-                file,
-                ("-----BEGIN CERTIFICATE-----\n" + body + "\n-----END CERTIFICATE-----\n")
-                        .getBytes(StandardCharsets.US_ASCII));
+        Files.writeString(file, pem("CERTIFICATE", certificate.getEncoded()));
+    }
+
+    private static String pem(String label, byte[] der) {
+        String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+        return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 
     private static KeyPair newKey() throws Exception {

@@ -143,11 +143,11 @@ public final class EdgeMetrics implements ConnectionObserver {
 
     private void renderTable(RoutingTable table, StringBuilder out) {
         long now = System.nanoTime();
-        long leftOut = table.routes()
+        long leftOut = table.l4Routes()
                 .flatMap(route -> route.backends().stream())
                 .filter(backend -> backend.state().isOut(now))
                 .count();
-        long all = table.routes().mapToLong(route -> route.backends().size()).sum();
+        long all = table.l4Routes().mapToLong(route -> route.backends().size()).sum();
         out.append("# TYPE vt_edge_backends gauge\n");
         gauge(out, "vt_edge_backends{state=\"usable\"}", all - leftOut);
         gauge(out, "vt_edge_backends{state=\"out\"}", leftOut);
@@ -161,7 +161,7 @@ public final class EdgeMetrics implements ConnectionObserver {
     }
 
     private static void renderRoutes(RoutingTable table, StringBuilder out) {
-        List<Route> busiest = table.routes()
+        List<Route> busiest = table.l4Routes()
                 .sorted(Comparator.comparingLong((Route route) -> route.state().opened())
                         .reversed()
                         .thenComparing(Route::id))

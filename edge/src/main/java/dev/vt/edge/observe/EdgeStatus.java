@@ -1,5 +1,6 @@
 package dev.vt.edge.observe;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
@@ -27,7 +28,8 @@ public record EdgeStatus(
         int openConnections,
         List<Integer> ports,
         List<Integer> failedPorts,
-        List<RouteStatus> routes) {
+        List<RouteStatus> routes,
+        HttpProxy httpProxy) {
     public EdgeStatus {
         ports = List.copyOf(ports);
         failedPorts = List.copyOf(failedPorts);
@@ -37,16 +39,32 @@ public record EdgeStatus(
 
     /**
      * @param out backends that are left out for now: ejected, or not reached by probes
-     * @param state {@code bound}, {@code failed}, or {@code no_ready_backend}
+     * @param open connections; of an HTTP route, requests in flight
+     * @param state {@code bound}, {@code starting}, {@code failed}, or {@code no_ready_backend}
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record RouteStatus(
             String routeId,
             String kind,
             String hostname,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String pathPrefix,
             int listenPort,
             int backends,
             int out,
             int open,
             String state) {}
+
+    /**
+     * @param state {@code stopped} (no HTTP route), {@code starting}, {@code running} or {@code down}
+     * @param pid 0 if there is no process
+     * @param upToDate whether it serves the routes and backends of the applied table
+     * @param certificatesRevision of the certificates and challenges that are served; 0 if there are none
+     * @param unusableCertificates hostnames whose newest certificate could not be loaded
+     */
+    @JsonNaming(SnakeCaseStrategy.class)
+    public record HttpProxy(String state, long pid, boolean upToDate, long certificatesRevision, List<String> unusableCertificates) {
+        public HttpProxy {
+            unusableCertificates = List.copyOf(unusableCertificates);
+        }
+    }
 }

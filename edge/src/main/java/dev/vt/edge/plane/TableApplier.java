@@ -148,6 +148,11 @@ public final class TableApplier {
         return new Outcome(relay.table().revision(), Optional.of(String.valueOf(reason.getMessage())));
     }
 
+    /** The table that is active, as a server sent it. May be called by any thread. */
+    public Optional<EdgeTable> inForce() {
+        return Optional.ofNullable(inForce);
+    }
+
     /** What is desired and not in force, because it was refused; empty if the newest table is in force. May be called by any thread. */
     public List<String> differences() {
         EdgeTable desired = refused;

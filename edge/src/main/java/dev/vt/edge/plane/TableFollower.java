@@ -1,23 +1,17 @@
 package dev.vt.edge.plane;
 
-import com.google.protobuf.ByteString;
-import dev.vt.api.proto.EdgeApplied;
-import dev.vt.api.proto.EdgeHeartbeat;
 import dev.vt.api.proto.EdgeHello;
 import dev.vt.api.proto.EdgePlaneGrpc;
 import dev.vt.api.proto.FromEdge;
-import dev.vt.api.proto.RouteStatus;
 import dev.vt.api.proto.ToEdge;
 import dev.vt.edge.relay.Relay;
-import dev.vt.edge.table.Pace;
-import dev.vt.edge.table.Route;
-import dev.vt.edge.table.RoutingTable;
+import dev.vt.edge.supervisor.CertificateStore;
+import dev.vt.edge.supervisor.HttpSupervisor;
 import dev.vt.identity.CurrentIdentity;
 import dev.vt.identity.MemberCredentials;
 import dev.vt.identity.ServerAddress;
 import dev.vt.identity.ServerChannels;
 import dev.vt.identity.TrustedAuthorities;
-import dev.vt.kernel.Json;
 import dev.vt.os.ThisProcess;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -26,15 +20,8 @@ import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -62,9 +49,11 @@ public final class TableFollower implements AutoCloseable {
     private final List<ServerAddress> servers;
     private final TableApplier applier;
     private final Relay relay;
+    private final HttpSupervisor http;
     private final String version;
     private final Thread thread;
     private volatile boolean closed;
+    private volatile @Nullable Stream current;
     private volatile String connectedTo = "";
     private volatile String lastRejection = "";
     private volatile long offeredRevision;
@@ -83,6 +72,7 @@ public final class TableFollower implements AutoCloseable {
             List<ServerAddress> servers,
             TableApplier applier,
             Relay relay,
+            HttpSupervisor http,
             String version) {
         this.identity = identity;
         this.authorities = authorities;
@@ -91,12 +81,21 @@ public final class TableFollower implements AutoCloseable {
         this.servers = List.copyOf(servers);
         this.applier = applier;
         this.relay = relay;
+        this.http = http;
         this.version = version;
         this.thread = Thread.ofPlatform().name("edge-follow").daemon().unstarted(this::follow);
     }
 
     public void start() {
         thread.start();
+    }
+
+    /** Reports to the server now instead of with the next heartbeat. May be called by any thread. */
+    public void reportNow() {
+        Stream stream = current;
+        if (stream != null) {
+            stream.wake();
+        }
     }
 
     /** The server that is followed now; empty between streams. */
@@ -178,24 +177,27 @@ public final class TableFollower implements AutoCloseable {
         ManagedChannel channel = ServerChannels.asMember(server, authorities, certificate);
         try {
             Stream stream = new Stream(credentials);
+            current = stream;
             StreamObserver<FromEdge> out = EdgePlaneGrpc.newStub(channel).follow(stream);
             out.onNext(FromEdge.newBuilder()
                     .setHello(EdgeHello.newBuilder()
                             .setEdgeId(identity.edgeId())
                             .setVersion(version)
                             .setAppliedRevision(relay.table().revision())
-                            .setTakesChanges(true))
+                            .setTakesChanges(true)
+                            .setServesHttp(true))
                     .build());
-            return serve(server, stream, new Reports(out));
+            return serve(server, stream, new ServerReports(out, relay, http, credentials));
         } finally {
             channel.shutdownNow();
         }
     }
 
-    private Ending serve(ServerAddress server, Stream stream, Reports reports) throws InterruptedException {
+    private Ending serve(ServerAddress server, Stream stream, ServerReports reports)
+            throws IOException, InterruptedException {
         boolean served = false;
         while (!closed) {
-            ToEdge table = stream.next(HEARTBEAT);
+            ToEdge message = stream.next(HEARTBEAT);
             if (stream.hasEnded()) {
                 Throwable failure = stream.failure();
                 log.warn(
@@ -207,15 +209,19 @@ public final class TableFollower implements AutoCloseable {
                 }
                 break;
             }
-            if (table != null) {
+            if (message != null && message.hasCertificatesJson()) {
+                http.setCertificates(
+                        CertificateStore.parse(message.getCertificatesJson().newInput()));
+                reports.certificatesReceived();
+            } else if (message != null) {
                 if (!served) {
                     served = true;
                     connectedTo = server.toString();
                     log.info("following server={}", server);
                 }
-                TableApplier.Outcome outcome = table.hasChangeJson()
-                        ? applier.applyChange(table.getChangeJson().newInput())
-                        : applier.apply(table.getTableJson().newInput());
+                TableApplier.Outcome outcome = message.hasChangeJson()
+                        ? applier.applyChange(message.getChangeJson().newInput())
+                        : applier.apply(message.getTableJson().newInput());
                 offeredRevision = outcome.revision();
                 lastRejection = outcome.rejection().orElse("");
                 reports.applied(outcome);
@@ -224,6 +230,7 @@ public final class TableFollower implements AutoCloseable {
                 reports.heartbeat();
             }
             reports.routes();
+            reports.certificates();
         }
         return served ? Ending.SERVED : Ending.NO_TABLE;
     }
@@ -242,6 +249,7 @@ public final class TableFollower implements AutoCloseable {
         private @Nullable ClientCallStreamObserver<FromEdge> call;
         private @Nullable ToEdge waiting;
         private boolean ended;
+        private boolean woken;
         private @Nullable Throwable failure;
 
         Stream(MemberCredentials credentials) {
@@ -257,7 +265,7 @@ public final class TableFollower implements AutoCloseable {
 
         @Override
         public void onNext(ToEdge message) {
-            if (message.hasTableJson() || message.hasChangeJson()) {
+            if (message.hasTableJson() || message.hasChangeJson() || message.hasCertificatesJson()) {
                 lock.lock();
                 try {
                     waiting = message;
@@ -294,17 +302,28 @@ public final class TableFollower implements AutoCloseable {
             }
         }
 
-        /** The table or change that was not taken yet; null if none came in time. */
+        void wake() {
+            lock.lock();
+            try {
+                woken = true;
+                changed.signalAll();
+            } finally {
+                lock.unlock();
+            }
+        }
+
+        /** The message that was not taken yet; null if none came in time, or after {@link #wake}. */
         @Nullable
         ToEdge next(Duration patience) throws InterruptedException {
             lock.lock();
             try {
                 long left = patience.toNanos();
-                while (waiting == null && !ended && left > 0) {
+                while (waiting == null && !ended && !woken && left > 0) {
                     left = changed.awaitNanos(left);
                 }
                 ToEdge taken = waiting;
                 waiting = null;
+                woken = false;
                 if (taken != null) {
                     Objects.requireNonNull(call).request(1);
                 }
@@ -331,85 +350,6 @@ public final class TableFollower implements AutoCloseable {
             } finally {
                 lock.unlock();
             }
-        }
-    }
-
-    /** What this edge tells the server on one stream: each route's status at first and whenever it changes. */
-    private final class Reports {
-        private static final String FAILED = "failed";
-
-        private final StreamObserver<FromEdge> out;
-        private final Map<String, String> told = new HashMap<>();
-        private @Nullable RoutingTable reported;
-        private Set<Integer> reportedFailures = Set.of();
-
-        Reports(StreamObserver<FromEdge> out) {
-            this.out = out;
-        }
-
-        void applied(TableApplier.Outcome outcome) {
-            out.onNext(FromEdge.newBuilder()
-                    .setApplied(EdgeApplied.newBuilder()
-                            .setRevision(outcome.revision())
-                            .setRejectedReason(outcome.rejection().orElse("")))
-                    .build());
-        }
-
-        void routes() {
-            Set<Integer> failed = relay.failedPorts();
-            RoutingTable table = relay.table();
-            if (table.equals(reported) && failed.equals(reportedFailures)) {
-                return;
-            }
-            List<Route> differing = new ArrayList<>();
-            Set<String> present = HashSet.newHashSet(told.size() + 1);
-            Pace pace = new Pace();
-            table.routes().forEach(route -> {
-                present.add(route.id());
-                if (!status(route, failed).equals(told.get(route.id()))) {
-                    differing.add(route);
-                }
-                pace.step();
-            });
-            differing.sort(Comparator.comparing(Route::id));
-            differing.forEach(route -> tell(route, status(route, failed)));
-            told.keySet().retainAll(present);
-            reported = table;
-            reportedFailures = failed;
-        }
-
-        private static String status(Route route, Set<Integer> failed) {
-            return failed.contains(route.port()) ? FAILED : "bound";
-        }
-
-        private void tell(Route route, String status) {
-            told.put(route.id(), status);
-            out.onNext(FromEdge.newBuilder()
-                    .setRouteStatus(RouteStatus.newBuilder()
-                            .setRouteId(route.id())
-                            .setStatus(status)
-                            .setReasonCode(status.equals(FAILED) ? "bind_failed" : ""))
-                    .build());
-        }
-
-        void heartbeat() {
-            byte[] observed = Json.bytes(Map.of(
-                    "open_connections",
-                    relay.openConnections(),
-                    "ports",
-                    relay.boundPorts(),
-                    "failed_ports",
-                    relay.failedPorts(),
-                    "conditions",
-                    credentials.conditions(),
-                    "identity",
-                    credentials.observed()));
-            out.onNext(FromEdge.newBuilder()
-                    .setHeartbeat(EdgeHeartbeat.newBuilder()
-                            .setReportedAt(Instant.now().toString())
-                            .setRevision(relay.table().revision())
-                            .setObservedJson(ByteString.copyFrom(observed)))
-                    .build());
         }
     }
 }

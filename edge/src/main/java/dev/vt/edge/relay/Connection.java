@@ -1,12 +1,17 @@
 package dev.vt.edge.relay;
 
+import dev.vt.edge.handoff.ClosedConnection;
+import dev.vt.edge.handoff.Handoff;
 import dev.vt.edge.proxy.ProxyHeader;
 import dev.vt.edge.table.Backend;
+import dev.vt.edge.table.HttpRoutes;
 import dev.vt.edge.table.PortTable;
 import dev.vt.edge.table.Route;
+import dev.vt.edge.table.RoutingTable;
 import dev.vt.os.ErrnoException;
 import dev.vt.os.Poller;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,6 +33,9 @@ final class Connection {
         GREETING,
         CONNECTING,
         RELAYING,
+        AWAITING_HTTP_PROXY,
+        /** The HTTP proxy has the socket; this object only holds its share of the limits. */
+        HANDED_OVER,
         CLOSED
     }
 
@@ -38,6 +46,7 @@ final class Connection {
     private boolean limited;
     private final Side client;
     private final PortTable table;
+    private final HttpRoutes httpRoutes;
     private final long revision;
     private final long started;
     private Phase phase = Phase.GREETING;
@@ -64,7 +73,12 @@ final class Connection {
 
     /** @param proxied whether a trusted proxy made it, and a PROXY header comes first */
     Connection(
-            EventLoop loop, int fd, InetSocketAddress clientAddress, boolean proxied, PortTable table, long revision) {
+            EventLoop loop,
+            int fd,
+            InetSocketAddress clientAddress,
+            boolean proxied,
+            PortTable table,
+            RoutingTable all) {
         this.loop = loop;
         this.port = table.port();
         this.clientAddress = clientAddress;
@@ -72,7 +86,8 @@ final class Connection {
         this.client = new Side(this, true, fd);
         this.table = table;
         this.greeting = new Greeting(this, loop, client, table, proxied);
-        this.revision = revision;
+        this.httpRoutes = all.http();
+        this.revision = all.revision();
         this.started = loop.now();
         this.lastActivity = started;
     }
@@ -82,7 +97,7 @@ final class Connection {
         try {
             client.watch(loop, false);
             if (greeting.awaitsProxyHeader()) {
-                loop.awaitHello(this, ++attempt);
+                loop.awaitHello(this, ++attempt, false);
             } else {
                 begin();
             }
@@ -95,9 +110,10 @@ final class Connection {
     void begin() throws ErrnoException {
         switch (table) {
             case PortTable.Tcp tcp -> routed(tcp.route(), 0);
+            case PortTable.PlainHttp ignored -> awaitHttpProxy();
             case PortTable.Tls ignored -> {
                 greeting.expectHello();
-                loop.awaitHello(this, ++attempt);
+                loop.awaitHello(this, ++attempt, httpRoutes.hasPort(port));
             }
         }
     }
@@ -129,7 +145,12 @@ final class Connection {
                         relay();
                     }
                 }
-                case CLOSED -> {}
+                case AWAITING_HTTP_PROXY -> {
+                    if ((events & Poller.ERROR) != 0) {
+                        reset(EndReason.CLIENT_RST);
+                    }
+                }
+                case HANDED_OVER, CLOSED -> {}
             }
         } catch (ErrnoException | RuntimeException e) {
             failed(e);
@@ -206,7 +227,10 @@ final class Connection {
     void sniffed(String name, @Nullable Route found, int fresh) throws ErrnoException {
         serverName = name;
         sniffed = loop.now() - started;
-        if (found == null) {
+        if (found == null && httpRoutes.serves(port, name)) {
+            greeting.keep(fresh);
+            awaitHttpProxy();
+        } else if (found == null) {
             refuseName(EndReason.UNKNOWN_NAME);
         } else {
             routed(found, fresh);
@@ -215,6 +239,34 @@ final class Connection {
 
     void refuseName(EndReason reason) {
         alert(ALERT_NAME, reason);
+    }
+
+    // ---- HTTP routes
+
+    private void awaitHttpProxy() {
+        phase = Phase.AWAITING_HTTP_PROXY;
+        loop.http().offer(this);
+    }
+
+    boolean awaitsHttpProxy() {
+        return phase == Phase.AWAITING_HTTP_PROXY;
+    }
+
+    /** @return the descriptor to send with the message */
+    int writeHandoff(long token, ByteBuffer out) {
+        new Handoff.Open(token, clientAddress, port, serverName).write(out);
+        out.put(greeting.kept().view());
+        return client.fd();
+    }
+
+    void handedOver() {
+        phase = Phase.HANDED_OVER;
+        greeting.kept().clear();
+        client.release(loop);
+    }
+
+    void closedByProxy(ClosedConnection closed) {
+        close(EndReason.HTTP_CLOSED, false, closed.received(), closed.sent());
     }
 
     // ---- connecting
@@ -402,8 +454,16 @@ final class Connection {
     }
 
     private void close(EndReason reason, boolean abruptly) {
+        long received = up == null ? greeting.received() : up.bytes();
+        close(reason, abruptly, received, alerted + (down == null ? 0 : down.bytes()));
+    }
+
+    private void close(EndReason reason, boolean abruptly, long received, long sent) {
         if (phase == Phase.CLOSED) {
             return;
+        }
+        if (phase != Phase.HANDED_OVER) {
+            client.close(loop, abruptly);
         }
         phase = Phase.CLOSED;
         Flow toBackend = up;
@@ -412,7 +472,6 @@ final class Connection {
             toBackend.close(loop);
             toClient.close(loop);
         }
-        client.close(loop, abruptly);
         Side second = backend();
         if (second != null) {
             second.close(loop, abruptly);
@@ -439,8 +498,8 @@ final class Connection {
                         sniffed,
                         connected,
                         System.nanoTime() - started,
-                        toBackend == null ? greeting.received() : toBackend.bytes(),
-                        alerted + (toClient == null ? 0 : toClient.bytes()),
+                        received,
+                        sent,
                         revision,
                         reason));
     }

@@ -41,6 +41,11 @@ final class Deadlines {
         }
     }
 
+    /** Forgets connections that are no longer waited for; one slow connection would retain all that came after it. */
+    void purge() {
+        queue.removeIf(entry -> !entry.connection().isAtAttempt(entry.attempt()));
+    }
+
     /** Nanoseconds to the next one; {@code otherwise} if there is none. */
     long untilNext(long now, long otherwise) {
         Entry head = queue.peek();

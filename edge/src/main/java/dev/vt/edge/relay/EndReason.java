@@ -25,6 +25,10 @@ public enum EndReason {
     TOO_BIG,
     EOF,
     NO_ROUTE,
+    /** The HTTP proxy served it and closed it. */
+    HTTP_CLOSED,
+    /** The HTTP proxy did not take it in time, or exited while it was open. */
+    HTTP_PROXY_DOWN,
     INTERNAL;
 
     private final String word = name().toLowerCase(Locale.ROOT);

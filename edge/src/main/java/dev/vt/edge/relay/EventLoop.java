@@ -34,6 +34,9 @@ final class EventLoop implements Runnable {
     /** Several handshakes with the farthest node; the first SYN that is lost is sent again after a second. */
     private static final long SLOW_CONNECT = TimeUnit.MILLISECONDS.toNanos(300);
 
+    /** The least time for a hello on a port with HTTP routes: a browser must survive the loss of a packet. */
+    private static final long HTTP_HELLO = TimeUnit.SECONDS.toNanos(10);
+
     private static final long SLICE_PERIOD = TimeUnit.SECONDS.toNanos(1) / SLICES;
 
     private final Supplier<RelaySettings> settings;
@@ -52,6 +55,7 @@ final class EventLoop implements Runnable {
     private final ArrayDeque<Connection> again = new ArrayDeque<>();
     private final Slots slots = new Slots();
     private final Deadlines hellos;
+    private final Deadlines httpHellos;
     private final Deadlines connects;
     /** Of all connects that one client has waited for. */
     private final Deadlines allConnects;
@@ -60,10 +64,14 @@ final class EventLoop implements Runnable {
     private final Deadlines slowConnects;
 
     private final Queue<InetSocketAddress> suspects;
+    /** Created with the first HTTP route. */
+    private @Nullable HttpHandoff http;
+
     private long now = System.nanoTime();
     private long wallMillis = System.currentTimeMillis();
     private long nextSlice = now + SLICE_PERIOD;
     private int slice;
+    private boolean descriptorsShared;
     private volatile boolean stopped;
     private volatile long lastTick = now;
 
@@ -83,6 +91,8 @@ final class EventLoop implements Runnable {
         this.poller = new Poller(EVENTS);
         this.suspects = suspects;
         this.hellos = new Deadlines(() -> settings().times().hello().toNanos(), Connection::patienceEnded);
+        this.httpHellos = new Deadlines(
+                () -> Math.max(HTTP_HELLO, settings().times().hello().toNanos()), Connection::patienceEnded);
         this.connects = new Deadlines(() -> settings().times().connect().toNanos(), Connection::patienceEnded);
         this.allConnects = new Deadlines(() -> settings().times().connectAll().toNanos(), Connection::connectsEnded);
         this.slowConnects = new Deadlines(() -> SLOW_CONNECT, Connection::suspectBackend);
@@ -113,6 +123,9 @@ final class EventLoop implements Runnable {
             runTasks();
             listeners.values().forEach(Listener::close);
             resetAll(EndReason.DRAIN);
+            if (http != null) {
+                http.disconnect();
+            }
             pipes.close();
         } catch (ErrnoException e) {
             throw new UncheckedIOException("event loop failed", e);
@@ -134,6 +147,7 @@ final class EventLoop implements Runnable {
         slots.reuse();
         runTasks();
         hellos.expire(now);
+        httpHellos.expire(now);
         slowConnects.expire(now);
         connects.expire(now);
         allConnects.expire(now);
@@ -167,6 +181,7 @@ final class EventLoop implements Runnable {
                     side.connection().ready(side, events);
                 }
                 case Listener listener -> listener.accept();
+                case HttpHandoff handoff -> handoff.ready(events);
                 // An earlier event of this round has closed it.
                 default -> log.trace("event for a closed socket");
             }
@@ -188,6 +203,10 @@ final class EventLoop implements Runnable {
             }
         });
         slice = (slice + 1) % SLICES;
+        if (http != null) {
+            http.expire(now);
+            httpHellos.purge();
+        }
         if (!isFull()) {
             listeners.values().forEach(listener -> listener.setAccepting(true));
         }
@@ -224,6 +243,24 @@ final class EventLoop implements Runnable {
                 side.connection().reset(reason);
             }
         });
+        if (http != null) {
+            http.resetAll(reason);
+        }
+    }
+
+    void connectHttpProxy(String socketName) {
+        try {
+            http().connect(socketName);
+        } catch (ErrnoException e) {
+            throw new UncheckedIOException("connecting to the HTTP proxy failed", e);
+        }
+    }
+
+    HttpHandoff http() {
+        if (http == null) {
+            http = new HttpHandoff(this);
+        }
+        return http;
     }
 
     /** Ends the connections of routes that were deleted (C5). */
@@ -253,9 +290,28 @@ final class EventLoop implements Runnable {
         poller.modify(fd, interest, slot);
     }
 
-    /** Closing the descriptor ends its events; those of this round are passed over. */
-    void forget(int slot) {
+    /** Whether a child process may have duplicates of this loop's descriptors. */
+    void setDescriptorsShared(boolean shared) {
+        descriptorsShared = shared;
+    }
+
+    /** Call before closing the descriptor, which ends its events; those of this round are passed over. */
+    void forget(int slot, int fd) {
+        if (descriptorsShared) {
+            forgetShared(slot, fd);
+        } else {
+            slots.free(slot);
+        }
+    }
+
+    /** For a descriptor that another process has too: closing it would not end its events. */
+    void forgetShared(int slot, int fd) {
         slots.free(slot);
+        try {
+            poller.remove(fd);
+        } catch (ErrnoException e) {
+            log.error("socket could not be removed from the poller", e);
+        }
     }
 
     /** The connection is asked to go on after the others have had their turn. */
@@ -279,8 +335,8 @@ final class EventLoop implements Runnable {
         return openOnEdge.get() >= settings().limits().edge();
     }
 
-    void awaitHello(Connection connection, int attempt) {
-        hellos.add(connection, attempt, now);
+    void awaitHello(Connection connection, int attempt, boolean httpPort) {
+        (httpPort ? httpHellos : hellos).add(connection, attempt, now);
     }
 
     /** @param first whether the client has not waited for another backend before */

@@ -82,6 +82,11 @@ final class Greeting {
         }
     }
 
+    /** Moves the client's bytes from the loop's buffer to those that are kept. */
+    void keep(int fresh) {
+        kept.append(loop.scratch().bytes(), FirstBytes.HEADROOM, fresh);
+    }
+
     void timedOut() {
         tell(HelloKind.TIMEOUT);
         connection.reset(EndReason.SNIFF_TIMEOUT);

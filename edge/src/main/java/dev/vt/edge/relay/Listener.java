@@ -76,7 +76,7 @@ final class Listener {
             return;
         }
         loop.observer().accepted(door.port());
-        Connection connection = new Connection(loop, client, address, proxied, found, table.revision());
+        Connection connection = new Connection(loop, client, address, proxied, found, table);
         loop.added();
         connection.start();
     }
@@ -103,7 +103,7 @@ final class Listener {
 
     void close() {
         if (slot >= 0) {
-            loop.forget(slot);
+            loop.forget(slot, fd);
         }
         loop.sockets().close(fd);
     }

@@ -1,15 +1,16 @@
 package dev.vt.edge.relay;
 
 import dev.vt.edge.table.Door;
-import dev.vt.edge.table.Route;
+import dev.vt.edge.table.PortTable;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.os.ErrnoException;
 import dev.vt.os.StreamSockets;
+import java.io.IOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +18,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,7 +82,7 @@ public final class Relay implements AutoCloseable {
         }
         Map<Door, List<Integer>> opened = new TreeMap<>();
         for (Door door : next.doors()) {
-            if (!suspended && !listening.containsKey(door)) {
+            if (!suspended && !listening.containsKey(door) && !isCovered(door)) {
                 opened.put(door, bind(door));
             }
         }
@@ -84,7 +90,9 @@ public final class Relay implements AutoCloseable {
         limiter.limit(settings.limits().client(), settings.limits().clientPerSecond());
         RoutingTable before = table;
         table = next;
-        endDeleted(before, next);
+        if (before.endDeletedRoutes(next)) {
+            loops.forEach(loop -> loop.execute(loop::resetEnded));
+        }
         // Not before: what a loop accepts it looks up at once.
         opened.forEach(this::serve);
         for (Door door : new HashSet<>(listening.keySet())) {
@@ -94,6 +102,72 @@ public final class Relay implements AutoCloseable {
         }
         failed.keySet().retainAll(next.doors());
         return failedPorts();
+    }
+
+    /** An edge that listens on an IPv4 address has no second listener for shared IPv4. */
+    private boolean isCovered(Door door) {
+        return door.isSharedIpv4() && local.listenAddress() instanceof Inet4Address;
+    }
+
+    private InetAddress addressOf(Door door) {
+        if (door.isShared()) {
+            return local.listenAddress();
+        }
+        boolean loopback = door.isSharedIpv4() && local.listenAddress().isLoopbackAddress();
+        return InetAddress.ofLiteral(loopback ? "127.0.0.1" : door.address());
+    }
+
+    /** Connects every loop to an HTTP proxy process that has just started. */
+    public void connectHttpProxy(String socketName) throws IOException, InterruptedException {
+        onEveryLoop(loop -> loop.connectHttpProxy(socketName));
+    }
+
+    /** Creates a child process. */
+    @FunctionalInterface
+    public interface ProcessStart<T> {
+        T start() throws IOException;
+    }
+
+    /**
+     * Until it executes its program, a child has duplicates of all sockets. Closing one then does not end its events, which would reach
+     * the next owner of its slot; so for that time the loops remove sockets from their pollers explicitly.
+     */
+    public <T> T startProcess(ProcessStart<T> process) throws IOException, InterruptedException {
+        try {
+            onEveryLoop(loop -> loop.setDescriptorsShared(true));
+            return process.start();
+        } finally {
+            loops.forEach(loop -> loop.execute(() -> loop.setDescriptorsShared(false)));
+        }
+    }
+
+    private void onEveryLoop(Consumer<EventLoop> task) throws IOException, InterruptedException {
+        try {
+            for (EventLoop loop : loops) {
+                CompletableFuture.runAsync(() -> task.accept(loop), loop::execute)
+                        .get(5, TimeUnit.SECONDS);
+            }
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("a task of an event loop failed: " + e, e);
+        }
+    }
+
+    /** Whether the listeners were closed for a drain. */
+    public synchronized boolean isClosedForDrain() {
+        return suspended || (draining && listening.isEmpty());
+    }
+
+    /** Whether HTTP routes cannot be reached on this port over IPv6 or shared IPv4, because it is not bound or a raw route owns it. */
+    public synchronized boolean isHttpPortFailed(int port) {
+        return failed.containsKey(Door.shared(port))
+                || failed.containsKey(Door.sharedIpv4(port))
+                || table.at(Door.shared(port)) instanceof PortTable.Tcp;
+    }
+
+    /** Whether the plain port of HTTP routes accepts connections, over IPv6 or IPv4. */
+    public synchronized boolean servesPlainPort() {
+        return Stream.of(Door.shared(table.plainPort()), Door.sharedIpv4(table.plainPort()))
+                .anyMatch(door -> listening.containsKey(door) && table.at(door) instanceof PortTable.PlainHttp);
     }
 
     private void unlisten(Door door) {
@@ -119,21 +193,6 @@ public final class Relay implements AutoCloseable {
         loops.forEach(loop -> loop.execute(() -> loop.resetAll(EndReason.DRAIN)));
     }
 
-    private void endDeleted(RoutingTable before, RoutingTable next) {
-        if (next.withdrawn() || !before.terminatesOnDelete()) {
-            return;
-        }
-        Map<String, Route> ending = new HashMap<>();
-        before.routes().filter(Route::terminateOnDelete).forEach(route -> ending.put(route.id(), route));
-        if (!ending.isEmpty()) {
-            next.routes().forEach(route -> ending.remove(route.id()));
-        }
-        if (!ending.isEmpty()) {
-            ending.values().forEach(route -> route.state().end());
-            loops.forEach(loop -> loop.execute(loop::resetEnded));
-        }
-    }
-
     /** Tries again what could not be bound. @return what still cannot */
     public synchronized Set<Integer> retryBinds() {
         if (!draining) {
@@ -150,9 +209,7 @@ public final class Relay implements AutoCloseable {
         List<Integer> fds = new ArrayList<>();
         try {
             for (int i = 0; i < loops.size(); i++) {
-                InetAddress address =
-                        door.isShared() ? settings.listenAddress() : InetAddress.ofLiteral(door.address());
-                int fd = KeepAlive.listen(sockets, new InetSocketAddress(address, door.port()), BACKLOG);
+                int fd = KeepAlive.listen(sockets, new InetSocketAddress(addressOf(door), door.port()), BACKLOG);
                 fds.add(fd);
                 // Connections inherit it.
                 sockets.boundUnsent(fd, Side.MOST_UNSENT);

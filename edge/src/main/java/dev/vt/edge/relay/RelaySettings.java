@@ -127,7 +127,7 @@ public record RelaySettings(
     }
 
     /** These, and what the cluster says otherwise. An edge that was told to limit no client goes on limiting none. */
-    RelaySettings configured(EdgeTable.@Nullable Settings cluster) {
+    public RelaySettings configured(EdgeTable.@Nullable Settings cluster) {
         if (cluster == null) {
             return this;
         }

@@ -152,10 +152,16 @@ final class Side {
         }
     }
 
+    /** Closes this process's descriptor of a socket that was passed to another one. */
+    void release(EventLoop loop) {
+        loop.forgetShared(slot, fd);
+        loop.sockets().close(fd);
+    }
+
     /** @param abruptly the peer sees a reset */
     void close(EventLoop loop, boolean abruptly) {
         if (slot >= 0) {
-            loop.forget(slot);
+            loop.forget(slot, fd);
         }
         if (abruptly) {
             loop.sockets().reset(fd);

@@ -15,6 +15,14 @@ public sealed interface PortTable {
      */
     record Tls(int port, RouteNames byName, Optional<Route> withoutName) implements PortTable {}
 
+    /** The plain port of all HTTP routes. */
+    record PlainHttp(int port) implements PortTable {
+        @Override
+        public RouteNames byName() {
+            return RouteNames.NONE;
+        }
+    }
+
     /** A port that one route owns. */
     record Tcp(int port, Route route, RouteNames byName) implements PortTable {
         public Tcp(int port, Route route) {

@@ -10,6 +10,7 @@ import java.util.Set;
  * One route of one table.
  *
  * @param hostname empty for raw TCP
+ * @param pathPrefix of an HTTP route, without a trailing slash; empty: every path
  * @param proxyV2 whether backends get a PROXY header
  * @param tlvs what that header holds besides addresses
  * @param maxConnections open ones on this edge
@@ -23,6 +24,7 @@ public record Route(
         String envId,
         Kind kind,
         String hostname,
+        String pathPrefix,
         int port,
         boolean proxyV2,
         Set<ProxyTlv> tlvs,
@@ -36,7 +38,8 @@ public record Route(
     /** How the bytes of a client are routed. */
     public enum Kind {
         TLS_PASSTHROUGH,
-        TCP_RAW
+        TCP_RAW,
+        HTTP
     }
 
     /** How the next backend is chosen. */
@@ -85,6 +88,12 @@ public record Route(
             usable.add(backends.get(first));
         }
         return usable;
+    }
+
+    /** How many backends are ejected or unreachable. */
+    public int backendsOut(long now) {
+        return (int)
+                backends.stream().filter(backend -> backend.state().isOut(now)).count();
     }
 
     /** Notes a failed connect; too many within ten seconds eject the backend, but never more than half of the set (B4). */

@@ -1,6 +1,7 @@
 package dev.vt.edge.table;
 
 import dev.vt.api.edge.EdgeTable.Settings;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param draining whether the edge is to become empty (C6)
  * @param terminatesOnDelete whether any route does (C5)
  * @param ports what each door leads to; routes of the addresses of single environments are at the shared ones, too (network.md A7)
+ * @param http the HTTP routes, which are in no port table; they are served at every door of their port
  */
 public record RoutingTable(
         String clusterId,
@@ -24,8 +26,12 @@ public record RoutingTable(
         boolean withdrawn,
         boolean draining,
         boolean terminatesOnDelete,
-        Map<Door, PortTable> ports) {
-    public static final RoutingTable EMPTY = new RoutingTable("", 0, null, false, false, false, Map.of());
+        Map<Door, PortTable> ports,
+        HttpRoutes http) {
+    public static final RoutingTable EMPTY =
+            new RoutingTable("", 0, null, false, false, false, Map.of(), HttpRoutes.NONE);
+
+    private static final int STANDARD_PLAIN_PORT = 80;
 
     public RoutingTable {
         ports = Map.copyOf(ports);
@@ -40,7 +46,43 @@ public record RoutingTable(
         return new TreeSet<>(ports.keySet());
     }
 
+    /** The port that answers ACME challenges and redirects to HTTPS. */
+    public int plainPort() {
+        return plainPort(settings);
+    }
+
+    static int plainPort(@Nullable Settings settings) {
+        Integer port = settings == null ? null : settings.httpPort();
+        return port == null ? STANDARD_PLAIN_PORT : port;
+    }
+
+    /**
+     * Ends the routes that the next table no longer has and whose connections end with them.
+     *
+     * @return whether there were any
+     */
+    public boolean endDeletedRoutes(RoutingTable next) {
+        if (next.withdrawn() || !terminatesOnDelete) {
+            return false;
+        }
+        Map<String, Route> ending = new HashMap<>();
+        routes().filter(Route::terminateOnDelete).forEach(route -> ending.put(route.id(), route));
+        next.routes().forEach(route -> ending.remove(route.id()));
+        ending.values().forEach(route -> route.state().end());
+        return !ending.isEmpty();
+    }
+
+    /** This table without its HTTP routes, whose backends the HTTP proxy probes itself. */
+    public RoutingTable withoutHttp() {
+        return new RoutingTable(
+                clusterId, revision, settings, withdrawn, draining, terminatesOnDelete, ports, HttpRoutes.NONE);
+    }
+
     public Stream<Route> routes() {
+        return http.isEmpty() ? l4Routes() : Stream.concat(l4Routes(), http.routes());
+    }
+
+    public Stream<Route> l4Routes() {
         return ports.entrySet().stream()
                 .filter(each -> each.getKey().isShared())
                 .flatMap(each -> each.getValue().byName().routes());

@@ -29,6 +29,7 @@ final class SettingsCheck {
         // The greatest value is how a limiter is told to count nobody; from here it always counts.
         within("max_connections_per_client", settings.maxConnectionsPerClient(), 1, Integer.MAX_VALUE - 1);
         within("new_connections_per_client", settings.newConnectionsPerClient(), 1, Integer.MAX_VALUE - 1);
+        within("http_port", settings.httpPort(), 1, 65_535);
         within("drain_seconds", settings.drainSeconds(), 0, DAY);
     }
 

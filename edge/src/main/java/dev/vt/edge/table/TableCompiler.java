@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * made anew: of ten thousand routes a deploy changes one, while connections wait for the same cores. Used by one thread.
  */
 public final class TableCompiler {
+    /** The kind of HTTP routes in the tables of servers. */
+    public static final String HTTP = "http";
+
     private final String edgeId;
     private final String clusterId;
     private final LiveState live = new LiveState();
@@ -33,6 +36,7 @@ public final class TableCompiler {
 
     private final Map<String, Known> known = new HashMap<>();
     private Map<Door, PortTable> doors = Map.of();
+    private HttpRoutes http = HttpRoutes.NONE;
     /** Routes whose connections end with them. */
     private long ending;
 
@@ -54,7 +58,9 @@ public final class TableCompiler {
         }
         try {
             Changes changes = changes(table.routes());
+            HttpRoutes changedHttp = http.with(httpRoutes(changes.going()), httpRoutes(changes.coming()));
             doors = changed(doors, changes);
+            http = changedHttp;
             changes.coming().forEach(each -> {
                 known.put(each.route().id(), each);
                 live.name(each.route());
@@ -76,7 +82,15 @@ public final class TableCompiler {
                 Boolean.TRUE.equals(table.withdrawn()),
                 Boolean.TRUE.equals(table.draining()),
                 ending > 0,
-                doors);
+                HttpDoors.add(doors, http, RoutingTable.plainPort(settings)),
+                http);
+    }
+
+    private static List<Route> httpRoutes(List<Known> routes) {
+        return routes.stream()
+                .map(Known::route)
+                .filter(route -> route.kind() == Route.Kind.HTTP)
+                .toList();
     }
 
     private static long count(List<Known> routes) {
@@ -179,14 +193,17 @@ public final class TableCompiler {
         return new PortTable.Tls(door.port(), byName, takesAll ? Optional.of(first) : Optional.empty());
     }
 
-    /** Where it is reached. */
+    /** Where an L4 route is reached. */
     private static List<Door> doors(EdgeTable.Route source) {
+        if (source.kind().equals(HTTP)) {
+            return List.of();
+        }
         Door shared = Door.shared(source.listenPort());
         String ipv4 = source.ipv4();
         if (ipv4 == null) {
             return List.of(shared);
         }
-        if (!(literal(ipv4) instanceof Inet4Address)) {
+        if (!(literal(ipv4) instanceof Inet4Address address) || address.isAnyLocalAddress()) {
             throw invalid(source, "ipv4");
         }
         return List.of(shared, new Door(source.listenPort(), ipv4));
@@ -196,6 +213,7 @@ public final class TableCompiler {
         Route.Kind kind = switch (route.kind()) {
             case "tls_passthrough" -> Route.Kind.TLS_PASSTHROUGH;
             case "tcp_raw" -> Route.Kind.TCP_RAW;
+            case HTTP -> Route.Kind.HTTP;
             default -> throw invalid(route, "kind");
         };
         if (route.listenPort() < 1 || route.listenPort() > 65535) {
@@ -206,6 +224,9 @@ public final class TableCompiler {
             case "v2" -> true;
             default -> throw invalid(route, "proxy_protocol");
         };
+        if (proxyV2 && kind == Route.Kind.HTTP) {
+            throw invalid(route, "proxy_protocol");
+        }
         Set<ProxyTlv> tlvs = EnumSet.noneOf(ProxyTlv.class);
         for (String word : route.proxyTlvs()) {
             tlvs.add(ProxyTlv.of(word).orElseThrow(() -> invalid(route, "proxy_tlvs")));
@@ -227,6 +248,7 @@ public final class TableCompiler {
                 route.envId(),
                 kind,
                 hostname(route, kind),
+                pathPrefix(route, kind),
                 route.listenPort(),
                 proxyV2,
                 tlvs,
@@ -257,6 +279,17 @@ public final class TableCompiler {
             throw invalid(route, "hostname");
         }
         return name;
+    }
+
+    private static String pathPrefix(EdgeTable.Route route, Route.Kind kind) {
+        String prefix = route.pathPrefix();
+        if (prefix == null) {
+            return "";
+        }
+        if (kind != Route.Kind.HTTP || !prefix.startsWith("/")) {
+            throw invalid(route, "path_prefix");
+        }
+        return prefix.endsWith("/") ? prefix.substring(0, prefix.length() - 1) : prefix;
     }
 
     private static InetSocketAddress address(EdgeTable.Route route, EdgeTable.Backend backend) {

@@ -6,6 +6,7 @@ import dev.vt.edge.proxy.ProxyHeader;
 import dev.vt.edge.relay.TestBackend;
 import dev.vt.edge.table.Backend;
 import dev.vt.edge.table.Door;
+import dev.vt.edge.table.HttpRoutes;
 import dev.vt.edge.table.PortTable;
 import dev.vt.edge.table.Route;
 import dev.vt.edge.table.RoutingTable;
@@ -88,7 +89,8 @@ class BackendProberTest {
                 false,
                 false,
                 false,
-                Map.of(Door.shared(route.port()), new PortTable.Tcp(route.port(), route)));
+                Map.of(Door.shared(route.port()), new PortTable.Tcp(route.port(), route)),
+                HttpRoutes.NONE);
         return new BackendProber(() -> table, wanted::get, PERIOD, TIMEOUT);
     }
 

@@ -3,6 +3,9 @@ package dev.vt.edge.table;
 import dev.vt.api.edge.EdgeTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import dev.vt.kernel.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Builds edge tables for tests. */
@@ -31,6 +34,20 @@ public final class Tables {
 
     public Tables tcp(String id, int port, Integer... backends) {
         return route(id, "tcp_raw", "", port, "off", List.of(), false, "round_robin", backends);
+    }
+
+    /** @param prefix empty for every path */
+    public Tables http(String id, String hostname, String prefix, int port, Integer... backends) {
+        List<EdgeTable.Backend> all = Stream.of(backends)
+                .map(backend -> new EdgeTable.Backend("inst_" + backend, "::1", backend))
+                .toList();
+        return add(new EdgeTable.Route(
+                id, "org_1", "env_1", "http", hostname, port, "off", List.of(), false, "round_robin", null, null, null,
+                prefix.isEmpty() ? null : prefix, all));
+    }
+
+    public Tables plainPort(int port) {
+        return settings(Json.read(Json.bytes(Map.of("http_port", port)), EdgeTable.Settings.class));
     }
 
     public Tables route(

@@ -1,0 +1,16 @@
+package dev.vt.edge.handoff;
+
+import dev.vt.api.edge.EdgeCertificates;
+import dev.vt.api.edge.EdgeTableChange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What changed since the previous update; sent at least once a second, and answered by one {@link ProxyReport}.
+ *
+ * @param routes the change to the table of HTTP routes; null: unchanged
+ * @param certificates null: unchanged
+ * @param draining whether clients are asked to close their connections
+ * @param probing whether backends are probed periodically
+ */
+public record ProxyUpdate(
+        @Nullable EdgeTableChange routes, @Nullable EdgeCertificates certificates, boolean draining, boolean probing) {}

@@ -1,0 +1,192 @@
+package dev.vt.edge.http;
+
+import dev.vt.edge.table.Backend;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpMessage;
+import io.netty.handler.codec.http.HttpRequestEncoder;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseDecoder;
+import io.netty.util.ReferenceCountUtil;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One HTTP/1.1 connection to a backend: attached to an exchange, or idle in the pool. Runs on its loop. */
+final class BackendConnection extends ChannelInboundHandlerAdapter {
+    private static final Logger log = LoggerFactory.getLogger(BackendConnection.class);
+    /** Scripts often end lines with a bare line feed; the response is encoded again for the client. */
+    private static final HttpDecoderConfig DECODER = new HttpDecoderConfig()
+            .setMaxHeaderSize(Limits.MAX_RESPONSE_HEADERS)
+            .setMaxChunkSize(Limits.MAX_CHUNK)
+            .setStrictLineParsing(false);
+
+    private final BackendPool pool;
+    private final EventLoop executor;
+    private final Backend backend;
+    private final EpollSocketChannel channel = new EpollSocketChannel();
+    private @Nullable Exchange exchange;
+    private boolean responseStarted;
+    private boolean returning;
+    private long idleSince;
+
+    BackendConnection(BackendPool pool, EventLoop executor, Backend backend) {
+        this.pool = pool;
+        this.executor = executor;
+        this.backend = backend;
+    }
+
+    ChannelFuture connect(Duration timeout) {
+        channel.config()
+                .setConnectTimeoutMillis((int) timeout.toMillis())
+                .setWriteBufferWaterMark(Limits.WRITE_BUFFER)
+                // A backend may answer and close before it has read the body; a failed write must not lose that answer.
+                .setAutoClose(false);
+        channel.pipeline().addLast(new HttpRequestEncoder(), new Decoder(), this);
+        executor.register(channel);
+        return channel.connect(backend.address());
+    }
+
+    /** Knows which responses have no body, and refuses bytes that no request asked for. */
+    private final class Decoder extends HttpResponseDecoder {
+        Decoder() {
+            super(DECODER);
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext ctx, ByteBuf buffer, List<Object> out) throws Exception {
+            if (exchange == null) {
+                // They would become the response to another client's request.
+                buffer.skipBytes(buffer.readableBytes());
+                close();
+                return;
+            }
+            responseStarted = true;
+            super.decode(ctx, buffer, out);
+        }
+
+        @Override
+        protected boolean isContentAlwaysEmpty(HttpMessage message) {
+            return ((HttpResponse) message).status().code() < 200
+                    || (exchange != null && exchange.isHead())
+                    || super.isContentAlwaysEmpty(message);
+        }
+    }
+
+    void attach(Exchange owner) {
+        exchange = owner;
+        responseStarted = false;
+        backend.state().opened();
+    }
+
+    private void detach() {
+        if (exchange != null) {
+            exchange = null;
+            backend.state().closed();
+        }
+    }
+
+    /** Returns it to the pool at the end of the current read, when it is known that nothing followed the response. */
+    void release() {
+        detach();
+        returning = true;
+        channel.config().setAutoRead(true);
+    }
+
+    void close() {
+        detach();
+        returning = false;
+        channel.close();
+    }
+
+    /** Delivers what has been written first, within a bounded time. */
+    void flushAndClose() {
+        detach();
+        ChannelFuture flushed = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
+        if (!flushed.isDone()) {
+            executor.schedule(this::close, Limits.CLIENT_STALL, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** After a 101 response the decoder passes bytes through by itself. */
+    void switchProtocols() {
+        channel.pipeline().remove(HttpRequestEncoder.class);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        Exchange owner = exchange;
+        if (owner == null) {
+            ReferenceCountUtil.release(message);
+        } else if (message instanceof HttpResponse head) {
+            owner.responseHead(head);
+            ReferenceCountUtil.release(head);
+        } else if (message instanceof HttpContent content) {
+            owner.responseBody(content);
+        } else {
+            owner.responseBytes((ByteBuf) message);
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        if (exchange != null) {
+            exchange.flushResponse();
+        } else if (returning) {
+            returning = false;
+            idleSince = System.nanoTime();
+            pool.put(this);
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (exchange != null) {
+            exchange.updateClientReading();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        ended();
+    }
+
+    /** Also before {@link #channelInactive}, at which the decoder would take a reset for the end of a body. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        log.debug("backend connection failed backend={}", backend.instanceId(), cause);
+        ended();
+    }
+
+    private void ended() {
+        Exchange owner = exchange;
+        close();
+        if (owner != null) {
+            owner.backendClosed(responseStarted);
+        }
+    }
+
+    Channel channel() {
+        return channel;
+    }
+
+    Backend backend() {
+        return backend;
+    }
+
+    long idleSince() {
+        return idleSince;
+    }
+}

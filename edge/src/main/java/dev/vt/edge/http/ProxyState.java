@@ -1,0 +1,12 @@
+package dev.vt.edge.http;
+
+import dev.vt.edge.relay.RelaySettings;
+import dev.vt.edge.table.RoutingTable;
+
+/**
+ * All that the edge has configured, replaced as a whole.
+ *
+ * @param settings the cluster's timeouts and limits for backends
+ * @param draining whether clients are asked to close their connections
+ */
+record ProxyState(RoutingTable table, RelaySettings settings, Certificates certificates, boolean draining) {}

@@ -1,0 +1,60 @@
+package dev.vt.edge.plane;
+
+import dev.vt.edge.relay.Relay;
+import dev.vt.edge.supervisor.HttpStatus;
+import dev.vt.edge.table.Route;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Whether this edge serves a route, and if not, why. */
+public enum RouteCondition {
+    BOUND("bound", ""),
+    /** The HTTP proxy has not confirmed the route yet; servers get no report until it has. */
+    STARTING("starting", ""),
+    BIND_FAILED("failed", "bind_failed"),
+    HTTP_PROXY_DOWN("failed", "http_proxy_down"),
+    CERTIFICATE_UNUSABLE("failed", "certificate_unusable");
+
+    private final String status;
+    private final String reasonCode;
+
+    RouteCondition(String status, String reasonCode) {
+        this.status = status;
+        this.reasonCode = reasonCode;
+    }
+
+    /** The state of listeners and of the HTTP proxy at one moment. */
+    public record Facts(Set<Integer> failedPorts, Set<Integer> failedHttpPorts, HttpStatus http) {
+        public static Facts of(Relay relay, HttpStatus http) {
+            Set<Integer> failedHttpPorts = relay.table().http().ports().stream()
+                    .filter(relay::isHttpPortFailed)
+                    .collect(Collectors.toUnmodifiableSet());
+            return new Facts(relay.failedPorts(), failedHttpPorts, http);
+        }
+    }
+
+    public static RouteCondition of(Route route, Facts facts) {
+        if (route.kind() != Route.Kind.HTTP) {
+            return facts.failedPorts().contains(route.port()) ? BIND_FAILED : BOUND;
+        }
+        if (facts.failedHttpPorts().contains(route.port())) {
+            return BIND_FAILED;
+        }
+        if (facts.http().state() == HttpStatus.State.DOWN) {
+            return HTTP_PROXY_DOWN;
+        }
+        if (!facts.http().serves(route)) {
+            return STARTING;
+        }
+        return facts.http().unusableCertificates().contains(route.hostname()) ? CERTIFICATE_UNUSABLE : BOUND;
+    }
+
+    public String status() {
+        return status;
+    }
+
+    /** Empty unless it failed. */
+    String reasonCode() {
+        return reasonCode;
+    }
+}

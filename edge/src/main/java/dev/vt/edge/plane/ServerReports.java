@@ -1,0 +1,124 @@
+package dev.vt.edge.plane;
+
+import com.google.protobuf.ByteString;
+import dev.vt.api.proto.CertificatesApplied;
+import dev.vt.api.proto.EdgeApplied;
+import dev.vt.api.proto.EdgeHeartbeat;
+import dev.vt.api.proto.FromEdge;
+import dev.vt.api.proto.RouteStatus;
+import dev.vt.edge.relay.Relay;
+import dev.vt.edge.supervisor.HttpSupervisor;
+import dev.vt.edge.table.Pace;
+import dev.vt.edge.table.RoutingTable;
+import dev.vt.identity.MemberCredentials;
+import dev.vt.kernel.Json;
+import io.grpc.stub.StreamObserver;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What this edge reports on one stream: each route's status at first and whenever it changes. Used by the follower's thread. */
+final class ServerReports {
+    private final StreamObserver<FromEdge> out;
+    private final Relay relay;
+    private final HttpSupervisor http;
+    private final MemberCredentials credentials;
+    private final Map<String, RouteCondition> reported = new HashMap<>();
+    private @Nullable Inputs reportedFor;
+    /** The revision of certificates that was acknowledged last. */
+    private long acknowledged = -1;
+
+    private boolean awaitsAcknowledgement;
+
+    /** All that the status of routes depends on. */
+    private record Inputs(RoutingTable table, RouteCondition.Facts facts) {}
+
+    ServerReports(StreamObserver<FromEdge> out, Relay relay, HttpSupervisor http, MemberCredentials credentials) {
+        this.out = out;
+        this.relay = relay;
+        this.http = http;
+        this.credentials = credentials;
+    }
+
+    void applied(TableApplier.Outcome outcome) {
+        out.onNext(FromEdge.newBuilder()
+                .setApplied(EdgeApplied.newBuilder()
+                        .setRevision(outcome.revision())
+                        .setRejectedReason(outcome.rejection().orElse("")))
+                .build());
+    }
+
+    /** The server has sent certificates on this stream. */
+    void certificatesReceived() {
+        awaitsAcknowledgement = true;
+    }
+
+    /** Acknowledges certificates that have become served. */
+    void certificates() {
+        if (!awaitsAcknowledgement) {
+            return;
+        }
+        long served = http.servedCertificates().orElse(-1);
+        if (served > acknowledged) {
+            acknowledged = served;
+            out.onNext(FromEdge.newBuilder()
+                    .setCertificatesApplied(CertificatesApplied.newBuilder().setRevision(served))
+                    .build());
+        }
+    }
+
+    void routes() {
+        Inputs inputs = new Inputs(relay.table(), RouteCondition.Facts.of(relay, http.status()));
+        if (inputs.equals(reportedFor)) {
+            return;
+        }
+        Map<String, RouteCondition> differing = new TreeMap<>();
+        Set<String> present = HashSet.newHashSet(reported.size() + 1);
+        Pace pace = new Pace();
+        inputs.table().routes().forEach(route -> {
+            present.add(route.id());
+            RouteCondition condition = RouteCondition.of(route, inputs.facts());
+            if (condition != RouteCondition.STARTING && condition != reported.get(route.id())) {
+                differing.put(route.id(), condition);
+            }
+            pace.step();
+        });
+        differing.forEach(this::report);
+        reported.keySet().retainAll(present);
+        reportedFor = inputs;
+    }
+
+    private void report(String routeId, RouteCondition condition) {
+        reported.put(routeId, condition);
+        out.onNext(FromEdge.newBuilder()
+                .setRouteStatus(RouteStatus.newBuilder()
+                        .setRouteId(routeId)
+                        .setStatus(condition.status())
+                        .setReasonCode(condition.reasonCode()))
+                .build());
+    }
+
+    void heartbeat() {
+        byte[] observed = Json.bytes(Map.of(
+                "open_connections",
+                relay.openConnections(),
+                "ports",
+                relay.boundPorts(),
+                "failed_ports",
+                relay.failedPorts(),
+                "conditions",
+                credentials.conditions(),
+                "identity",
+                credentials.observed()));
+        out.onNext(FromEdge.newBuilder()
+                .setHeartbeat(EdgeHeartbeat.newBuilder()
+                        .setReportedAt(Instant.now().toString())
+                        .setRevision(relay.table().revision())
+                        .setObservedJson(ByteString.copyFrom(observed)))
+                .build());
+    }
+}

@@ -1,0 +1,27 @@
+package dev.vt.edge.table;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Adds the listeners of HTTP routes to those of L4 routes. An L4 route keeps every listener that it has. Pure. */
+final class HttpDoors {
+    private HttpDoors() {}
+
+    static Map<Door, PortTable> add(Map<Door, PortTable> l4, HttpRoutes http, int plainPort) {
+        if (http.isEmpty()) {
+            return l4;
+        }
+        Map<Door, PortTable> all = new HashMap<>(l4);
+        for (int port : http.ports()) {
+            add(all, new PortTable.Tls(port, RouteNames.NONE, Optional.empty()));
+        }
+        add(all, new PortTable.PlainHttp(plainPort));
+        return all;
+    }
+
+    private static void add(Map<Door, PortTable> all, PortTable port) {
+        all.putIfAbsent(Door.shared(port.port()), port);
+        all.putIfAbsent(Door.sharedIpv4(port.port()), port);
+    }
+}

@@ -1,0 +1,133 @@
+package dev.vt.edge;
+
+import static dev.vt.edge.HttpEdgeFixture.HOST;
+import static dev.vt.edge.HttpEdgeFixture.IPV6;
+import static dev.vt.edge.HttpEdgeFixture.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vt.api.edge.EdgeCertificates;
+import dev.vt.api.proto.FromEdge;
+import dev.vt.edge.relay.TestBackend;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.Certificate;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The proxy process as the edge starts, replaces and stops it. */
+class HttpLifecycleTest {
+    private HttpEdgeFixture fixture;
+    private TestBackend mirror;
+
+    @BeforeEach
+    void start(@TempDir Path directory) throws Exception {
+        fixture = new HttpEdgeFixture(directory);
+        mirror = RawHttp.mirror("A");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        fixture.close();
+        mirror.close();
+    }
+
+    @Test
+    void proxyRunsOnlyForHttpRoutesAndItsCrashLeavesL4Alone() throws Exception {
+        assertThat(fixture.control.await(FromEdge::hasHello).getHello().getServesHttp())
+                .isTrue();
+        int rawPort = HttpEdgeFixture.freePort();
+        fixture.routes(table -> table.tcp("rt_raw", rawPort, mirror.port()));
+        assertThat(fixture.edge.status().httpProxy().pid()).isZero();
+        try (RawHttp raw = new RawHttp(new Socket(IPV6, rawPort))) {
+            fixture.routes(table -> table.http("rt_app", HOST, "", fixture.httpsPort, mirror.port())
+                    .tcp("rt_raw", rawPort, mirror.port()));
+            fixture.certificates(fixture.authority.site(HOST));
+            assertThat(fixture.get("/").status()).isEqualTo(200);
+
+            proxy().destroyForcibly();
+            fixture.control.await(message -> message.getRouteStatus().getReasonCode().equals("http_proxy_down"));
+            assertThat(raw.get(HOST, "/").status()).isEqualTo(200);
+            assertThat(fixture.edge.reasonsNotReady()).isEmpty();
+            assertThat(fixture.get("/").status()).as("waits for the new proxy").isEqualTo(200);
+            fixture.control.await(message -> message.getRouteStatus().getStatus().equals("bound"));
+
+            ProcessHandle second = proxy();
+            fixture.routes(table -> table.tcp("rt_raw", rawPort, mirror.port()));
+            await(() -> !second.isAlive());
+            assertThat(raw.get(HOST, "/").status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void certificatesChangeUnderOpenConnectionsAndASuccessorServesThemWithoutAServer() throws Exception {
+        fixture.backends(mirror.port());
+        fixture.certificates(fixture.authority.site(HOST));
+        List<EdgeCertificates.Certificate> renewed = fixture.authority.site(HOST);
+        try (RawHttp open = fixture.https(HOST)) {
+            Certificate first = certificate(open);
+            fixture.certificates(renewed);
+            try (RawHttp fresh = fixture.https(HOST)) {
+                assertThat(certificate(fresh)).isNotEqualTo(first);
+            }
+            assertThat(open.get(HOST, "/").status()).isEqualTo(200);
+        }
+
+        String foreignKey = fixture.authority.site(HOST).getFirst().keyPem();
+        fixture.certificates(List.of(new EdgeCertificates.Certificate(HOST, renewed.getFirst().chainPem(), foreignKey)));
+        assertThat(fixture.edge.status().httpProxy().unusableCertificates()).containsExactly(HOST);
+        assertThat(fixture.get("/").status()).as("the previous certificate stays").isEqualTo(200);
+        fixture.certificates(renewed);
+        assertStoredEncrypted(renewed.getFirst());
+
+        Edge old = fixture.edge;
+        try (old) {
+            FutureTask<Void> drain = new FutureTask<>(() -> {
+                old.drain();
+                return null;
+            });
+            try (RawHttp busy = fixture.https(HOST)) {
+                assertThat(busy.get(HOST, "/").status()).isEqualTo(200);
+                fixture.edge = fixture.start(HttpEdgeFixture.freePort());
+                await(() -> fixture.edge.reasonsNotReady().isEmpty()
+                        && busy.get(HOST, "/").status() == 200);
+                Thread.ofPlatform().start(drain);
+                await(() -> fixture.get("/").status() == 200
+                        && busy.get(HOST, "/").header("Connection").contains("close"));
+            }
+            drain.get();
+            assertThat(old.status().openConnections()).isZero();
+        }
+        assertThat(fixture.get("/").status()).isEqualTo(200);
+    }
+
+    private void assertStoredEncrypted(EdgeCertificates.Certificate certificate) throws IOException {
+        String keyLine = certificate.keyPem().lines().toList().get(2);
+        try (Stream<Path> files = Files.walk(fixture.dataDir)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain(keyLine);
+            }
+        }
+        for (String name : List.of("certificates.enc", "certificates.key")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(fixture.dataDir.resolve(name))))
+                    .isEqualTo("rw-------");
+        }
+    }
+
+    private ProcessHandle proxy() {
+        return ProcessHandle.of(fixture.edge.status().httpProxy().pid()).orElseThrow();
+    }
+
+    private static Certificate certificate(RawHttp client) throws IOException {
+        return ((SSLSocket) client.socket).getSession().getPeerCertificates()[0];
+    }
+}
