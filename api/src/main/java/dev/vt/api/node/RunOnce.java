@@ -1,0 +1,19 @@
+package dev.vt.api.node;
+
+/**
+ * The contract between server and agent for the instance of a task. The agent starts such a workload at most once, whatever ends
+ * it, and slows it down rather than drop its output.
+ */
+public final class RunOnce {
+    /** The value of {@link WorkloadSpec.Lifecycle#restart}. */
+    public static final String POLICY = "once";
+
+    /** Published with each driver. Older agents treat an unknown policy as {@code always}, so tasks are placed only where this is. */
+    public static final String CAPABILITY = "tasks";
+
+    private RunOnce() {}
+
+    public static boolean appliesTo(WorkloadSpec spec) {
+        return POLICY.equals(spec.lifecycle().restart());
+    }
+}
