@@ -3,6 +3,7 @@ package dev.vt.agent.instance;
 import dev.vt.agent.actor.Mailbox;
 import dev.vt.agent.instance.Outcome.PlatformFailure;
 import dev.vt.agent.log.LogOrigin;
+import dev.vt.api.node.RunOnce;
 import dev.vt.runtime.VmDriver;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.channel.GuestChannel;
@@ -93,6 +94,16 @@ final class Boots {
         }
         InstanceRecord known = state.record();
         Boot last = known.boot();
+        if (last != null && RunOnce.appliesTo(known.workload()) && known.phase() != Phase.BACKOFF) {
+            // The agent or the host restarted during a boot, and the command may have run. Only a wait for secrets
+            // backs off.
+            state.note(
+                    last.outcome() == null
+                            ? known.withBoot(last.withOutcome(new PlatformFailure("exited", "node_restarted")))
+                            : known);
+            end();
+            return;
+        }
         int number = last == null ? 1 : last.number() + 1;
         Boot boot = Boot.begun(node.ids().next("boot"), number, node.hostBootId(), now().toEpochMilli());
         History history = last == null ? known.history() : known.history().restarted();

@@ -2,6 +2,7 @@ package dev.vt.agent.instance;
 
 import dev.vt.agent.instance.Outcome.Exited;
 import dev.vt.agent.instance.Outcome.PlatformFailure;
+import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec.Lifecycle;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,6 +50,9 @@ final class RestartPolicy {
         History history = before.ended(outcome);
         if (outcome instanceof PlatformFailure failure && failure.isWait()) {
             return new Decision.Retry(history.withNextAttempt(now.plus(SERVERS_AGAIN)));
+        }
+        if (lifecycle.restart().equals(RunOnce.POLICY)) {
+            return new Decision.Complete(history.withNoAttempt());
         }
         if (!outcome.retryable()) {
             return new Decision.Fail(history.withNoAttempt(), outcome.reason(), outcome.detail());

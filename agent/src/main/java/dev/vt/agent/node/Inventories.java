@@ -2,12 +2,14 @@ package dev.vt.agent.node;
 
 import dev.vt.agent.pool.Pool;
 import dev.vt.api.node.Inventory;
+import dev.vt.api.node.RunOnce;
 import dev.vt.runtime.DriverFacts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What this node has, read from the host each time. */
 final class Inventories {
@@ -44,7 +46,8 @@ final class Inventories {
                 facts.accelerator(),
                 facts.overheadBytes(),
                 facts.maxDisks(),
-                facts.capabilities());
+                Stream.concat(facts.capabilities().stream(), Stream.of(RunOnce.CAPABILITY))
+                        .toList());
     }
 
     static long memoryBytes() {

@@ -74,6 +74,20 @@ class AdoptionTest extends SimulatedInstances {
         assertThat(newest().status().restartCount()).isLessThanOrEqualTo(1);
     }
 
+    @Test
+    void aTaskDoesNotBootAgainAfterAHostReboot() throws Exception {
+        instances.desire(Workloads.of(ID).restart("once", 0, 1).running(1));
+        awaitPhase(Phase.STARTING);
+        instances.close();
+        host.reboot();
+        hostBoot = "host-boot-2";
+        instances = newAgent();
+        instances.load();
+        awaitPhase(Phase.STOPPED);
+        assertThat(newest().status().detail()).isEqualTo("node_restarted");
+        assertThat(script.count("create", ID)).isEqualTo(1);
+    }
+
     /** RT10. */
     @Test
     void anAgentThatDiesWhileStoppingGoesOnStopping() throws Exception {

@@ -40,6 +40,13 @@ class RestartPolicyTest {
     }
 
     @Test
+    void aTaskIsNotRestartedAfterAnyFailure() {
+        assertThat(decide("once", History.NONE, CRASH)).isInstanceOf(Decision.Complete.class);
+        assertThat(decide("once", History.NONE, new PlatformFailure("exited", "vmm_exited")))
+                .isInstanceOf(Decision.Complete.class);
+    }
+
+    @Test
     void onFailureCountsNonZeroSignalAndOomUpToItsLimit() {
         Outcome oom = new Exited(137, 9, true, "");
         Outcome signal = new Exited(139, 11, false, "");

@@ -93,7 +93,8 @@ public final class TestMember implements AutoCloseable {
                 100L << 30,
                 "amd64",
                 false,
-                List.of(new Inventory.Driver("sim", "1", "none", "none", 0, 8, List.of("pause", "firmware_boot"))),
+                List.of(new Inventory.Driver(
+                        "sim", "1", "none", "none", 0, 8, List.of("pause", "firmware_boot", "tasks"))),
                 List.of(new Inventory.Pool("default", "dir", "copy", 100L << 30, null)));
     }
 
