@@ -46,6 +46,7 @@ components:
         stream: { enum: [stdout, stderr, system] }
         line: { type: string }
         truncated: { type: boolean }
+        partial: { type: boolean, description: "Of a task: no line feed followed the line." }
         encoding: { enum: [base64], description: "The line was not UTF-8." }
         count: { type: integer, description: "Of a gap: how many records are missing." }
         from_seq: { type: integer }

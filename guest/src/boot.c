@@ -33,6 +33,8 @@
 #include "volumes.h"
 
 enum { DELIVERY_MS = 1000, METRICS_MS = 15000, PROBE_REST_MS = 1000, MARKS = 16, CLOCK_SLACK_MS = 500, HOLD_MS_MAX = 600000 };
+// A task that ends while its agent is down waits for the agent, for as long as a task may run.
+enum { TASK_DELIVERY_MS = 24 * 3600 * 1000 };
 
 enum phase { WAITING, APPLYING, SECRETS, PRESTART, RUNNING, STOPPING, ENDED };
 
@@ -105,7 +107,7 @@ static void end_guest(void) {
     log_drain();
     send_status();
     boot.deadline.fire = on_delivery_timeout;
-    timer_set(&boot.deadline, DELIVERY_MS);
+    timer_set(&boot.deadline, boot.configured && boot.config.task ? TASK_DELIVERY_MS : DELIVERY_MS);
 }
 
 void boot_fail(const char *reason, const char *detail, const char *message) {
@@ -434,6 +436,7 @@ static void on_config(const struct json *message) {
         return;
     }
     boot.configured = true;
+    log_set_lossless(boot.config.task);
     boot.config_crc = crc;
     acknowledge(message, true, "", "");
     boot_mark("config");

@@ -419,6 +419,7 @@ bool config_read(struct config *config, const struct json *document, char *error
     if (json_member(document, "x_image_stop_signal") != NULL) {
         config->image_stop_signal = (int)integer(&c, document, "x_image_stop_signal", 1, 64);
     }
+    config->task = json_member(document, "x_task") != NULL && boolean(&c, document, "x_task");
     config->stop_grace_ms = (int)integer(&c, document, "stop_grace_ms", 0, 3600000);
     return !c.failed;
 }

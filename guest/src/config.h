@@ -65,6 +65,7 @@ struct config {
     int stop_signal;
     int image_stop_signal;  // replaces stop_signal and goes to the main process only; 0: none
     int stop_grace_ms;
+    bool task;  // output and exit code must reach the host, however long that takes
 };
 
 // On false, `error` names the offending key and what is wrong with it, never its value. The config lives as long as init, so

@@ -68,6 +68,21 @@ static void cursor_set(uint64_t seq) {
     }
 }
 
+// ---- backpressure
+
+// Leaves the ring space for one more read, for what both pipes hold at the end, and for what the host has not yet stored.
+enum { UNSENT_MAX = LOG_RING_BYTES / 8 };
+
+static bool lossless;
+static void watch_pipes(void);
+
+static bool is_backed_up(void) {
+    size_t end = (ring.oldest_at + ring.used) % LOG_RING_BYTES;
+    return lossless && ring.cursor_seq != ring.next_seq && (end + LOG_RING_BYTES - ring.cursor_at) % LOG_RING_BYTES > UNSENT_MAX;
+}
+
+void log_set_lossless(bool on) { lossless = on; }
+
 // ---- the stream
 
 static struct stream *stream;
@@ -95,6 +110,7 @@ static size_t on_produce(struct stream *s, uint8_t *slice, size_t room) {
     while (buf_length(&stage) < room && ring.cursor_seq < ring.next_seq) {
         stage_record();
     }
+    watch_pipes();
     size_t length = buf_length(&stage) < room ? buf_length(&stage) : room;
     if (length > 0) {
         memcpy(slice, buf_head(&stage), length);
@@ -128,7 +144,8 @@ static const struct stream_handler handler = {
 void log_channel_opened(void) { stream = stream_open(&handler, NULL, "{\"kind\":\"log\"}"); }
 
 bool log_is_delivered(void) {
-    return stream != NULL && stream->open && ring.cursor_seq == ring.next_seq && buf_length(&stage) == 0;
+    return stream != NULL && stream->open && ring.cursor_seq == ring.next_seq && buf_length(&stage) == 0 &&
+           (!lossless || stream->send_credit == STREAM_CREDIT);
 }
 
 uint64_t log_emitted(void) { return ring.next_seq - 1; }
@@ -187,7 +204,7 @@ static void cut(struct capture *c) {
 
 static void end_line(struct capture *c, uint8_t flags) {
     timer_stop(&c->partial);
-    if (flags == 0 && c->length > 0 && c->line[c->length - 1] == '\r') {
+    if (!lossless && flags == 0 && c->length > 0 && c->line[c->length - 1] == '\r') {
         c->length--;
     }
     if (c->length > LOG_LINE_MAX) {
@@ -241,6 +258,13 @@ static bool read_once(struct capture *c) {
 static void on_readable(struct watch *watch, uint32_t events) {
     (void)events;
     read_once((struct capture *)watch);
+    watch_pipes();
+}
+
+static void watch_pipes(void) {
+    for (int i = 0; i < 2; i++) {
+        watch_for(&captures[i].watch, is_backed_up() ? 0 : EPOLLIN);
+    }
 }
 
 static void on_partial(struct timer *timer) {

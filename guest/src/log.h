@@ -1,5 +1,5 @@
 // What the workload writes: cut into lines, numbered, kept in a 1 MiB ring, sent on one stream when there is a host. The pipes
-// are always drained, so a workload never waits for its log; without a host the oldest records go.
+// are always drained, so a workload never waits for its log; without a host the oldest records go (but see log_set_lossless).
 //
 // On the stream: seq u64 | stream u8 | flags u8 | length u16 | line, big-endian, one after the other.
 #ifndef VT_LOG_H
@@ -25,6 +25,8 @@ void log_system(const char *format, ...) __attribute__((format(printf, 1, 2)));
 // Takes what is in the pipes now and ends unfinished lines; for when all writers are gone.
 void log_drain(void);
 void log_channel_opened(void);
+// For tasks: the workload waits rather than lose a line, a CR before an LF stays, and "delivered" means stored by the host.
+void log_set_lossless(bool on);
 // Whether the host has everything, as far as the transport can tell.
 bool log_is_delivered(void);
 uint64_t log_emitted(void);

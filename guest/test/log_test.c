@@ -186,11 +186,41 @@ static void a_new_host_gets_what_the_old_one_had_not_stored(void) {
     close(host);
 }
 
+static void a_lossless_log_makes_the_writer_wait(void) {
+    loop_step(2);
+    log_set_lossless(true);
+    uint64_t before = log_emitted();
+    uint64_t dropped = log_dropped();
+    char line[1000];
+    memset(line, 'z', sizeof line);
+    memcpy(line + sizeof line - 2, "\r\n", 2);
+    fcntl(log_stdout_fd(), F_SETFL, O_NONBLOCK);
+    int written = 0;
+    while (written < 5000 && write(log_stdout_fd(), line, sizeof line) == sizeof line) {
+        written++;
+        loop_step(0);
+    }
+    CHECK(written < 1000);
+    struct buf records = {0};
+    struct record record;
+    char accept[64];
+    snprintf(accept, sizeof accept, "{\"after_seq\":%llu}", (unsigned long long)before);
+    connect_host(accept);
+    collect(&records);
+    for (int i = 0; i < written; i++) {
+        CHECK(next_record(&records, &record) && record.length == sizeof line - 1);
+    }
+    CHECK(log_dropped() == dropped && log_is_delivered());
+    buf_free(&records);
+    close(host);
+}
+
 int main(void) {
     loop_init();
     log_init();
     lines_are_cut_as_promised();
     the_ring_drops_the_oldest_only();
     a_new_host_gets_what_the_old_one_had_not_stored();
+    a_lossless_log_makes_the_writer_wait();
     return check_failures != 0;
 }

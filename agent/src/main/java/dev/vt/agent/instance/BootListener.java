@@ -2,6 +2,7 @@ package dev.vt.agent.instance;
 
 import dev.vt.agent.actor.Mailbox;
 import dev.vt.agent.log.LogOrigin;
+import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
@@ -84,10 +85,16 @@ final class BootListener implements BootJob.Listener {
         }
 
         @Override
+        public boolean confirmsLog() {
+            return RunOnce.appliesTo(state.record().workload());
+        }
+
+        @Override
         public void log(List<LogRecord> records) {
             LogOrigin origin = LogOrigin.of(state.record().workload(), node.nodeId());
-            if (!node.logs().append(origin, opener.bootId(), records)) {
-                // Most of what comes next would be refused, too: the guest drops it at less cost to others.
+            if (!node.logs().append(origin, opener.bootId(), records, confirmsLog())) {
+                // Most of what comes next would be refused, too: the guest drops it at less cost to others. A task
+                // waits.
                 LockSupport.parkNanos(FLOOD_REST.toNanos());
             }
         }

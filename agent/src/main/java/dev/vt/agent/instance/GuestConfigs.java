@@ -1,5 +1,6 @@
 package dev.vt.agent.instance;
 
+import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.ImageConfig;
 import dev.vt.images.rootfs.RootFilesystem;
@@ -60,7 +61,8 @@ final class GuestConfigs {
                 stopGraceS * 1000,
                 secrets != null && secrets.env(),
                 secrets != null && secrets.files(),
-                imageStopSignal(spec.lifecycle(), image));
+                imageStopSignal(spec.lifecycle(), image),
+                RunOnce.appliesTo(spec) ? true : null);
     }
 
     private static String workdir(WorkloadSpec spec, ImageConfig image) {

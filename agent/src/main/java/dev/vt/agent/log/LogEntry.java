@@ -28,9 +28,11 @@ sealed interface LogEntry {
     /**
      * @param stream {@code stdout}, {@code stderr} or {@code system}
      * @param line text, or base64 of what is not UTF-8
+     * @param partial no line feed followed it; recorded for tasks only
      */
-    record Line(long ts, long seq, String stream, String line, boolean base64, boolean truncated) implements LogEntry {
-        static Line of(LogRecord guest, byte[] bytes, long ts) {
+    record Line(long ts, long seq, String stream, String line, boolean base64, boolean truncated, boolean partial)
+            implements LogEntry {
+        static Line of(LogRecord guest, byte[] bytes, long ts, boolean partial) {
             String stream = guest.stream().name().toLowerCase(Locale.ROOT);
             try {
                 String text = StandardCharsets.UTF_8
@@ -39,10 +41,16 @@ sealed interface LogEntry {
                         .onUnmappableCharacter(CodingErrorAction.REPORT)
                         .decode(ByteBuffer.wrap(bytes))
                         .toString();
-                return new Line(ts, guest.seq(), stream, text, false, guest.truncated());
+                return new Line(ts, guest.seq(), stream, text, false, guest.truncated(), partial);
             } catch (CharacterCodingException e) {
                 return new Line(
-                        ts, guest.seq(), stream, Base64.getEncoder().encodeToString(bytes), true, guest.truncated());
+                        ts,
+                        guest.seq(),
+                        stream,
+                        Base64.getEncoder().encodeToString(bytes),
+                        true,
+                        guest.truncated(),
+                        partial);
             }
         }
     }
@@ -68,6 +76,9 @@ sealed interface LogEntry {
                 if (line.truncated()) {
                     json.put("truncated", true);
                 }
+                if (line.partial()) {
+                    json.put("partial", true);
+                }
             }
             case Gap gap ->
                 json.put("gap", gap.reason()).put("from", gap.fromSeq()).put("to", gap.toSeq());
@@ -89,7 +100,8 @@ sealed interface LogEntry {
                         json.path("stream").asText(),
                         json.path("line").asText(),
                         json.path("base64").asBoolean(),
-                        json.path("truncated").asBoolean());
+                        json.path("truncated").asBoolean(),
+                        json.path("partial").asBoolean());
     }
 
     /** The form servers and people see (exec-and-logs.md §6). */
@@ -114,6 +126,9 @@ sealed interface LogEntry {
                 json.put("stream", line.stream()).put("line", line.line());
                 if (line.truncated()) {
                     json.put("truncated", true);
+                }
+                if (line.partial()) {
+                    json.put("partial", true);
                 }
                 if (line.base64()) {
                     json.put("encoding", "base64");

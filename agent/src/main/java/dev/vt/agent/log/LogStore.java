@@ -69,11 +69,16 @@ public final class LogStore {
      * @return whether they came at a rate that it may keep up
      */
     public boolean append(LogOrigin origin, String bootId, List<LogRecord> records) {
+        return append(origin, bootId, records, false);
+    }
+
+    /** @param lossless store lines that come too fast, too, and mark those without a line feed; the caller slows the guest down */
+    public boolean append(LogOrigin origin, String bootId, List<LogRecord> records, boolean lossless) {
         LogWriter writer = writer(origin.instanceId());
         try {
             long now = clock.millis();
-            long written =
-                    writer.append(origin, bootId, records, now, share(now), line -> redaction.apply(origin, line));
+            long written = writer.append(
+                    origin, bootId, records, now, share(now), lossless, line -> redaction.apply(origin, line));
             failing = false;
             if (sinceQuota.addAndGet(written) > limits.nodeBytes() / 50) {
                 sinceQuota.set(0);

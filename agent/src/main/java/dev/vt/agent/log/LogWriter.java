@@ -56,6 +56,7 @@ final class LogWriter {
             List<LogRecord> records,
             long nowMs,
             long bytesPerSecond,
+            boolean lossless,
             UnaryOperator<byte[]> redaction)
             throws IOException {
         ensureBoot(bootId);
@@ -66,6 +67,7 @@ final class LogWriter {
         long tooFast = 0;
         long overrun = 0;
         long refused = 0;
+        boolean overRate = false;
         for (LogRecord record : records) {
             if (record.seq() <= lastSeq) {
                 continue;
@@ -76,7 +78,9 @@ final class LogWriter {
                 overrun += record.seq() - 1 - lastSeq;
                 lastSeq = record.seq() - 1;
             }
-            if (!pace.take(OF_EACH + record.line().length, ts, bytesPerSecond)) {
+            boolean allowed = pace.take(OF_EACH + record.line().length, ts, bytesPerSecond);
+            overRate |= !allowed;
+            if (!allowed && !lossless) {
                 tooFast = tooFast == 0 ? record.seq() : tooFast;
                 lastSeq = record.seq();
                 refused++;
@@ -84,14 +88,16 @@ final class LogWriter {
             }
             tooFast = gap(ts, tooFast, batch);
             Segment.frame(
-                    LogEntry.Line.of(record, redaction.apply(record.line()), ts).toBytes(), batch);
+                    LogEntry.Line.of(record, redaction.apply(record.line()), ts, lossless && record.partial())
+                            .toBytes(),
+                    batch);
             lastSeq = record.seq();
         }
         gap(ts, tooFast, batch);
         write(origin, batch, ts, before);
         losses.add(LogLosses.Where.GUEST, overrun);
         losses.add(LogLosses.Where.AGENT, refused);
-        isTooFast = refused > 0;
+        isTooFast = overRate;
         return batch.size();
     }
 
@@ -143,7 +149,7 @@ final class LogWriter {
         ByteArrayOutputStream batch = new ByteArrayOutputStream(256);
         long before = lastSeq;
         lastSeq++;
-        Segment.frame(new LogEntry.Line(ts, lastSeq, "system", text, false, false).toBytes(), batch);
+        Segment.frame(new LogEntry.Line(ts, lastSeq, "system", text, false, false, false).toBytes(), batch);
         write(origin, batch, ts, before);
         // The boot is over, and its instance may be.
         letGo();

@@ -428,6 +428,19 @@ class LogStoreTest {
         assertThat(read(store, query())).hasSizeBetween(100, 200);
     }
 
+    @Test
+    void aTaskThatWritesTooFastIsSlowedAndLosesNothing() throws Exception {
+        LogStore store = store(new LogLimits(ENOUGH, ENOUGH, 1000, 1000, 1000));
+        List<LogRecord> lines = new ArrayList<>();
+        for (int i = 1; i <= 100; i++) {
+            lines.add(new LogRecord(i, LogRecord.Stream.STDOUT, new byte[] {'x'}, false, true));
+        }
+        assertThat(store.append(ORIGIN, "boot_1", lines, true)).isFalse();
+        assertThat(read(store, query()))
+                .hasSize(100)
+                .allMatch(record -> record.path("partial").asBoolean());
+    }
+
     /** Of the node's rate each that writes has its share; who is silent takes none. */
     @Test
     void instancesThatWriteShareTheNodesRate() throws Exception {

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param secretsEnv the secrets are also environment variables; an older init refuses this
  * @param secretsFiles the secrets are also one file each; an older init refuses this
  * @param imageStopSignal 1 to 64; replaces {@code stopSignal} and goes to the main process only; an older init ignores this
+ * @param task true: init drops no output, and waits until the host has it and the exit code; an older init ignores this
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -52,7 +53,8 @@ public record GuestConfig(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) @JsonSetter(nulls = Nulls.AS_EMPTY)
         boolean secretsFiles,
 
-        @JsonProperty("x_image_stop_signal") @Nullable Integer imageStopSignal) {
+        @JsonProperty("x_image_stop_signal") @Nullable Integer imageStopSignal,
+        @JsonProperty("x_task") @Nullable Boolean task) {
     /** The only version there is. */
     public static final int VERSION = 1;
 
@@ -90,6 +92,7 @@ public record GuestConfig(
                 stopGraceMs,
                 false,
                 false,
+                null,
                 null);
     }
 

@@ -18,6 +18,11 @@ public interface GuestEvents {
     /** Records in rising {@code seq}. More credit is granted once this returns. */
     void log(List<LogRecord> records);
 
+    /** Whether the guest waits for all its log credit to return, as proof that every record is stored. */
+    default boolean confirmsLog() {
+        return false;
+    }
+
     /**
      * The canonical secrets file, when the guest asks for it; the channel wipes the array after sending it.
      *

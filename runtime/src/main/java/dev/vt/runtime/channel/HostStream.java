@@ -121,10 +121,17 @@ final class HostStream {
 
     /** Lets the guest send as many more bytes. */
     void grant(int bytes) {
+        grant(bytes, false);
+    }
+
+    /** @param immediately do not collect small amounts */
+    void grant(int bytes, boolean immediately) {
         link.lock.lock();
         try {
             consumed += bytes;
-            if (failure == null && !endReceived && (consumed >= CREDIT_STEP || receiveCredit < CREDIT_STEP)) {
+            if (failure == null
+                    && !endReceived
+                    && (immediately || consumed >= CREDIT_STEP || receiveCredit < CREDIT_STEP)) {
                 receiveCredit += consumed;
                 link.control(new Frame(Frame.CREDIT, id, new byte[] {
                     (byte) (consumed >> 24), (byte) (consumed >> 16), (byte) (consumed >> 8), (byte) consumed

@@ -30,7 +30,7 @@ final class LogReceiver {
             if (!records.isEmpty()) {
                 events.log(records);
             }
-            stream.grant(part.get().length);
+            stream.grant(part.get().length, events.confirmsLog());
         }
     }
 
