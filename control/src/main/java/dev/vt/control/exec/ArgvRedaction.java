@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Takes secrets, and what is likely to be one, out of a command before it is written down (exec-and-logs.md §5). */
-final class ArgvRedaction {
+public final class ArgvRedaction {
     private static final Pattern TELLING =
             Pattern.compile("pass|secret|token|key|credential|auth", Pattern.CASE_INSENSITIVE);
     private static final String REDACTED = "[redacted]";
@@ -23,7 +23,7 @@ final class ArgvRedaction {
      * The value of every flag or assignment whose name sounds like a secret is replaced, and so is every value of the environment; long words
      * are cut.
      */
-    static List<String> redact(List<String> argv, SecretBundle secrets) {
+    public static List<String> redact(List<String> argv, SecretBundle secrets) {
         List<String> out = new ArrayList<>();
         Map<String, String> known = texts(secrets);
         boolean valueFollows = false;
@@ -47,7 +47,7 @@ final class ArgvRedaction {
     }
 
     /** The same of a sentence: only whole values are looked for. */
-    static String redact(String text, SecretBundle secrets) {
+    public static String redact(String text, SecretBundle secrets) {
         return without(texts(secrets), text);
     }
 

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +137,16 @@ public final class Draft {
             refusal = problem;
         }
         return this;
+    }
+
+    /** Runs an attempt on a scratch draft and adopts only its refusal. Preconditions are not evaluated. */
+    public void rehearse(Consumer<Draft> attempt) {
+        Draft scratch = new Draft(batchId, actor, now, ids);
+        attempt.accept(scratch);
+        Problem refused = scratch.refusal;
+        if (refused != null) {
+            refuse(refused);
+        }
     }
 
     public Draft change(Change change) {
