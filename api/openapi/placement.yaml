@@ -109,6 +109,7 @@ components:
         release_id: { $ref: "#/components/schemas/Id" }
         secrets_version_id: { $ref: "#/components/schemas/NullableText" }
         deploy_id: { $ref: "#/components/schemas/NullableText" }
+        task_id: { type: string, description: Present if the instance runs a task. }
         group_spec_hash: { type: string }
         overlay_ipv6: { type: string, format: ipv6 }
         resources:
@@ -153,6 +154,7 @@ components:
         release_id: { $ref: "#/components/schemas/NullableText" }
         deploy_id: { $ref: "#/components/schemas/NullableText" }
         group_spec_hash: { $ref: "#/components/schemas/NullableText" }
+        schedule: { type: string, description: Present if the process runs as scheduled tasks. }
         wanted: { type: integer, minimum: 0 }
         ready: { type: integer, minimum: 0, description: Of the desired release. An instance that has exited is not ready. }
         completed: { type: integer, minimum: 0, description: Exited with code 0 and not restarted by the restart policy. }

@@ -103,7 +103,7 @@ final class BackendProjection implements Projection {
         ViewWrites.of(tx).add("DELETE FROM route_backends WHERE route_id = ?", routeId);
         List<Ready> ready = tx.createQuery("""
                         SELECT d.id, d.overlay_ipv6 FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                        WHERE d.env_id = :env AND d.process_type = :process AND NOT d.finished
+                        WHERE d.env_id = :env AND d.process_type = :process AND NOT d.finished AND d.task_id IS NULL
                           AND d.desired_state = 'running' AND s.status = 'ready' ORDER BY d.id""")
                 .bind("env", event.owner().envId())
                 .bind("process", processType)
@@ -117,7 +117,7 @@ final class BackendProjection implements Projection {
         String instanceId = event.aggregate().id();
         Optional<Ready> ready = tx.createQuery("""
                         SELECT d.id, d.overlay_ipv6 FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                        WHERE d.id = :id AND d.desired_state = 'running' AND s.status = 'ready'""")
+                        WHERE d.id = :id AND d.task_id IS NULL AND d.desired_state = 'running' AND s.status = 'ready'""")
                 .bind("id", instanceId)
                 .map((row, context) -> new Ready(row.getString(1), row.getString(2)))
                 .findOne();

@@ -1,5 +1,6 @@
 package dev.vt.control.placement;
 
+import dev.vt.control.desired.DesiredRelease;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewWrites;
@@ -9,7 +10,8 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * What the deploy controller needs of deploys: the core view {@code deploy_targets}. What people see of a deploy is the view
- * of the deploy package.
+ * of the deploy package. A deploy that waits for its release command is {@code gated} here, so the controller ignores it until
+ * it has set its desired releases.
  */
 final class DeployTargetProjection implements Projection {
     private static final String TARGETS = """
@@ -34,7 +36,7 @@ final class DeployTargetProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 1;
+        return 2;
     }
 
     @Override
@@ -50,7 +52,9 @@ final class DeployTargetProjection implements Projection {
 
     @Override
     public boolean handles(String eventType) {
-        return eventType.equals("deploy.created") || eventType.equals("deploy.status_changed");
+        return eventType.equals("deploy.created")
+                || eventType.equals("deploy.status_changed")
+                || eventType.equals(DesiredRelease.EVENT);
     }
 
     @Override
@@ -60,15 +64,28 @@ final class DeployTargetProjection implements Projection {
                     .update("""
                             INSERT INTO deploy_targets (deploy_id, org_id, project_id, app_id, env_id, process_types, status,
                               status_since, created_event_id, resource_version, last_event_id)
-                            VALUES (:deploy, :org, :project, :app, :env, :processes, 'queued', :at, :event, :seq, :event)""")
+                            VALUES (:deploy, :org, :project, :app, :env, :processes, :status, :at, :event, :seq, :event)
+                            ON CONFLICT (deploy_id) DO NOTHING""")
                     .bind("deploy", event.aggregate().id())
                     .bind("org", event.owner().orgId())
                     .bind("project", event.owner().projectId())
                     .bind("app", event.owner().appId())
                     .bind("env", event.owner().envId())
+                    .bind("status", event.payload().has("gate") ? "gated" : "queued")
                     .bind("processes", CanonicalJson.text(event.payload().path("process_types")))
                     .bind("at", event.occurredAt().atOffset(java.time.ZoneOffset.UTC))
                     .bind("seq", event.aggregateSeq())
+                    .bind("event", event.eventId())
+                    .add();
+            return;
+        }
+        if (event.type().equals(DesiredRelease.EVENT)) {
+            ViewWrites.of(tx)
+                    .update("""
+                            UPDATE deploy_targets SET status = 'queued', status_since = :at, last_event_id = :event
+                            WHERE deploy_id = :deploy AND status = 'gated'""")
+                    .bind("at", event.occurredAt().atOffset(java.time.ZoneOffset.UTC))
+                    .bind("deploy", event.payload().path("deploy_id").asText())
                     .bind("event", event.eventId())
                     .add();
             return;

@@ -69,6 +69,17 @@ public final class EnvMembers {
     }
 
     private Placed placed(Handle handle, ResultSet row) throws SQLException {
+        String taskId = row.getString("task_id");
+        if (taskId != null) {
+            // Under a process type of its own, so that no name, route or policy of the real one includes it.
+            return new Placed(
+                    row.getString("id"),
+                    row.getString("env_id"),
+                    taskId.replace('_', '-'),
+                    row.getString("overlay_ipv6"),
+                    false,
+                    List.of());
+        }
         return new Placed(
                 row.getString("id"),
                 row.getString("env_id"),

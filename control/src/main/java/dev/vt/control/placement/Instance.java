@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param row with the version of the aggregate
  * @param generation the version of the desired state
  * @param statusReason of the newest report
+ * @param taskId null: it belongs to the group of its process type
  */
 public record Instance(
         AggregateRow row,
@@ -40,13 +41,14 @@ public record Instance(
         String bootId,
         int restartCount,
         @Nullable Integer exitCode,
-        Instant statusSince) {
+        Instant statusSince,
+        @Nullable String taskId) {
 
     /** The columns that {@link #of} reads. */
     static final String FROM = """
             (SELECT s.*, d.resource_version AS generation, d.process_type, d.node_id, d.driver, d.release_id,
                d.secrets_version_id, d.deploy_id, d.group_spec_hash, d.overlay_ipv6, d.cpu_millis, d.memory_bytes,
-               d.disk_bytes, d.desired_state, d.desired_since, d.desired_reason
+               d.disk_bytes, d.desired_state, d.desired_since, d.desired_reason, d.task_id
              FROM instances_status s JOIN instances_desired d ON d.id = s.id) AS instances""";
 
     static Instance of(ResultSet row) throws SQLException {
@@ -73,7 +75,8 @@ public record Instance(
                 row.getString("boot_id"),
                 row.getInt("restart_count"),
                 row.getObject("exit_code", Integer.class),
-                AggregateRow.instant(row, "status_since"));
+                AggregateRow.instant(row, "status_since"),
+                row.getString("task_id"));
     }
 
     public String id() {
@@ -113,6 +116,9 @@ public record Instance(
                 .put("cpu_millis", cpuMillis)
                 .put("memory_bytes", memoryBytes)
                 .put("disk_bytes", diskBytes);
+        if (taskId != null) {
+            out.put("task_id", taskId);
+        }
         out.put("status", status.word());
         out.put("reason_code", reasonCode());
         out.put("detail", detail);

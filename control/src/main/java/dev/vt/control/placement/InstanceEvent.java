@@ -12,6 +12,7 @@ sealed interface InstanceEvent {
     /**
      * @param overheadBytes memory beside the cap, for the driver
      * @param mounts its volumes, by ascending volume id
+     * @param task null: the instance belongs to the group of its process type
      */
     record Allocated(
             String processType,
@@ -26,12 +27,16 @@ sealed interface InstanceEvent {
             long memoryBytes,
             long overheadBytes,
             long diskBytes,
-            List<WorkloadSpec.Mount> mounts)
+            List<WorkloadSpec.Mount> mounts,
+            @Nullable OfTask task)
             implements InstanceEvent {
         public Allocated {
             mounts = List.copyOf(mounts);
         }
     }
+
+    /** @param envName selects the manifest's overrides */
+    record OfTask(String id, String envName) {}
 
     /** @param drainGraceSeconds only with draining */
     record DesiredStateChanged(

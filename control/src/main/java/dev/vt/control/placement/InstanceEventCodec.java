@@ -50,6 +50,9 @@ final class InstanceEventCodec {
                 if (!a.mounts().isEmpty()) {
                     out.set("mounts", mounts(a.mounts()));
                 }
+                if (a.task() instanceof InstanceEvent.OfTask(String id, String envName)) {
+                    out.putObject("task").put("id", id).put("env_name", envName);
+                }
             }
             case InstanceEvent.DesiredStateChanged(DesiredState desired, var grace, String reason) -> {
                 out.put("desired_state", desired.word());
@@ -105,7 +108,12 @@ final class InstanceEventCodec {
                         payload.path("resources").path("memory_bytes").asLong(),
                         payload.path("resources").path("overhead_bytes").asLong(),
                         payload.path("resources").path("disk_bytes").asLong(),
-                        mounts(payload.path("mounts")));
+                        mounts(payload.path("mounts")),
+                        payload.has("task")
+                                ? new InstanceEvent.OfTask(
+                                        payload.at("/task/id").asText(),
+                                        payload.at("/task/env_name").asText())
+                                : null);
             case DESIRED_STATE_CHANGED ->
                 new InstanceEvent.DesiredStateChanged(
                         DesiredState.of(payload.path("desired_state").asText()),

@@ -42,6 +42,7 @@ final class InstanceRows {
                     "desired_reason text COLLATE \"C\"",
                     "drain_grace_seconds integer NOT NULL",
                     "mounts text COLLATE \"C\" NOT NULL",
+                    "task_id text COLLATE \"C\"",
                     "finished boolean NOT NULL")
             .indexedBy("env_id, process_type")
             .indexedBy("node_id, finished");
@@ -95,6 +96,11 @@ final class InstanceRows {
         };
     }
 
+    static void delete(String instanceId, Handle tx) {
+        ViewWrites.of(tx).add("DELETE FROM instances_desired WHERE id = ?", instanceId);
+        ViewWrites.of(tx).add("DELETE FROM instances_status WHERE id = ?", instanceId);
+    }
+
     private static String processType(StoredEvent event, Handle tx) {
         return tx.createQuery("SELECT process_type FROM instances_desired WHERE id = :id")
                 .bind("id", event.aggregate().id())
@@ -115,7 +121,9 @@ final class InstanceRows {
                 .orElse("");
         Map<String, @Nullable Object> desired = new TreeMap<>();
         desired.put("process_type", a.processType());
-        desired.put("env_name", envName);
+        InstanceEvent.OfTask task = a.task();
+        desired.put("env_name", task == null ? envName : task.envName());
+        desired.put("task_id", task == null ? null : task.id());
         desired.put("node_id", a.nodeId());
         desired.put("driver", a.driver());
         desired.put("release_id", a.releaseId());

@@ -15,6 +15,7 @@ import dev.vt.scheduler.view.InstanceStatus;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,7 +82,8 @@ public final class Instances implements InstanceDirectory {
 
     @Override
     public List<Entry> inEnv(String orgId, String envId) {
-        return recent(envId, MAX_LISTED).stream()
+        // Tasks are counted apart, or a frequent schedule would displace the instances that keep running.
+        return Stream.concat(recent(envId, false).stream(), recent(envId, true).stream())
                 .filter(instance -> orgId.equals(instance.row().orgId()))
                 .map(Instances::entry)
                 .toList();
@@ -110,11 +112,13 @@ public final class Instances implements InstanceDirectory {
     }
 
     /** The newest of an environment, finished ones too, by id. */
-    public List<Instance> recent(String envId, int limit) {
+    private List<Instance> recent(String envId, boolean ofTasks) {
         return state.read(handle -> handle.createQuery(
-                                "SELECT * FROM " + Instance.FROM + " WHERE env_id = :env ORDER BY id DESC LIMIT :limit")
+                                "SELECT * FROM " + Instance.FROM
+                                        + " WHERE env_id = :env AND (task_id IS NOT NULL) = :tasks ORDER BY id DESC LIMIT :limit")
+                        .bind("tasks", ofTasks)
                         .bind("env", envId)
-                        .bind("limit", limit)
+                        .bind("limit", MAX_LISTED)
                         .map((row, context) -> Instance.of(row))
                         .list())
                 .reversed();

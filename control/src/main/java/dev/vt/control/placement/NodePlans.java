@@ -13,7 +13,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +28,11 @@ public final class NodePlans implements Sources.Assignments {
 
     private final StateReader state;
     private final EffectiveProcess processes;
+    private final Function<String, Optional<List<String>>> taskCommands;
 
-    NodePlans(StateReader state, EffectiveProcess processes) {
+    /** @param taskCommands the command of a task by its id, as {@link TaskCommands#open} returns it */
+    NodePlans(StateReader state, EffectiveProcess processes, Function<String, Optional<List<String>>> taskCommands) {
+        this.taskCommands = taskCommands;
         this.state = state;
         this.processes = processes;
     }
@@ -35,9 +40,8 @@ public final class NodePlans implements Sources.Assignments {
     /** By instance id. */
     @Override
     public List<NodePlan.Assignment> of(String nodeId) {
-        return state.read(handle ->
-                handle
-                        .createQuery("""
+        List<Row> rows = state.read(handle ->
+                handle.createQuery("""
                         SELECT d.*, n.inventory::json ->> 'arch' AS arch,
                           d.env_name || '.' || a.name || '.' || o.name AS label
                         FROM instances_desired d
@@ -45,16 +49,34 @@ public final class NodePlans implements Sources.Assignments {
                           JOIN nodes n ON n.id = d.node_id
                           JOIN apps a ON a.id = d.app_id
                           JOIN orgs o ON o.id = d.org_id
-                        WHERE d.node_id = :node AND NOT d.finished AND s.status <> 'stopped' ORDER BY d.id""")
-                        .bind("node", nodeId)
-                        .map((row, context) -> assignment(handle, row))
-                        .list()
-                        .stream()
+                        WHERE d.node_id = :node AND NOT d.finished AND s.status <> 'stopped' ORDER BY d.id""").bind("node", nodeId).map((row, context) -> row(handle, row)).list().stream()
                         .flatMap(Optional::stream)
                         .toList());
+        return rows.stream().map(this::assignment).toList();
     }
 
-    private Optional<NodePlan.Assignment> assignment(Handle handle, ResultSet row) throws SQLException {
+    private record Row(
+            WorkloadSpecs.Allocated instance,
+            EffectiveProcess.Found found,
+            @Nullable String taskId,
+            long generation,
+            DesiredState desired,
+            int drainGraceSeconds) {}
+
+    /** A finished task has no command any more, and so no workload; a node needs none to stop an instance. */
+    private NodePlan.Assignment assignment(Row row) {
+        Optional<EffectiveProcess.Found> found = row.taskId == null
+                ? Optional.of(row.found)
+                : taskCommands.apply(row.taskId).map(argv -> TaskWorkloads.of(row.found, argv));
+        return new NodePlan.Assignment(
+                row.instance.instanceId(),
+                row.generation,
+                desired(row.desired),
+                row.drainGraceSeconds,
+                found.map(process -> WorkloadSpecs.of(row.instance, process)).orElse(null));
+    }
+
+    private Optional<Row> row(Handle handle, ResultSet row) throws SQLException {
         WorkloadSpecs.Allocated instance = new WorkloadSpecs.Allocated(
                 row.getString("org_id"),
                 row.getString("app_id"),
@@ -81,12 +103,13 @@ public final class NodePlans implements Sources.Assignments {
                     instance.releaseId());
             return Optional.empty();
         }
-        return Optional.of(new NodePlan.Assignment(
-                instance.instanceId(),
+        return Optional.of(new Row(
+                instance,
+                found.get(),
+                row.getString("task_id"),
                 row.getLong("resource_version"),
-                desired(DesiredState.of(row.getString("desired_state"))),
-                row.getInt("drain_grace_seconds"),
-                WorkloadSpecs.of(instance, found.get())));
+                DesiredState.of(row.getString("desired_state")),
+                row.getInt("drain_grace_seconds")));
     }
 
     private static NodePlan.DesiredState desired(DesiredState desired) {

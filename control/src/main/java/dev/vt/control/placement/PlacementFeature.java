@@ -24,6 +24,8 @@ public final class PlacementFeature implements Feature {
     private final EnvMembers members;
     private final VmPlacements vms;
     private final DeployFeasibility feasibility;
+    private final TaskInstances tasks;
+    private final ScheduledProcesses scheduled;
     private final NodeTenants tenants;
     private final GroupStatuses statuses;
     private final PlacementHandlers handlers;
@@ -37,6 +39,7 @@ public final class PlacementFeature implements Feature {
             StateReader state,
             Envs envs,
             Instances instances,
+            TaskCommands commands,
             Heartbeats heartbeats,
             Supplier<ClusterConfig> config,
             Clock clock,
@@ -44,13 +47,15 @@ public final class PlacementFeature implements Feature {
         EffectiveProcess processes = new EffectiveProcess();
         SchedulerSettings settings = new SchedulerSettings(config);
         SnapshotReader snapshots = new SnapshotReader(processes, settings);
-        this.nodePlans = new NodePlans(state, processes);
+        this.nodePlans = new NodePlans(state, processes, commands::open);
+        this.tasks = new TaskInstances(state, snapshots, processes, settings);
+        this.scheduled = new ScheduledProcesses(state, processes);
         this.members = new EnvMembers(processes);
         this.vms = new VmPlacements(state, snapshots, settings);
         this.feasibility = new DeployFeasibility(state, snapshots, settings);
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);
-        this.handlers = new PlacementHandlers(mutations, state, envs, instances, statuses);
+        this.handlers = new PlacementHandlers(mutations, state, envs, instances, statuses, scheduled);
         this.addresses = new IpamHandlers(mutations, state, new AddressLeaks(state, heartbeats), clock);
         this.scheduler = new SchedulerReconciler(state, snapshots, system, clock, ids, settings);
         this.deploys = new DeployController(state, snapshots, statuses, system, clock, scheduler::passedEventId);
@@ -74,6 +79,14 @@ public final class PlacementFeature implements Feature {
     /** Whether any node could run a process; for planning deploys. */
     public DeployFeasibility feasibility() {
         return feasibility;
+    }
+
+    public TaskInstances tasks() {
+        return tasks;
+    }
+
+    public ScheduledProcesses scheduled() {
+        return scheduled;
     }
 
     /** The instances of nodes; for whoever deletes a node. */

@@ -17,7 +17,9 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.scheduler.view.DesiredState;
 import dev.vt.scheduler.view.InstanceStatus;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -32,13 +34,21 @@ final class PlacementHandlers {
     private final Envs envs;
     private final Instances instances;
     private final GroupStatuses statuses;
+    private final ScheduledProcesses scheduled;
 
-    PlacementHandlers(Mutations mutations, StateReader state, Envs envs, Instances instances, GroupStatuses statuses) {
+    PlacementHandlers(
+            Mutations mutations,
+            StateReader state,
+            Envs envs,
+            Instances instances,
+            GroupStatuses statuses,
+            ScheduledProcesses scheduled) {
         this.mutations = mutations;
         this.state = state;
         this.envs = envs;
         this.instances = instances;
         this.statuses = statuses;
+        this.scheduled = scheduled;
     }
 
     List<Endpoint> endpoints() {
@@ -56,16 +66,18 @@ final class PlacementHandlers {
                 Endpoint.get("envs.status", ENV + "/status", read, this::status));
     }
 
+    /** Without the instances of tasks, which are listed as tasks. */
     private Reply list(Call call) {
         Env env = envs.require(call.org(), call.pathParameter("env_id"));
-        return state.read(handle -> ListQuery.of(Instance.FROM)
-                .in(call.org())
-                .equal("env_id", env.id())
-                .filter(call, "process_type")
-                .filter(call, "status")
-                .filter(call, "release_id")
-                .filter(call, "node_id")
-                .page(call, handle, (row, context) -> Instance.of(row).json()));
+        return state.read(
+                handle -> ListQuery.of("(SELECT * FROM " + Instance.FROM + " WHERE task_id IS NULL) AS members")
+                        .in(call.org())
+                        .equal("env_id", env.id())
+                        .filter(call, "process_type")
+                        .filter(call, "status")
+                        .filter(call, "release_id")
+                        .filter(call, "node_id")
+                        .page(call, handle, (row, context) -> Instance.of(row).json()));
     }
 
     private Reply get(Call call) {
@@ -77,8 +89,19 @@ final class PlacementHandlers {
     private Reply processes(Call call) {
         Env env = envs.require(call.org(), call.pathParameter("env_id"));
         call.page();
-        return Reply.page(
-                statuses.ofEnv(env.id()).stream().map(GroupStatus::json).toList(), null);
+        return Reply.page(json(env, statuses.ofEnv(env.id())), null);
+    }
+
+    private List<ObjectNode> json(Env env, List<GroupStatus> groups) {
+        Map<String, ObjectNode> processes = new LinkedHashMap<>();
+        groups.forEach(group -> processes.put(group.key().processType(), group.json()));
+        scheduled
+                .of(env.id())
+                .forEach(entry -> processes.computeIfPresent(
+                        entry.processType(),
+                        (name, process) ->
+                                process.put("schedule", entry.schedule().expression())));
+        return List.copyOf(processes.values());
     }
 
     private Reply status(Call call) {
@@ -102,8 +125,7 @@ final class PlacementHandlers {
                 .put(
                         "detail",
                         first.flatMap(GroupStatus::gap).map(gap -> gap.detail()).orElse(null));
-        ArrayNode processes = out.putArray("processes");
-        groups.forEach(group -> processes.add(group.json()));
+        out.putArray("processes").addAll(json(env, groups));
         return Reply.resource(out);
     }
 
@@ -117,6 +139,12 @@ final class PlacementHandlers {
                             .id("env", String.valueOf(instance.row().envId()))
                             .id("instance", instance.id())
                             .resource(instance.id());
+                    if (instance.taskId() != null) {
+                        draft.refuse(Problem.of(
+                                        ErrorCode.INVALID_STATE, "the instance runs a task, which is never restarted")
+                                .withHint("vt tasks cancel " + instance.taskId()));
+                        return;
+                    }
                     if (instance.desired() != DesiredState.RUNNING || instance.status() == InstanceStatus.STOPPED) {
                         draft.refuse(Problem.of(
                                 ErrorCode.INSTANCE_NOT_RUNNING,

@@ -15,7 +15,7 @@ final class PlacementProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 2;
+        return 3;
     }
 
     @Override
@@ -34,13 +34,17 @@ final class PlacementProjection implements Projection {
 
     @Override
     public boolean handles(String eventType) {
-        return GroupRows.handles(eventType) || InstanceEventCodec.knows(eventType);
+        return GroupRows.handles(eventType)
+                || InstanceEventCodec.knows(eventType)
+                || eventType.equals(TaskInstances.PRUNED);
     }
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
         if (InstanceEventCodec.knows(event.type())) {
             GroupRows.touch(event, tx, InstanceRows.apply(event, tx));
+        } else if (event.type().equals(TaskInstances.PRUNED)) {
+            InstanceRows.delete(event.payload().path("instance_id").asText(), tx);
         } else {
             GroupRows.apply(event, tx);
         }

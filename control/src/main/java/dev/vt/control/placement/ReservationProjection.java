@@ -82,6 +82,7 @@ final class ReservationProjection implements Projection {
         return NODE_EVENTS.contains(eventType)
                 || eventType.equals(NODE_DELETED)
                 || eventType.equals(RECLAIMED)
+                || eventType.equals(TaskInstances.PRUNED)
                 || eventType.startsWith(CONFIG)
                 || eventType.startsWith(VM)
                 || eventType.equals(InstanceEventCodec.ALLOCATED)
@@ -104,6 +105,13 @@ final class ReservationProjection implements Projection {
         }
         if (event.type().equals(RECLAIMED)) {
             releaseAddress(event, tx, event.payload().path("owner_id").asText());
+            return;
+        }
+        if (event.type().equals(TaskInstances.PRUNED)) {
+            ViewWrites.of(tx)
+                    .add(
+                            "DELETE FROM ipam WHERE owner_id = ?",
+                            event.payload().path("instance_id").asText());
             return;
         }
         if (event.type().startsWith(CONFIG)) {

@@ -245,7 +245,8 @@ final class SchedulerReconciler implements Reconciler {
                 allocate.reserved().memoryBytes() - allocate.overheadBytes(),
                 allocate.overheadBytes(),
                 allocate.reserved().diskBytes(),
-                facts.mounts());
+                facts.mounts(),
+                null);
     }
 
     private static NewEvent event(

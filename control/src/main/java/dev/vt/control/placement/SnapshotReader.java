@@ -41,6 +41,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,15 @@ final class SnapshotReader {
     /** The groups of one environment, among all nodes. */
     Reading env(Handle handle, String envId) {
         return read(handle, envId);
+    }
+
+    Set<String> lostNodes(Handle handle) {
+        List<NodeView> nodes = nodes(handle, LogHead.read(handle).logTime());
+        boolean massSuspicion = massSuspicion(nodes);
+        return nodes.stream()
+                .filter(node -> node.lost(massSuspicion))
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
     }
 
     private record GroupRow(
@@ -199,12 +210,15 @@ final class SnapshotReader {
                 .filter(failed -> failed.specHash.equals(row.specHash) && !failed.at.isBefore(row.settledAt))
                 .map(failed -> new FailureView(failed.instanceId, failed.nodeId, failed.at, failed.reason))
                 .toList();
+        // A scheduled process runs as tasks only, whatever scale it had before.
+        boolean scheduled = found.map(process -> process.process().schedule()).isPresent();
+        Integer scale = scheduled ? Integer.valueOf(0) : row.scale;
         return new GroupView(
                 row.facts.key(),
                 Objects.requireNonNullElse(row.facts.owner().orgId(), ""),
                 row.priority,
                 found.map(process -> spec(row, process)).orElse(null),
-                row.scale == null ? OptionalInt.empty() : OptionalInt.of(row.scale),
+                scale == null ? OptionalInt.empty() : OptionalInt.of(scale),
                 found.map(process -> process.process().scaling().min()).orElse(0),
                 row.envDeleted,
                 members,
@@ -220,16 +234,9 @@ final class SnapshotReader {
                 row.secretsVersionId,
                 row.facts.deployId(),
                 null,
-                found.platforms().stream()
-                        .filter(platform -> platform.os().equals("linux"))
-                        .map(EffectiveProcess.Platform::arch)
-                        .sorted()
-                        .toList(),
+                architectures(found),
                 List.of(),
-                new Resources(
-                        process.resources().cpuMillis(),
-                        process.resources().memoryBytes(),
-                        process.resources().diskBytes()),
+                resources(process),
                 placement(process.placement()),
                 settings.strategy(),
                 new RolloutRules(
@@ -244,7 +251,20 @@ final class SnapshotReader {
                 process.secretsRequired() && row.secretsVersionId == null);
     }
 
-    private static PlacementRules placement(ProcessSpec.Placement placement) {
+    static List<String> architectures(EffectiveProcess.Found found) {
+        return found.platforms().stream()
+                .filter(platform -> platform.os().equals("linux"))
+                .map(EffectiveProcess.Platform::arch)
+                .sorted()
+                .toList();
+    }
+
+    static Resources resources(ProcessSpec process) {
+        ProcessSpec.Resources asked = process.resources();
+        return new Resources(asked.cpuMillis(), asked.memoryBytes(), asked.diskBytes());
+    }
+
+    static PlacementRules placement(ProcessSpec.Placement placement) {
         return new PlacementRules(
                 placement.require().stream().map(LabelTerm::parse).toList(),
                 placement.prefer().stream()
@@ -260,7 +280,7 @@ final class SnapshotReader {
         handle.createQuery("""
                         SELECT d.*, s.status, s.reason_code AS status_reason, s.first_ready_at, s.ready_since, s.exit_code
                         FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                        WHERE NOT d.finished AND (:env = '' OR d.env_id = :env) ORDER BY d.id""")
+                        WHERE NOT d.finished AND d.task_id IS NULL AND (:env = '' OR d.env_id = :env) ORDER BY d.id""")
                 .bind("env", envId)
                 .map((row, context) ->
                         Map.entry(new GroupKey(row.getString("env_id"), row.getString("process_type")), instance(row)))

@@ -18,10 +18,17 @@ final class ScaleDecider {
      * @param stored the scales that are set
      * @param restartId for a restart
      * @param single process types with volumes, which have at most one instance (storage.md ST5)
+     * @param scheduled process types that run as scheduled tasks
      */
-    record Facts(SortedMap<String, Scaling> limits, Map<String, Integer> stored, String restartId, Set<String> single) {
+    record Facts(
+            SortedMap<String, Scaling> limits,
+            Map<String, Integer> stored,
+            String restartId,
+            Set<String> single,
+            Set<String> scheduled) {
         Facts {
             single = Set.copyOf(single);
+            scheduled = Set.copyOf(scheduled);
         }
     }
 
@@ -42,6 +49,13 @@ final class ScaleDecider {
             Scaling limits = facts.limits().get(process);
             if (limits == null) {
                 return Decision.refuse(unknown(process, facts));
+            }
+            if (facts.scheduled().contains(process)) {
+                return Decision.refuse(Problem.of(
+                                ErrorCode.INVALID_STATE,
+                                process
+                                        + " runs on a schedule and has no instances to scale; to stop it, remove it from vt.toml and deploy")
+                        .withHint("vt run --process " + process));
             }
             if (replicas > 1 && facts.single().contains(process)) {
                 return Decision.refuse(

@@ -27,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP: parse, dispatch, view. */
@@ -176,7 +178,8 @@ final class ScaleHandlers {
                                 limits(env),
                                 scales.of(env.id()),
                                 draft.newId("restart"),
-                                volumes.processesWithVolumes(env.id()))),
+                                volumes.processesWithVolumes(env.id()),
+                                scheduled(env))),
                 event -> new NewEvent(
                         env.key(), ScaleEventCodec.type(event), env.owner(), ScaleEventCodec.payload(event)));
     }
@@ -186,6 +189,14 @@ final class ScaleHandlers {
         desired.processes(env)
                 .forEach((name, process) -> limits.put(name, process.spec().scaling()));
         return limits;
+    }
+
+    private Set<String> scheduled(Env env) {
+        return desired.processes(env).values().stream()
+                .map(DesiredProcess::spec)
+                .filter(spec -> spec.schedule() != null)
+                .map(ProcessSpec::name)
+                .collect(Collectors.toSet());
     }
 
     private Env env(Call call) {
@@ -200,13 +211,14 @@ final class ScaleHandlers {
                 .put("env_id", env.id())
                 .put("org_id", org.orgId())
                 .put("resource_version", env.row().resourceVersion());
+        Set<String> scheduled = scheduled(env);
         ArrayNode processes = out.putArray("processes");
         limits(env)
                 .forEach((process, limits) -> processes
                         .addObject()
                         .put("process_type", process)
                         .put("desired", stored.get(process))
-                        .put("wanted", stored.getOrDefault(process, limits.min()))
+                        .put("wanted", scheduled.contains(process) ? 0 : stored.getOrDefault(process, limits.min()))
                         .put("min", limits.min())
                         .put("max", limits.max()));
         return out;

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.NodePlan;
+import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.feature.SystemMutations;
+import dev.vt.control.key.MasterKeyFile;
 import dev.vt.control.testing.TestServer;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
@@ -23,7 +25,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An agent without machines: reads its plan and reports what an obedient node would. Used by the test's thread only. */
-final class FakeNode {
+public final class FakeNode {
     private static final long MIB = 1L << 20;
 
     private final TestServer server;
@@ -39,11 +41,13 @@ final class FakeNode {
         this.id = id;
         this.instances =
                 new Instances(server.control().store(), server.control().system());
-        this.plans = new NodePlans(server.control().store(), new EffectiveProcess());
+        TaskCommands commands = new TaskCommands(
+                server.control().store(), MasterKeyFile.open(server.dataDir().resolve("master.key")));
+        this.plans = new NodePlans(server.control().store(), new EffectiveProcess(), commands::open);
     }
 
     /** Enrolled, confirmed and online. */
-    static FakeNode join(TestServer server, int ordinal, long memoryMib) {
+    public static FakeNode join(TestServer server, int ordinal, long memoryMib) {
         SystemMutations system = server.control().system();
         String[] id = new String[1];
         ObjectNode inventory = Json.object()
@@ -57,7 +61,9 @@ final class FakeNode {
                 .addObject()
                 .put("name", "sim")
                 .put("overhead_bytes", 0)
-                .put("max_disks", 8);
+                .put("max_disks", 8)
+                .putArray("capabilities")
+                .add(RunOnce.CAPABILITY);
         applied(system.asSystem("test", draft -> {
             id[0] = draft.newId("node");
             ObjectNode payload = Json.object().put("name", "node-" + ordinal).put("token_id", draft.newId("etk"));
@@ -77,11 +83,11 @@ final class FakeNode {
         assertThat(outcome).isInstanceOf(SystemMutations.Outcome.Applied.class);
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
-    void become(String state, String health) {
+    public void become(String state, String health) {
         ObjectNode payload = Json.object().put("state", state).put("health", health);
         payload.putObject("signals");
         applied(server.control()
@@ -102,19 +108,19 @@ final class FakeNode {
         return log;
     }
 
-    Map<String, NodePlan.Assignment> plan() {
+    public Map<String, NodePlan.Assignment> plan() {
         Map<String, NodePlan.Assignment> plan = new TreeMap<>();
         plans.of(id).forEach(assignment -> plan.put(assignment.instanceId(), assignment));
         return plan;
     }
 
-    WorkloadSpec workload(String instanceId) {
+    public WorkloadSpec workload(String instanceId) {
         return Objects.requireNonNull(
                 Objects.requireNonNull(plan().get(instanceId)).workload());
     }
 
     /** Does what the plan says, at once. */
-    void obey() {
+    public void obey() {
         plan().values().forEach(assignment -> {
             log.add(assignment.instanceId() + " " + assignment.desiredState());
             switch (assignment.desiredState()) {
@@ -132,6 +138,20 @@ final class FakeNode {
                 case PAUSED -> throw new IllegalStateException("no plan pauses an instance");
             }
         });
+    }
+
+    /** Whether the instance is a backend of any route. */
+    public boolean isBackend(String instanceId) {
+        return server.control().store().read(Backends::byRoute).values().stream()
+                .flatMap(List::stream)
+                .anyMatch(backend -> backend.instanceId().equals(instanceId));
+    }
+
+    /** The workload exited by itself, and is not restarted. */
+    public void exit(String instanceId, int code) {
+        InstanceReport report = new InstanceReport(
+                instanceId, InstanceStatus.STOPPED, "exited", "code " + code, "boot_1", 0, code, server.now());
+        assertThat(instances.report(id, report)).isEqualTo(Instances.Reported.APPENDED);
     }
 
     /** It failed, and stays so. */

@@ -31,13 +31,30 @@ class InstanceEventCodecTest {
         check(
                 new InstanceEvent.Allocated(
                         "web", "node_1", "qemu", "rel_1", "sv_1", "dep_1", HASH, "fd00::1", 500, 1 << 28, 1 << 27,
-                        1L << 32, List.of()),
+                        1L << 32, List.of(), null),
                 "");
         check(
                 new InstanceEvent.Allocated(
                         "web", "node_1", "sim", "rel_1", null, null, HASH, "fd00::1", 500, 1 << 28, 0, 1L << 32,
-                        List.of()),
+                        List.of(), null),
                 "plain");
+        check(
+                new InstanceEvent.Allocated(
+                        "web",
+                        "node_1",
+                        "sim",
+                        "rel_1",
+                        null,
+                        null,
+                        HASH,
+                        "fd00::2",
+                        500,
+                        1 << 28,
+                        0,
+                        1L << 32,
+                        List.of(),
+                        new InstanceEvent.OfTask("task_1", "prod")),
+                "task");
         check(
                 new InstanceEvent.Allocated(
                         "db",
@@ -53,7 +70,8 @@ class InstanceEventCodecTest {
                         0,
                         1L << 32,
                         List.of(new WorkloadSpec.Mount(
-                                "vol_1", "/var/lib/db", false, "3d813cbb-47fb-32ba-91df-831e1593ac29"))),
+                                "vol_1", "/var/lib/db", false, "3d813cbb-47fb-32ba-91df-831e1593ac29")),
+                        null),
                 "mounts");
         check(new InstanceEvent.DesiredStateChanged(DesiredState.DRAINING, 10, "rollout_replace"), "");
         check(new InstanceEvent.DesiredStateChanged(DesiredState.STOPPED, null, "node_offline"), "stopped");
