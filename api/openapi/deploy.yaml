@@ -122,6 +122,7 @@ components:
         plan_hash: { type: string }
         previous: { type: object, additionalProperties: { type: string }, description: Release by process type. }
         status: { enum: [queued, rolling, succeeded, failed, superseded] }
+        release_task_id: { type: string, description: The task of the release command. The deploy is queued while it runs. }
         reason_code: { type: string }
         detail: { type: string }
         message: { type: string }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param processTypes all it is about, those that go included; sorted
  * @param previous release by process type, where there was one
+ * @param gate null: it has no release command
+ * @param applied whether it has set its desired releases
  */
 public record Deploy(
         AggregateRow row,
@@ -30,13 +32,16 @@ public record Deploy(
         DeployStatus status,
         @Nullable String reasonCode,
         @Nullable String detail,
-        @Nullable String message) {
+        @Nullable String message,
+        @Nullable DeployGate gate,
+        boolean applied) {
     public Deploy {
         processTypes = List.copyOf(processTypes);
         previous = new TreeMap<>(previous);
     }
 
     public static Deploy of(ResultSet row) throws SQLException {
+        String gate = row.getString("gate");
         return new Deploy(
                 AggregateRow.of(row),
                 row.getString("kind"),
@@ -48,7 +53,9 @@ public record Deploy(
                 DeployStatus.of(row.getString("status")),
                 row.getString("reason_code"),
                 row.getString("detail"),
-                row.getString("message"));
+                row.getString("message"),
+                gate == null ? null : Json.convert(Json.parse(gate), DeployGate.class),
+                row.getBoolean("applied"));
     }
 
     public String id() {
@@ -61,6 +68,11 @@ public record Deploy(
 
     static AggregateKey key(String id) {
         return new AggregateKey("deploy", id);
+    }
+
+    /** Whether it waits for its release command. */
+    boolean gated() {
+        return !applied && !status.isFinal();
     }
 
     Owner owner() {
@@ -79,6 +91,9 @@ public record Deploy(
         ObjectNode before = out.putObject("previous");
         previous.forEach(before::put);
         out.put("status", status.text());
+        if (gate != null) {
+            out.put("release_task_id", gate.taskId());
+        }
         if (reasonCode != null) {
             out.put("reason_code", reasonCode);
         }

@@ -10,13 +10,16 @@ sealed interface DeployCommand {
      * @param kind {@code deploy} or {@code rollback}
      * @param planHash the plan the caller saw, or null
      * @param allowDestructive whether things may be removed
+     * @param gate null: the plan has no release command
      */
     record Start(
             String kind,
             String releaseId,
             DeployPlan plan,
             @Nullable String planHash,
-            boolean allowDestructive) implements DeployCommand {}
+            boolean allowDestructive,
+            @Nullable DeployGate gate)
+            implements DeployCommand {}
 
     /** Of the controller, and of a newer deploy. */
     record ChangeStatus(

@@ -94,7 +94,13 @@ final class DeployDecider {
         processes.addAll(plan.removes());
         processes.sort(null);
         return Decision.accept(new DeployEvent.Created(
-                command.kind(), command.releaseId(), processes, plan.strategy(), plan.hash(), plan.previous()));
+                command.kind(),
+                command.releaseId(),
+                processes,
+                plan.strategy(),
+                plan.hash(),
+                plan.previous(),
+                command.gate()));
     }
 
     private static Problem destructive(DeployPlan plan) {

@@ -12,6 +12,7 @@ sealed interface DeployEvent {
      * @param processTypes all it is about, those that go included; sorted
      * @param strategy {@code rolling}, {@code replace} or {@code mixed}
      * @param previous release by process type, where there was one
+     * @param gate null: the deploy applied its plan in the same batch
      */
     record Created(
             String kind,
@@ -19,7 +20,8 @@ sealed interface DeployEvent {
             List<String> processTypes,
             String strategy,
             String planHash,
-            SortedMap<String, String> previous)
+            SortedMap<String, String> previous,
+            @Nullable DeployGate gate)
             implements DeployEvent {
         public Created {
             processTypes = List.copyOf(processTypes);

@@ -34,6 +34,9 @@ final class DeployEventCodec {
                 out.put("strategy", created.strategy()).put("plan_hash", created.planHash());
                 ObjectNode previous = out.putObject("previous");
                 created.previous().forEach(previous::put);
+                if (created.gate() != null) {
+                    out.set("gate", Json.toTree(created.gate()));
+                }
             }
             case DeployEvent.StatusChanged(DeployStatus status, var reasonCode, var detail, var message) -> {
                 out.put("status", status.text());
@@ -61,7 +64,8 @@ final class DeployEventCodec {
                         strings(payload.path("process_types")),
                         payload.path("strategy").asText(),
                         payload.path("plan_hash").asText(),
-                        previous(payload.path("previous")));
+                        previous(payload.path("previous")),
+                        payload.has("gate") ? Json.convert(payload.get("gate"), DeployGate.class) : null);
             case STATUS_CHANGED ->
                 new DeployEvent.StatusChanged(
                         DeployStatus.of(payload.path("status").asText()),

@@ -14,6 +14,7 @@ import dev.vt.control.release.Releases;
 import dev.vt.control.route.Routes;
 import dev.vt.control.scale.Scales;
 import dev.vt.control.secret.Secrets;
+import dev.vt.control.task.Tasks;
 import dev.vt.control.volume.Volumes;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
@@ -23,6 +24,7 @@ import java.util.List;
 public final class DeployFeature implements Feature {
     private final DeployHandlers handlers;
     private final AutoRollback autoRollback;
+    private final ReleaseGate releaseGate;
 
     public DeployFeature(
             Mutations mutations,
@@ -36,12 +38,14 @@ public final class DeployFeature implements Feature {
             Secrets secrets,
             Volumes volumes,
             DeployFeasibility feasibility,
+            Tasks tasks,
             ImageLookup images,
             SystemMutations system) {
-        DeployWriter writer = new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility);
+        DeployWriter writer = new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility, tasks);
         Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
         this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
         this.autoRollback = new AutoRollback(deploys, envs, releases, rollbacks, system);
+        this.releaseGate = new ReleaseGate(deploys, writer, envs, releases, tasks, system);
     }
 
     @Override
@@ -66,6 +70,6 @@ public final class DeployFeature implements Feature {
 
     @Override
     public List<Reconciler> reconcilers() {
-        return List.of(autoRollback);
+        return List.of(autoRollback, releaseGate);
     }
 }

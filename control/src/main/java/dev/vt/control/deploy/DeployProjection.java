@@ -1,8 +1,10 @@
 package dev.vt.control.deploy;
 
+import dev.vt.control.desired.DesiredRelease;
 import dev.vt.control.feature.AggregateTable;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
+import dev.vt.eventlog.ViewWrites;
 import dev.vt.kernel.CanonicalJson;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,8 @@ final class DeployProjection implements Projection {
                     "strategy text COLLATE \"C\" NOT NULL",
                     "plan_hash text COLLATE \"C\" NOT NULL",
                     "previous text COLLATE \"C\" NOT NULL",
+                    "gate text COLLATE \"C\"",
+                    "applied boolean NOT NULL",
                     "status text COLLATE \"C\" NOT NULL",
                     "reason_code text COLLATE \"C\"",
                     "detail text COLLATE \"C\"",
@@ -34,7 +38,7 @@ final class DeployProjection implements Projection {
 
     @Override
     public int codeVersion() {
-        return 1;
+        return 2;
     }
 
     @Override
@@ -49,31 +53,36 @@ final class DeployProjection implements Projection {
 
     @Override
     public boolean handles(String eventType) {
-        return eventType.startsWith("deploy.");
+        return eventType.startsWith("deploy.") || eventType.equals(DesiredRelease.EVENT);
     }
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
+        if (event.type().equals(DesiredRelease.EVENT)) {
+            ViewWrites.of(tx)
+                    .add(
+                            "UPDATE deploys SET applied = true WHERE id = ? AND NOT applied",
+                            event.payload().path("deploy_id").asText());
+            return;
+        }
         switch (DeployEventCodec.parse(event.type(), event.payload())) {
-            case DeployEvent.Created created ->
-                TABLE.insert(
-                        tx,
-                        event,
-                        Map.of(
-                                "kind",
-                                created.kind(),
-                                "release_id",
-                                created.releaseId(),
-                                "process_types",
-                                CanonicalJson.text(event.payload().path("process_types")),
-                                "strategy",
-                                created.strategy(),
-                                "plan_hash",
-                                created.planHash(),
-                                "previous",
-                                CanonicalJson.text(event.payload().path("previous")),
-                                "status",
-                                DeployStatus.QUEUED.text()));
+            case DeployEvent.Created created -> {
+                Map<String, @Nullable Object> columns = new TreeMap<>();
+                columns.put("kind", created.kind());
+                columns.put("release_id", created.releaseId());
+                columns.put("process_types", CanonicalJson.text(event.payload().path("process_types")));
+                columns.put("strategy", created.strategy());
+                columns.put("plan_hash", created.planHash());
+                columns.put("previous", CanonicalJson.text(event.payload().path("previous")));
+                columns.put("status", DeployStatus.QUEUED.text());
+                columns.put(
+                        "gate",
+                        created.gate() == null
+                                ? null
+                                : CanonicalJson.text(event.payload().path("gate")));
+                columns.put("applied", created.gate() == null);
+                TABLE.insert(tx, event, columns);
+            }
             case DeployEvent.StatusChanged changed -> {
                 Map<String, @Nullable Object> columns = new TreeMap<>();
                 columns.put("status", changed.status().text());

@@ -12,6 +12,7 @@ import dev.vt.control.route.Routes;
 import dev.vt.control.scale.Scales;
 import dev.vt.control.secret.SecretVersion;
 import dev.vt.control.secret.Secrets;
+import dev.vt.control.task.Tasks;
 import dev.vt.control.volume.Volumes;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Precondition;
@@ -21,16 +22,18 @@ import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.EffectiveManifest;
 import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
+import dev.vt.manifest.ReleaseCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a plan needs, and puts a deploy into a draft: all of it in one batch. Thread-safe. */
+/** Reads what a plan needs, and puts a deploy into a draft: in one batch, or in two if it has a release command. Thread-safe. */
 final class DeployWriter {
     /** Label keys tenants may place by (scheduler.md §3). */
     private static final Set<String> TENANT_LABELS = Set.of("zone", "region", "arch");
@@ -48,6 +51,7 @@ final class DeployWriter {
     private final Secrets secrets;
     private final Volumes volumes;
     private final DeployFeasibility feasibility;
+    private final Tasks tasks;
 
     DeployWriter(
             Deploys deploys,
@@ -56,7 +60,8 @@ final class DeployWriter {
             Routes routes,
             Secrets secrets,
             Volumes volumes,
-            DeployFeasibility feasibility) {
+            DeployFeasibility feasibility,
+            Tasks tasks) {
         this.deploys = deploys;
         this.desired = desired;
         this.scales = scales;
@@ -64,6 +69,7 @@ final class DeployWriter {
         this.secrets = secrets;
         this.volumes = volumes;
         this.feasibility = feasibility;
+        this.tasks = tasks;
     }
 
     DeployPlan plan(Env env, Release release, Set<String> only) {
@@ -155,14 +161,30 @@ final class DeployWriter {
                 gate(env),
                 env.guarded(),
                 request.admin(),
-                newest.map(deploy -> deploy.status() == DeployStatus.FAILED).orElse(false));
+                newest.map(deploy -> deploy.status() == DeployStatus.FAILED || deploy.gated())
+                        .orElse(false));
         String id = draft.newId("dep");
         draft.target(env.key(), env.row().resourceVersion()).id("env", env.id()).id("release", release.id());
+        DeployGate gate = ReleaseCommands.isPlanned(plan)
+                ? new DeployGate(draft.newId("task"), !request.only().isEmpty(), DeployGate.removals(plan))
+                : null;
+        Optional<Deploy> waiting = newest.filter(Deploy::gated);
+        if (gate != null
+                && waiting.filter(same -> same.planHash().equals(plan.hash())).isPresent()) {
+            // A repeated request joins the deploy that already runs this command.
+            draft.id("deploy", waiting.get().id()).resource(waiting.get().id());
+            return;
+        }
         boolean started = draft.decided(
                 DeployDecider.decide(
                         new DeployState.Absent(),
                         new DeployCommand.Start(
-                                request.kind(), release.id(), plan, request.planHash(), request.allowDestructive()),
+                                request.kind(),
+                                release.id(),
+                                plan,
+                                request.planHash(),
+                                request.allowDestructive(),
+                                gate),
                         facts),
                 event -> new NewEvent(
                                 Deploy.key(id),
@@ -170,19 +192,47 @@ final class DeployWriter {
                                 env.owner(),
                                 DeployEventCodec.payload(event))
                         .correlatedWith(id));
-        if (started) {
-            apply(draft, env, release, plan, id);
-        } else {
+        if (!started) {
             newest.ifPresent(deploy -> draft.id("deploy", deploy.id()).resource(deploy.id()));
+            return;
         }
-    }
-
-    private void apply(Draft draft, Env env, Release release, DeployPlan plan, String id) {
         draft.expect(Deploy.key(id), 0)
                 .require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is gone")
                 .id("deploy", id)
                 .resource(id)
                 .started("deploy", id);
+        supersedeGated(draft, env, id);
+        if (gate == null) {
+            apply(draft, env, release, plan, id);
+        } else {
+            // What is refused already now should not cost a migration first.
+            draft.rehearse(trial -> apply(trial, env, release, plan, id));
+            ReleaseCommand command = release.manifest().effective(env.name()).releaseCommand();
+            tasks.createRelease(draft, gate.taskId(), env, release.id(), id, Objects.requireNonNull(command));
+            draft.id("task", gate.taskId());
+        }
+        plan.changes().stream()
+                .filter(change -> !change.op().equals("same"))
+                .map(change -> change.kind().equals("release") ? named(change, release) : change)
+                .forEach(draft::change);
+    }
+
+    /** Applies a deploy whose release command has succeeded. It is planned again, because the environment may have changed. */
+    void resume(Draft draft, Env env, Release release, Deploy deploy) {
+        DeployGate gate = Objects.requireNonNull(deploy.gate());
+        DeployPlan plan = plan(env, release, gate.partial() ? Set.copyOf(deploy.processTypes()) : Set.of());
+        List<String> unconfirmed = new ArrayList<>(DeployGate.removals(plan));
+        unconfirmed.removeAll(gate.removals());
+        if (!unconfirmed.isEmpty()) {
+            draft.refuse(Problem.of(ErrorCode.PLAN_STALE, "it would now remove " + String.join(", ", unconfirmed)));
+            return;
+        }
+        draft.expect(env.key(), env.row().resourceVersion())
+                .expect(deploy.key(), deploy.row().resourceVersion());
+        apply(draft, env, release, plan, deploy.id());
+    }
+
+    private void apply(Draft draft, Env env, Release release, DeployPlan plan, String id) {
         plan.sets()
                 .forEach(process -> draft.append(new DesiredRelease(process, release.id(), id, plan.effectiveHash())
                         .event(env.key(), env.owner())));
@@ -200,10 +250,6 @@ final class DeployWriter {
                 new Volumes.Deployed(effective, architectures(release.image()), replicas(env, effective, plan), id));
         routes.apply(draft, env, plan.routes(), id);
         supersede(draft, env, plan, id);
-        plan.changes().stream()
-                .filter(change -> !change.op().equals("same"))
-                .map(change -> change.kind().equals("release") ? named(change, release) : change)
-                .forEach(draft::change);
     }
 
     private static List<String> architectures(ReleaseImage image) {
@@ -234,9 +280,18 @@ final class DeployWriter {
         Set<String> covered = new TreeSet<>(plan.sets());
         covered.addAll(plan.removes());
         deploys.open(env.id()).stream()
-                .filter(old -> covered.containsAll(old.processTypes()))
+                .filter(old -> old.applied() && covered.containsAll(old.processTypes()))
                 .forEach(old ->
                         deploys.changeStatus(draft, old, DeployStatus.SUPERSEDED, null, "superseded by deploy " + id));
+    }
+
+    /** Any newer deploy ends those that wait for a release command. A command that has started is not interrupted. */
+    private void supersedeGated(Draft draft, Env env, String id) {
+        String message = "superseded by deploy " + id;
+        deploys.open(env.id()).stream().filter(Deploy::gated).forEach(old -> {
+            deploys.changeStatus(draft, old, DeployStatus.SUPERSEDED, null, message);
+            tasks.cancelIfPending(draft, Objects.requireNonNull(old.gate()).taskId(), "was " + message);
+        });
     }
 
     private DeployDecider.Gate gate(Env env) {

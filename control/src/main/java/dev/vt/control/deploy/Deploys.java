@@ -58,11 +58,11 @@ public final class Deploys {
                         .findOne());
     }
 
-    /** Deploys that failed, are no rollbacks, and are the newest of their environment. */
+    /** Deploys that failed after they were applied, are no rollbacks, and are the newest of their environment. */
     List<Deploy> newestFailed() {
         return state.read(handle ->
                 handle.createQuery("""
-                        SELECT * FROM deploys d WHERE status = 'failed' AND kind = 'deploy'
+                        SELECT * FROM deploys d WHERE status = 'failed' AND kind = 'deploy' AND applied
                           AND NOT EXISTS (SELECT 1 FROM deploys n WHERE n.env_id = d.env_id AND n.id > d.id)
                         ORDER BY id""").map((row, context) -> Deploy.of(row)).list());
     }

@@ -19,6 +19,8 @@ final class ProcessDiff {
         List<String> parts = new ArrayList<>();
         resources(from.resources(), to.resources(), parts);
         named(parts, "command", from.command(), to.command());
+        named(parts, "args", from.args(), to.args());
+        named(parts, "schedule", from.schedule(), to.schedule());
         named(parts, "workdir", from.workdir(), to.workdir());
         named(parts, "user", from.user(), to.user());
         named(parts, "prestart", from.prestart(), to.prestart());

@@ -8,6 +8,9 @@
  *                     └──── newer deploy ────┴──────► superseded
  * </pre>
  *
+ * <p>A deploy with a release command stays queued and changes nothing until that task has succeeded; {@link
+ * dev.vt.control.deploy.ReleaseGate} then applies it, or fails it.
+ *
  * <p>Pure parts: {@link dev.vt.control.deploy.DeployPlanner} (what differs) and {@link dev.vt.control.deploy.DeployDecider}
  * (whether it may be done). This package makes deploys and supersedes them; their progress is observed by the deploy controller of
  * the placement, which appends through {@link dev.vt.control.deploy.Deploys}.

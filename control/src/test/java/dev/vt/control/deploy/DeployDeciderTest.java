@@ -37,7 +37,7 @@ class DeployDeciderTest {
     }
 
     private static Start start(String kind, DeployPlan plan, @Nullable String hash, boolean destructive) {
-        return new Start(kind, "rel_1", plan, hash, destructive);
+        return new Start(kind, "rel_1", plan, hash, destructive, null);
     }
 
     private static Facts facts(Gate gate) {

@@ -16,7 +16,16 @@ class DeployEventCodecTest {
     private static final Map<String, DeployEvent> EVENTS = Map.of(
             "created",
                     new DeployEvent.Created(
-                            "deploy", RELEASE, List.of("web", "worker"), "rolling", HASH, new TreeMap<>()),
+                            "deploy", RELEASE, List.of("web", "worker"), "rolling", HASH, new TreeMap<>(), null),
+            "created_gated",
+                    new DeployEvent.Created(
+                            "deploy",
+                            RELEASE,
+                            List.of("web"),
+                            "rolling",
+                            HASH,
+                            new TreeMap<>(),
+                            new DeployGate("task_01k9ejze95es8r65rzyjka792g", false, List.of("process worker"))),
             "created_rollback",
                     new DeployEvent.Created(
                             "rollback",
@@ -24,7 +33,8 @@ class DeployEventCodecTest {
                             List.of("web"),
                             "mixed",
                             HASH,
-                            new TreeMap<>(Map.of("web", "rel_01k9ejzeaae4ma4jz41b93y214"))),
+                            new TreeMap<>(Map.of("web", "rel_01k9ejzeaae4ma4jz41b93y214")),
+                            null),
             "status_changed", new DeployEvent.StatusChanged(DeployStatus.SUCCEEDED, null, null, null),
             "status_changed_failed",
                     new DeployEvent.StatusChanged(
