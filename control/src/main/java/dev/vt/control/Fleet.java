@@ -38,11 +38,13 @@ import dev.vt.control.node.StartGauges;
 import dev.vt.control.placement.Instances;
 import dev.vt.control.placement.PlacementFeature;
 import dev.vt.control.placement.StatusReports;
+import dev.vt.control.placement.TaskCommands;
 import dev.vt.control.plane.PlaneServer;
 import dev.vt.control.registry.NodePulls;
 import dev.vt.control.registry.Registries;
 import dev.vt.control.secret.SecretDelivery;
 import dev.vt.control.server.ControlStore;
+import dev.vt.control.task.Tasks;
 import dev.vt.control.vm.VmOperations;
 import dev.vt.control.vm.VmReports;
 import dev.vt.control.vm.Vms;
@@ -68,6 +70,7 @@ final class Fleet {
     final Vms vms;
     final VmOperations vmOperations;
     final PlacementFeature placement;
+    final Tasks tasks;
     final AuthorityFollowers followers;
     final PlaneServer planes;
     final ExecFeature exec;
@@ -76,7 +79,7 @@ final class Fleet {
     private final NodeNetworks networks;
     private final NetworkWatch watch;
     private final ExecRelays execs;
-    private final LogQueries logs;
+    final LogQueries logs;
 
     /**
      * @param secretDelivery what instances are given
@@ -116,8 +119,19 @@ final class Fleet {
                 secretDelivery::bundle,
                 core.options.keys(),
                 core.random);
+        TaskCommands taskCommands = new TaskCommands(store, core.options.keys());
         this.placement = new PlacementFeature(
-                core.mutations, core.system, store, envs, instances, heartbeats, core.config, core.clock, core.ids);
+                core.mutations,
+                core.system,
+                store,
+                envs,
+                instances,
+                taskCommands,
+                heartbeats,
+                core.config,
+                core.clock,
+                core.ids);
+        this.tasks = new Tasks(store, taskCommands, instances, placement.tasks());
         this.vms = new Vms(store, store::featureLevel);
         this.vmOperations = new VmOperations(store);
         this.networks = new NodeNetworks(

@@ -71,6 +71,7 @@ import dev.vt.control.session.Passwords;
 import dev.vt.control.session.SessionFeature;
 import dev.vt.control.session.Sessions;
 import dev.vt.control.session.SignIns;
+import dev.vt.control.task.TaskFeature;
 import dev.vt.control.token.TokenFeature;
 import dev.vt.control.token.Tokens;
 import dev.vt.control.user.Invitations;
@@ -390,6 +391,18 @@ final class Nouns {
                         store,
                         fleet.vms,
                         () -> core.clusters.require().ipv6Prefix()),
+                new TaskFeature(new TaskFeature.Wiring(
+                        mutations,
+                        system,
+                        store,
+                        envs,
+                        desired,
+                        fleet.tasks,
+                        fleet.placement,
+                        fleet.logs,
+                        secretDelivery::bundle,
+                        () -> core.config.get().limits(),
+                        core.clock)),
                 new DeployFeature(
                         mutations,
                         store,
@@ -402,6 +415,7 @@ final class Nouns {
                         secrets,
                         fleet.volumes,
                         fleet.placement.feasibility(),
+                        fleet.tasks,
                         images,
                         system));
     }

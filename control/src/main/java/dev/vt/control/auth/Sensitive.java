@@ -91,6 +91,9 @@ public final class Sensitive {
         audited("port_forwards.create", "port_forward.grant");
         audited("vms.console", "exec.grant");
         audited("exec_sessions.revoke", "exec.revoke");
+        audited("tasks.create", "task.run");
+        audited("tasks.cancel", "task.cancel");
+        audited("tasks.output", "log.read");
         audited("logs.list", "log.read");
         audited("logs.stream", "log.read");
         audited("audit.export", "audit.export");

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -90,6 +91,7 @@ final class DeployPlanner {
             sets.retainAll(only);
         }
         release(sets);
+        ReleaseCommands.change(target, present, back).ifPresent(changes::add);
         sets.forEach(this::process);
         removes.forEach(this::removal);
         SortedMap<String, Integer> clamps = scales(sets);
@@ -181,8 +183,16 @@ final class DeployPlanner {
         ProcessSpec spec = spec(name);
         DesiredProcess running = present.processes().get(name);
         int wanted = replicas(name, spec);
+        String scheduled =
+                spec.schedule() == null ? null : "runs at \"" + spec.schedule().expression() + "\" UTC";
         if (running == null) {
-            add("create", "process", null, name, "starts " + wanted + " (" + ProcessDiff.size(spec.resources()) + ")");
+            add(
+                    "create",
+                    "process",
+                    null,
+                    name,
+                    Objects.requireNonNullElse(scheduled, "starts " + wanted) + " ("
+                            + ProcessDiff.size(spec.resources()) + ")");
             return;
         }
         boolean same = running.release().id().equals(target.releaseId())
@@ -200,7 +210,12 @@ final class DeployPlanner {
             differences.add(spelled);
         }
         String what = differences.isEmpty() ? "release only" : String.join(", ", differences);
-        add("update", "process", null, name, what + "; replaces " + wanted + " (" + how(spec) + ")");
+        add(
+                "update",
+                "process",
+                null,
+                name,
+                what + "; " + Objects.requireNonNullElse(scheduled, "replaces " + wanted + " (" + how(spec) + ")"));
     }
 
     private static String how(ProcessSpec spec) {
