@@ -346,6 +346,8 @@ class RightsMatrixTest {
         out.put("registry_login_id", login);
         append(owner, "instance", instance, "instance.allocated", allocated(out.get("release_id")));
         for (Map.Entry<String, String> each : Map.of(
+                        "task",
+                        "task",
                         "volume",
                         "vol",
                         "attachment",
