@@ -1,0 +1,175 @@
+package dev.vt.cli.task;
+
+import dev.vt.cli.core.CliError;
+import dev.vt.cli.core.CliException;
+import dev.vt.cli.core.Durations;
+import dev.vt.cli.core.Interrupts;
+import dev.vt.cli.core.Session;
+import dev.vt.cli.core.Shell;
+import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.http.ApiClient;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Receipt;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code vt run -- CMD}: exits with the command's exit code, or with one that names why there is none. */
+@Command(
+        name = "run",
+        description = "run a one-off command in a fresh instance of the deployed release, and exit with its exit code",
+        modelTransformer = RunCommand.TimeoutHelp.class)
+@SuppressWarnings("NullAway.Init")
+public final class RunCommand extends VtCommand {
+    /** As {@code timeout(1)}. */
+    private static final int TIMED_OUT = 124;
+
+    private static final int INTERRUPTED = 130;
+    private static final int BROKEN_PIPE = 141;
+
+    @Parameters(
+            paramLabel = "CMD",
+            arity = "0..*",
+            description = "after --; replaces the image's CMD. Leave it out to start a scheduled process now")
+    private List<String> command = List.of();
+
+    @Option(
+            names = "--process",
+            paramLabel = "TYPE",
+            description = "process whose variables, user and resources apply; default web, or the first")
+    private @Nullable String process;
+
+    @Option(names = "--detach", description = "print the task's id and return without waiting")
+    private boolean detach;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "why; required in protected environments")
+    private @Nullable String reason;
+
+    /** Every command has {@code --timeout}; here it limits the task, and its help must state that. */
+    public static final class TimeoutHelp implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec spec) {
+            OptionSpec global = spec.findOption("--timeout");
+            spec.remove(global);
+            return spec.addOption(global.toBuilder()
+                    .description("stop the task after this long; default 1h, at most 24h")
+                    .build());
+        }
+    }
+
+    @Override
+    protected int run(Session session) {
+        if (command.isEmpty() && process == null) {
+            throw usage("give the command after --, for example: vt run -- ls -l");
+        }
+        Map<String, Object> body = body();
+        try {
+            return runTask(session, body);
+        } catch (CliException e) {
+            boolean local =
+                    e.error().exitCode() == CliError.INVALID_USAGE && e.error().requestId() == null;
+            throw detach || local || e.error().exitCode() == INTERRUPTED
+                    ? e
+                    : new CliException(e.error().asExecFailure());
+        }
+    }
+
+    private Map<String, Object> body() {
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("command", command);
+        if (process != null) {
+            body.put("process_type", process);
+        }
+        String timeout = globals.timeout;
+        if (timeout != null) {
+            Duration limit = Durations.parse("--timeout", timeout);
+            if (limit.isZero() || limit.compareTo(Duration.ofHours(24)) > 0) {
+                throw usage("--timeout must be between 1s and 24h");
+            }
+            body.put("timeout_seconds", limit.toSeconds());
+            globals.timeout = null;
+        }
+        if (reason != null) {
+            body.put("reason", reason);
+        }
+        return body;
+    }
+
+    private int runTask(Session session, Map<String, Object> body) {
+        String path = session.target().envPath() + "/tasks";
+        String label = session.target().label();
+        Doc answer = create(session, path, body);
+        String id = answer.str("receipt.ids.task");
+        if (detach) {
+            new Receipt("started task " + id, label, answer, session.idempotencyKey(), TaskCommands.next(id))
+                    .print(session);
+            return 0;
+        }
+        TaskOutput output = new TaskOutput(session, id, session.out(), globals.isJson());
+        output.notice("task " + id);
+        Optional<TaskOutput.Result> result = output.copy(true, Instant.MAX);
+        if (result.isPresent()) {
+            return exitCode(output, result.get());
+        }
+        String cancel = session.target().orgPath() + "/tasks/" + id + "/cancel";
+        ignoringInterrupts(session)
+                .mutate("POST", cancel, Map.of(), session.idempotencyKey("cancel"), "cancelling task " + id);
+        output.notice("cancelled task " + id);
+        return session.shell().interrupts().raised() ? INTERRUPTED : BROKEN_PIPE;
+    }
+
+    /** After Ctrl-C the task may exist already. The same request again returns its id, so that it can be cancelled. */
+    private static Doc create(Session session, String path, Map<String, Object> body) {
+        try {
+            return session.change("POST", path, body, "starting a task");
+        } catch (CliException e) {
+            if (!session.shell().interrupts().raised()) {
+                throw e;
+            }
+            return ignoringInterrupts(session).mutate("POST", path, body, session.idempotencyKey(), "starting a task");
+        }
+    }
+
+    private static int exitCode(TaskOutput output, TaskOutput.Result result) {
+        Doc task = result.task();
+        if (task.str("status").equals("succeeded")) {
+            return result.complete() ? 0 : CliError.EXEC_FAILED;
+        }
+        output.notice("task " + task.str("id") + " " + TaskText.ending(task));
+        int code = (int) task.number("exit_code");
+        return switch (task.str("reason_code")) {
+            case "timeout" -> TIMED_OUT;
+            case "cancelled" -> INTERRUPTED;
+            default -> code == 0 ? CliError.EXEC_FAILED : code;
+        };
+    }
+
+    private static ApiClient ignoringInterrupts(Session session) {
+        Shell shell = session.shell();
+        return new Session(
+                        new Shell(
+                                shell.out(),
+                                shell.err(),
+                                shell.in(),
+                                shell.env(),
+                                shell.workingDirectory(),
+                                shell.clock(),
+                                shell.keys(),
+                                shell.terminals(),
+                                new Interrupts(),
+                                shell.roles()),
+                        session.globals())
+                .api()
+                .announcing(() -> {});
+    }
+}
