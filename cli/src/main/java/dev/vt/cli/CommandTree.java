@@ -52,6 +52,8 @@ import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.Kind;
 import dev.vt.cli.resource.ListCommand;
 import dev.vt.cli.roles.RoleCommand;
+import dev.vt.cli.task.RunCommand;
+import dev.vt.cli.task.TaskCommands;
 import dev.vt.cli.work.CertChanges;
 import dev.vt.cli.work.CertCommands;
 import dev.vt.cli.work.DeployCommand;
@@ -183,6 +185,7 @@ final class CommandTree {
             exec.addSubcommand("revoke", make(new ExecCommand.Revoke()));
             root.addSubcommand("exec", exec);
         }
+        leaf(root, RunCommand::new, "run");
         leaf(root, PortForwardCommand::new, "port-forward");
         if (wanted("logs")) {
             CommandLine logs = make(new LogsCommand(false));
@@ -238,6 +241,13 @@ final class CommandTree {
         resource(root, Kind.INSTANCE, group -> {
             group.addSubcommand("restart", make(new InstanceCommands.Restart()));
             group.addSubcommand("diagnose", make(new InstanceCommands.Diagnose()));
+        });
+        group(root, "tasks", Kind.TASK.about(), group -> {
+            group.addSubcommand("list", make(new TaskCommands.ListTasks()));
+            group.addSubcommand(
+                    "describe", about(make(new DescribeCommand(Kind.TASK)), "show a task's result and its events"));
+            group.addSubcommand("logs", make(new TaskCommands.Logs()));
+            group.addSubcommand("cancel", make(new TaskCommands.Cancel()));
         });
         resource(root, Kind.ENDPOINT, group -> {});
         resource(root, Kind.EXEC_SESSION, group -> {});

@@ -32,6 +32,7 @@ abstract class GoldenCases {
                 new DeployGoldens(),
                 new OutcomeGoldens(),
                 new InstanceGoldens(),
+                new TaskGoldens(),
                 new VolumeGoldens(),
                 new VmGoldens(),
                 new NetworkGoldens(),

@@ -35,10 +35,10 @@ final class Things {
     static final String REQUEST = "req_01k9ejze80emq8k9w39qsaekf4";
     private static final String DIGEST = "sha256:9c1e6f4d0b7a2c58e3f1d6b9a4870c25f3e8d1b6a7c09542e6f81b3d7a5c0e94";
     private static final String HASH = "sha256:6f0a91c2aa7a2c58e3f1d6b9a4870c25f3e8d1b6a7c09542e6f81b3d7a5c0e94";
-    private static final String TIMES =
+    static final String TIMES =
             "\"created_at\":\"2030-01-02T03:00:00.000Z\",\"updated_at\":\"2030-01-02T03:01:00.000Z\",\"resource_version\":3";
-    private static final String OWNERS = "\"org_id\":\"" + ORG + "\",\"project_id\":\"" + PROJECT + "\",\"app_id\":\""
-            + APP + "\",\"env_id\":\"" + ENV + "\"";
+    static final String OWNERS = "\"org_id\":\"" + ORG + "\",\"project_id\":\"" + PROJECT + "\",\"app_id\":\"" + APP
+            + "\",\"env_id\":\"" + ENV + "\"";
 
     private Things() {}
 

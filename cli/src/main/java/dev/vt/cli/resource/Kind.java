@@ -181,6 +181,9 @@ public record Kind(
                     Column.of("RESTARTS", "restart_count"))
             .about("Instances: the microVMs of an environment, stopped ones included")
             .called(doc -> List.of());
+    public static final Kind TASK = below("task", Target::envPath)
+            .about("Tasks: release commands, one-off commands and scheduled runs")
+            .called(doc -> List.of());
     public static final Kind ROUTE = below(
                     "route",
                     Target::envPath,
@@ -437,6 +440,7 @@ public record Kind(
             DEPLOY,
             PROCESS,
             INSTANCE,
+            TASK,
             ROUTE,
             ENDPOINT,
             VOLUME,

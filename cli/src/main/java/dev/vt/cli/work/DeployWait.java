@@ -5,6 +5,7 @@ import dev.vt.cli.core.Session;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Outcome;
 import dev.vt.cli.output.Receipt;
+import dev.vt.cli.task.ReleaseOutput;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +33,9 @@ public final class DeployWait {
      * @param subject for example {@code deploy of shop v12 to prod}
      */
     public static int finish(Session session, WaitOptions options, Receipt receipt, String deployId, String subject) {
-        if (!options.isWanted()) {
+        // Until its release command has succeeded, a deploy has changed nothing.
+        boolean gated = ReleaseOutput.hasCommand(receipt.answer().get("resource")) && !options.noWait;
+        if (!options.isWanted() && !gated) {
             boolean unchanged = receipt.answer().str("receipt.status").equals("unchanged");
             (unchanged ? receipt : receipt.withSentence("started the " + subject))
                     .withUrls(RouteUrls.read(session))
@@ -43,7 +46,11 @@ public final class DeployWait {
                 session, options, deployId, receipt.answer().at("receipt").number("event_id"));
         Receipt done = switch (result.outcome()) {
             case SUCCEEDED -> receipt.withUrls(RouteUrls.read(session));
-            case FAILED -> receipt.withSentence("the " + subject + " failed").withNext(afterFailure(session, receipt));
+            case FAILED ->
+                receipt.withSentence("the " + subject + " failed")
+                        .withNext(ReleaseOutput.nextAfterFailure(
+                                        session, receipt.answer().get("resource"))
+                                .orElseGet(() -> afterFailure(session, receipt)));
             case ROLLED_BACK ->
                 receipt.withSentence("the " + subject + " failed; the previous release runs again")
                         .withNext(without(afterFailure(session, receipt), "rollback"));
@@ -59,8 +66,12 @@ public final class DeployWait {
     static Waiting.Result follow(Session session, WaitOptions options, String deployId, long afterEvent) {
         Instant deadline = session.shell().clock().instant().plus(options.limit());
         DeployWait wait = new DeployWait(session, deployId);
-        Waiting.Result result = Waiting.follow(session, options, deadline, afterEvent, wait::look);
-        if (result.outcome() != Outcome.FAILED) {
+        ReleaseOutput release = new ReleaseOutput(session, deadline, options.progress.equals("json"));
+        Waiting.Result result = Waiting.follow(session, options, deadline, afterEvent, () -> {
+            Waiting.Look look = wait.look();
+            return release.showOnce(wait.deploy) ? wait.look() : look;
+        });
+        if (result.outcome() != Outcome.FAILED || ReleaseOutput.commandFailed(wait.deploy)) {
             return result;
         }
         FailureLogs.print(session, wait.processes, wait.deploy.str("release_id"));

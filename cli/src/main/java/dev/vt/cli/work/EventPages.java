@@ -33,6 +33,7 @@ public final class EventPages {
             Map.entry("rst", "restore"),
             Map.entry("mov", "volume_move"),
             Map.entry("inst", "instance"),
+            Map.entry("task", "task"),
             Map.entry("exec", "exec_session"),
             Map.entry("node", "node"),
             Map.entry("edge", "edge"),

@@ -5,6 +5,7 @@ import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Table;
 import dev.vt.cli.output.Text;
+import dev.vt.cli.task.TaskText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class StatusCommand extends VtCommand {
         List<Doc> deploys = session.api()
                 .get(path + "/deploys?limit=1&order=desc", "reading deploys")
                 .list("items");
+        List<Doc> schedules = TaskText.schedules(session, processes);
         if (session.globals().isJson()) {
             session.print(
                     "vt.status/v1",
@@ -59,6 +61,7 @@ public final class StatusCommand extends VtCommand {
                             "processes", processes,
                             "instances", instances,
                             "endpoints", endpoints,
+                            "schedules", schedules,
                             "deploys", deploys));
             return;
         }
@@ -69,6 +72,7 @@ public final class StatusCommand extends VtCommand {
         RouteUrls.of(endpoints).forEach(url -> session.out().println("url " + Text.safe(url.text())));
         printProcesses(session, processes);
         printInstances(session, instances);
+        TaskText.printSchedules(session, schedules);
         printEndpoints(session, endpoints);
     }
 
