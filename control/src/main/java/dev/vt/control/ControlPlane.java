@@ -204,7 +204,7 @@ public final class ControlPlane implements AutoCloseable {
                                         .flatMap(addresses -> addresses.hosts().stream()),
                                 options.registries().names().stream())
                         .toList());
-        core.serverNames.own(tls.certificate());
+        running.push(core.serverNames.publish(core.serverId, tls.certificate(), core.store, core.system));
         HttpOptions http = httpOptions(tls);
         Dispatcher calls = serveHttp(http);
         followAuthorities(tls);
