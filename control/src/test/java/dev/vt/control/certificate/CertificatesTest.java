@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
+import dev.vt.control.ControlPlane;
 import dev.vt.control.ca.MemberIdentity;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
@@ -145,6 +146,25 @@ class CertificatesTest {
                     () -> edge.certificates().filter(all -> all.certificates().isEmpty()));
             assertThat(server.control().store().read(CertificateVault::sealed)).isEmpty();
         }
+    }
+
+    @Test
+    void aCertificateIsWithdrawnWhenAnotherServerHasItsName() throws Exception {
+        Shop shop = shop();
+        route(shop, "two.corp.internal", "/");
+        awaitShown(shop, "two.corp.internal", "/state", "valid");
+
+        X509Certificate ofServer =
+                TestCertificate.ca("cluster", null).issue("Two.corp.internal").certificate();
+        ControlPlane control = server.control();
+        try (AutoCloseable _ = new ServerNames().publish("srv_two", ofServer, control.store(), control.system())) {
+            awaitShown(shop, "two.corp.internal", "/reason_code", "server_name");
+        }
+        // Any change of routes wakes the reconciler.
+        route(shop, "two.corp.internal", "/api");
+        assertThat(awaitShown(shop, "two.corp.internal", "/state", "failed").has("fingerprint"))
+                .isFalse();
+        assertThat(control.store().read(CertificateVault::sealed)).isEmpty();
     }
 
     @Test
