@@ -47,12 +47,30 @@ final class OutcomeGoldens extends GoldenCases {
                 exits.andThen(api ->
                         api.on("GET " + E + "/endpoints", page()).on("GET " + E + "/deploys", page(FAILED_DEPLOY))));
 
+        text(
+                "logs-follow-access-lost",
+                "logs -f",
+                api -> api.on(
+                        "GET " + E + "/logs/stream",
+                        Things.log("the last line")
+                                + "\n{\"type\":\"end\",\"ts\":\"2030-01-02T03:04:05Z\",\"reason\":\"not_found\"}\n"));
+
         Consumer<StubApi> completed = api -> api.on(
                         "GET " + E + "/processes",
                         page(Things.process(1, 0, 0, "").replace("\"blocked\"", "\"completed\":1,\"blocked\"")))
                 .on("GET " + E + "/instances", page(exited(0)))
                 .on("GET " + E + "/endpoints", page())
                 .on("GET " + E + "/deploys", page());
+        String pending = Things.endpoint("pending", "certificate_pending")
+                .replace(
+                        "\"tls_passthrough\"",
+                        "\"http\",\"url\":\"https://shop.example.com\",\"detail\":\"see vt certs\"");
+        text("status-url", "status", completed.andThen(api -> api.on("GET " + E + "/endpoints", page(pending))));
+        both(
+                "deploy-url",
+                "deploy",
+                api -> DeployGoldens.deployed(DeployGoldens.deployable(api))
+                        .on("GET " + E + "/endpoints", page(pending)));
         text("status-completed", "status", completed);
         text("wait-env-completed", "wait env prod --wait-timeout 0s", completed);
         text(

@@ -189,11 +189,10 @@ class TerminalTest {
         }
         interrupts.raise();
         assertThat(running.get(60, TimeUnit.SECONDS)).isEqualTo(130);
-        assertThat(err()).contains("interrupted: the deploy goes on");
         assertThat(out())
-                .startsWith("OK    deployed shop v12 to prod\n")
+                .startsWith("INTERRUPTED the deploy of shop v12 to prod has not finished; it continues\n")
                 .contains("next      vt wait deploy " + Things.DEPLOY_2);
-        assertThat(out()).doesNotContain("outcome");
+        assertThat(out()).contains("outcome   interrupted");
         assertThat(api.calls()).noneMatch(call -> call.startsWith("DELETE"));
     }
 

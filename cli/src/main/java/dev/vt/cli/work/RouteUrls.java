@@ -29,8 +29,9 @@ final class RouteUrls {
     private static String note(Doc endpoint) {
         return switch (endpoint.str("reason_code")) {
             case "" -> "";
-            case "certificate_pending" -> "the certificate is not issued yet; see vt certs";
-            case "certificate_failed" -> "the certificate could not be issued; see vt certs";
+            case "certificate_pending" -> "certificate not issued yet: " + endpoint.str("detail");
+            case "certificate_failed" -> "no valid certificate: " + endpoint.str("detail");
+            case "ipv4_not_enabled" -> "IPv6 only";
             case "no_ready_backend" -> "no instance is ready";
             default -> "not serving yet: " + endpoint.str("reason_code");
         };
