@@ -30,6 +30,9 @@ final class ProcessDiff {
         named(parts, "restart", from.restart(), to.restart());
         named(parts, "stop", from.stop(), to.stop());
         named(parts, "secrets", from.secretsRequired(), to.secretsRequired());
+        named(parts, "secrets.env", from.secretsEnv(), to.secretsEnv());
+        named(parts, "secrets.files", from.secretsFiles(), to.secretsFiles());
+        named(parts, "schedule timeout", from.scheduleTimeoutSeconds(), to.scheduleTimeoutSeconds());
         named(parts, "scaling", from.scaling(), to.scaling());
         named(parts, "placement", from.placement(), to.placement());
         named(parts, "rollout", from.deploy(), to.deploy());
