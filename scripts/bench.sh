@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# ./dev bench [loop|boot|neighbours|rootfs|append|lag|api|raft|scheduler|edge]: measures on this machine and prints its load beside the figures. Never a gate.
+# ./dev bench [loop|boot|neighbours|rootfs|append|lag|api|raft|scheduler|edge|http]: measures on this machine and prints its load beside the figures. Never a gate.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
@@ -32,5 +32,6 @@ case "${1:-append}" in
   rootfs-java) run RootfsBench "${@:2}" ;;
   scheduler) run SchedulerBench "${@:2}" ;;
   edge) exec scripts/bench-edge.sh "${@:2}" ;;
-  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, raft, scheduler or edge, not '$1'" ;;
+  http) exec scripts/bench-http.sh "${@:2}" ;;
+  *) die "./dev bench takes loop, boot, neighbours, unready, rootfs, append, lag, api, raft, scheduler, edge or http, not '$1'" ;;
 esac

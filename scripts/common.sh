@@ -21,6 +21,7 @@ need_packages() {
       grpc) wanted+=(python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev) ;;
       images) wanted+=(mmdebstrap umoci skopeo postgresql-15 fdisk) ;;
       rival) wanted+=(etcd-server wrk) ;;
+      http-rival) wanted+=(nginx caddy nghttp2-client python3) ;;
       test) wanted+=(clang libclang-rt-14-dev syslinux mtools skopeo umoci buildah docker-registry apache2-utils haproxy nginx libnginx-mod-stream gnutls-bin nodejs chromium squashfs-tools socat python3 wireguard-tools iputils-ping xfsprogs runc genisoimage pebble) ;;
     esac
   done
