@@ -47,7 +47,7 @@ public final class EdgeMain {
                                [--no-client-limits] [--no-access-log] [--cut-addresses]
                    vt edge status --data-dir D
 
-            An edge takes connections from outside and hands them to instances.
+            An edge takes connections from outside and hands them to instances. For HTTP routes it terminates TLS, in a child process.
               enroll    joins a cluster, once, with a token from: vt tokens create --kind edge
               run       serves the routes that the control plane gives it, until stopped
               status    asks the edge that runs with this data directory how it is
@@ -58,14 +58,14 @@ public final class EdgeMain {
                                       sha256:…, as vt tokens create prints it
               --token-file F          the enrollment token; never on the command line
               --address A             an address that clients reach this edge by; repeat for more
-              --listen-address A      where to listen, default all addresses
+              --listen-address A      where to listen, default all addresses; HTTP routes are also served over IPv4
               --admin-listen H:P      where status and metrics are asked, default a free port of 127.0.0.1
               --accept-proxy-from A   a proxy, or a block of them, whose connections begin with a PROXY v2 header
               --probe                 connect to backends every 5 seconds, not only while no server is there
               --unready-seconds N     how long to say "not ready" before draining, default 5
               --drain-seconds N       how long open connections may go on, default as configured
               --no-client-limits      do not limit connections by client
-              --no-access-log         do not log connections
+              --no-access-log         do not log connections and requests
               --cut-addresses         log the /48 or /24 of a client instead of its address
             """;
 

@@ -78,7 +78,8 @@ final class HttpEdgeFixture implements AutoCloseable {
 
     /** Sends a table and waits until the proxy serves it. */
     void routes(UnaryOperator<Tables> routes) throws Exception {
-        EdgeTable table = routes.apply(Tables.revision(++revision).plainPort(plainPort)).build();
+        EdgeTable table =
+                routes.apply(Tables.revision(++revision).plainPort(plainPort)).build();
         control.send(table);
         control.await(message -> message.getApplied().getRevision() == table.revision());
         await(() -> edge.status().httpProxy().upToDate());
@@ -102,7 +103,8 @@ final class HttpEdgeFixture implements AutoCloseable {
     }
 
     RawHttp https(InetAddress address, String serverName) throws IOException {
-        return new RawHttp(tls.getSocketFactory().createSocket(new Socket(address, httpsPort), serverName, httpsPort, true));
+        return new RawHttp(
+                tls.getSocketFactory().createSocket(new Socket(address, httpsPort), serverName, httpsPort, true));
     }
 
     RawHttp plain(InetAddress address) throws IOException {

@@ -55,11 +55,13 @@ class HttpLifecycleTest {
             assertThat(fixture.get("/").status()).isEqualTo(200);
 
             proxy().destroyForcibly();
-            fixture.control.await(message -> message.getRouteStatus().getReasonCode().equals("http_proxy_down"));
+            fixture.control.await(
+                    message -> message.getRouteStatus().getReasonCode().equals("http_proxy_down"));
             assertThat(raw.get(HOST, "/").status()).isEqualTo(200);
             assertThat(fixture.edge.reasonsNotReady()).isEmpty();
             assertThat(fixture.get("/").status()).as("waits for the new proxy").isEqualTo(200);
-            fixture.control.await(message -> message.getRouteStatus().getStatus().equals("bound"));
+            fixture.control.await(
+                    message -> message.getRouteStatus().getStatus().equals("bound"));
 
             ProcessHandle second = proxy();
             fixture.routes(table -> table.tcp("rt_raw", rawPort, mirror.port()));
@@ -83,9 +85,12 @@ class HttpLifecycleTest {
         }
 
         String foreignKey = fixture.authority.site(HOST).getFirst().keyPem();
-        fixture.certificates(List.of(new EdgeCertificates.Certificate(HOST, renewed.getFirst().chainPem(), foreignKey)));
+        fixture.certificates(List.of(
+                new EdgeCertificates.Certificate(HOST, renewed.getFirst().chainPem(), foreignKey)));
         assertThat(fixture.edge.status().httpProxy().unusableCertificates()).containsExactly(HOST);
-        assertThat(fixture.get("/").status()).as("the previous certificate stays").isEqualTo(200);
+        assertThat(fixture.get("/").status())
+                .as("the previous certificate stays")
+                .isEqualTo(200);
         fixture.certificates(renewed);
         assertStoredEncrypted(renewed.getFirst());
 

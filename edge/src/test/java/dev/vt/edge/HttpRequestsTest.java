@@ -120,7 +120,8 @@ class HttpRequestsTest {
             try (RawHttp client = fixture.plain(address)) {
                 assertThat(client.get(HOST, "/.well-known/acme-challenge/token").body())
                         .isEqualTo("token.key");
-                assertThat(client.get(OTHER, "/.well-known/acme-challenge/token").status())
+                assertThat(client.get(OTHER, "/.well-known/acme-challenge/token")
+                                .status())
                         .isEqualTo(404);
                 Message redirect = client.get(HOST + ":80", "/a?b");
                 assertThat(redirect.status()).isEqualTo(308);
@@ -198,7 +199,9 @@ class HttpRequestsTest {
             }
         }
         try (RawHttp client = fixture.https(HOST)) {
-            assertThat(client.write(POST + "X: " + "a".repeat(40_000) + "\r\n\r\n").read().status())
+            assertThat(client.write(POST + "X: " + "a".repeat(40_000) + "\r\n\r\n")
+                            .read()
+                            .status())
                     .isEqualTo(431);
         }
     }
@@ -226,7 +229,9 @@ class HttpRequestsTest {
             client.write(POST + "Expect: 100-continue\r\nContent-Length: 1\r\n\r\n");
             assertThat(client.read().status()).isEqualTo(100);
             assertThat(client.write("x").read().body()).isEqualTo("until close");
-            assertThat(client.write("HEAD / HTTP/1.1\r\nHost: " + HOST + "\r\n\r\n").readHead().status())
+            assertThat(client.write("HEAD / HTTP/1.1\r\nHost: " + HOST + "\r\n\r\n")
+                            .readHead()
+                            .status())
                     .isEqualTo(200);
             assertThat(client.get(HOST, "/").body()).isEqualTo("until close");
             assertThat(fixture.curl("/")).isEqualTo("until close");
@@ -243,7 +248,9 @@ class HttpRequestsTest {
                 });
                 RawHttp client = fixture.https(HOST)) {
             fixture.backends(duplex.port());
-            assertThat(client.write(POST + "Transfer-Encoding: chunked\r\n\r\n").readHead().status())
+            assertThat(client.write(POST + "Transfer-Encoding: chunked\r\n\r\n")
+                            .readHead()
+                            .status())
                     .isEqualTo(200);
             assertThat(client.write("4\r\nping\r\n").chunk()).isEqualTo("ping");
             client.write("0\r\n\r\n");
@@ -256,7 +263,8 @@ class HttpRequestsTest {
         AtomicLong written = new AtomicLong();
         try (TestBackend endless = RawHttp.backend(connection -> {
                     connection.read();
-                    OutputStream out = connection.write("HTTP/1.0 200 OK\r\n\r\n").socket.getOutputStream();
+                    OutputStream out =
+                            connection.write("HTTP/1.0 200 OK\r\n\r\n").socket.getOutputStream();
                     for (byte[] block = new byte[1 << 16]; written.get() < 1L << 28; written.addAndGet(block.length)) {
                         out.write(block);
                     }
@@ -294,7 +302,9 @@ class HttpRequestsTest {
         fixture.backends(HttpEdgeFixture.freePort(), mirror.port());
         try (RawHttp client = fixture.https(HOST)) {
             for (int i = 0; i < 4; i++) {
-                assertThat(client.write(POST + "Content-Length: 2\r\n\r\nhi").read().body())
+                assertThat(client.write(POST + "Content-Length: 2\r\n\r\nhi")
+                                .read()
+                                .body())
                         .endsWith("hi");
             }
         }
@@ -304,14 +314,18 @@ class HttpRequestsTest {
     void onlyIdempotentRequestsAreSentAgainAfterTheBackendCloses() throws Exception {
         AtomicInteger requests = new AtomicInteger();
         try (TestBackend flaky = RawHttp.backend(connection -> {
-                    for (Message request = connection.read(); requests.incrementAndGet() % 2 == 1; request = connection.read()) {
+                    for (Message request = connection.read();
+                            requests.incrementAndGet() % 2 == 1;
+                            request = connection.read()) {
                         connection.ok(request.body());
                     }
                 });
                 RawHttp client = fixture.https(HOST)) {
             fixture.backends(flaky.port());
             assertThat(client.get(HOST, "/").status()).isEqualTo(200);
-            assertThat(client.write(POST.replace("POST", "PUT") + "Content-Length: 2\r\n\r\nhi").read().body())
+            assertThat(client.write(POST.replace("POST", "PUT") + "Content-Length: 2\r\n\r\nhi")
+                            .read()
+                            .body())
                     .isEqualTo("hi");
             assertThat(client.write(POST + "Content-Length: 2\r\n\r\nhi").read().status())
                     .isEqualTo(502);
@@ -323,7 +337,8 @@ class HttpRequestsTest {
     void requestInFlightFinishesWhileItsBackendLeavesTheTable() throws Exception {
         try (TestBackend next = RawHttp.mirror("B");
                 RawHttp client = fixture.https(HOST)) {
-            client.write(POST + "Expect: 100-continue\r\nContent-Length: 2\r\n\r\n").read();
+            client.write(POST + "Expect: 100-continue\r\nContent-Length: 2\r\n\r\n")
+                    .read();
             fixture.backends(next.port());
             assertThat(client.write("hi").read().body()).startsWith("A ").endsWith("hi");
             assertThat(client.get(HOST, "/").body()).startsWith("B ");

@@ -1,10 +1,7 @@
 package dev.vt.edge;
 
 import dev.vt.api.edge.EdgeCertificates;
-import java.util.List;
-import java.util.stream.Stream;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -16,6 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -56,9 +55,12 @@ final class TestAuthority {
     List<EdgeCertificates.Certificate> site(String... hostnames) throws Exception {
         KeyPair siteKey = newKey();
         X509v3CertificateBuilder builder = builder(new X500Principal("CN=site"), siteKey.getPublic());
-        builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(Stream.of(hostnames)
-                .map(name -> new GeneralName(GeneralName.dNSName, name))
-                .toArray(GeneralName[]::new)));
+        builder.addExtension(
+                Extension.subjectAlternativeName,
+                false,
+                new GeneralNames(Stream.of(hostnames)
+                        .map(name -> new GeneralName(GeneralName.dNSName, name))
+                        .toArray(GeneralName[]::new)));
         String chain = pem("CERTIFICATE", sign(builder).getEncoded());
         String keyPem = pem("PRIVATE KEY", siteKey.getPrivate().getEncoded());
         return Stream.of(hostnames)

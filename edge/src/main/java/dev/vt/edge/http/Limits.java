@@ -24,7 +24,7 @@ final class Limits {
     /** For a client that neither sends its body nor reads the response. */
     static final long CLIENT_STALL = Duration.ofSeconds(60).toNanos();
     /** For a backend to start its response. */
-    static final long RESPONSE_TIMEOUT = Duration.ofSeconds(300).toNanos();
+    static final long RESPONSE_TIMEOUT = Duration.ofMinutes(5).toNanos();
     /** How long the rest of a request is discarded after its response, so that a reset does not destroy the response. */
     static final long LINGER = Duration.ofSeconds(5).toNanos();
 

@@ -62,7 +62,8 @@ public record EdgeStatus(
      * @param unusableCertificates hostnames whose newest certificate could not be loaded
      */
     @JsonNaming(SnakeCaseStrategy.class)
-    public record HttpProxy(String state, long pid, boolean upToDate, long certificatesRevision, List<String> unusableCertificates) {
+    public record HttpProxy(
+            String state, long pid, boolean upToDate, long certificatesRevision, List<String> unusableCertificates) {
         public HttpProxy {
             unusableCertificates = List.copyOf(unusableCertificates);
         }

@@ -15,6 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,11 +28,16 @@ final class ProxyProcess implements AutoCloseable {
     /** More options for the proxy's JVM, separated by spaces; they override the defaults. */
     private static final String OPTIONS_VARIABLE = "VT_HTTP_PROXY_JAVA_OPTIONS";
 
+    /** The jars that the proxy uses; the JVM would hold the index of every other one in memory too. */
+    private static final Pattern JARS =
+            Pattern.compile("(?:.*/)?(?:netty|jackson|slf4j|logback|edge|api|kernel|native|distribution)-[^/]*");
+
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(3);
     private static final List<String> JVM_OPTIONS = List.of(
             "-XX:+UseSerialGC",
-            "-Xms24m",
-            "-Xmn8m",
+            "-Xms16m",
+            "-Xmn6m",
+            "-XX:+UseCompactObjectHeaders",
             "-Xmx512m",
             "-XX:MaxDirectMemorySize=512m",
             "-XX:+ExitOnOutOfMemoryError",
@@ -53,7 +61,7 @@ final class ProxyProcess implements AutoCloseable {
 
     ProxyProcess(ProxyOptions options) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command()).redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().put("CLASSPATH", classPath());
         builder.environment().putIfAbsent("MALLOC_ARENA_MAX", "2");
         process = builder.start();
         updates = process.getOutputStream();
@@ -73,6 +81,12 @@ final class ProxyProcess implements AutoCloseable {
         }
         command.add(MAIN_CLASS);
         return command;
+    }
+
+    private static String classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(":"))
+                .filter(entry -> !entry.endsWith(".jar") || JARS.matcher(entry).matches())
+                .collect(Collectors.joining(":"));
     }
 
     /** When memory runs out, the kernel should kill the proxy before the edge. */

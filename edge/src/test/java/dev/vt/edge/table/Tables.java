@@ -1,11 +1,11 @@
 package dev.vt.edge.table;
 
 import dev.vt.api.edge.EdgeTable;
+import dev.vt.kernel.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import dev.vt.kernel.Json;
 import org.jspecify.annotations.Nullable;
 
 /** Builds edge tables for tests. */
@@ -42,8 +42,21 @@ public final class Tables {
                 .map(backend -> new EdgeTable.Backend("inst_" + backend, "::1", backend))
                 .toList();
         return add(new EdgeTable.Route(
-                id, "org_1", "env_1", "http", hostname, port, "off", List.of(), false, "round_robin", null, null, null,
-                prefix.isEmpty() ? null : prefix, all));
+                id,
+                "org_1",
+                "env_1",
+                "http",
+                hostname,
+                port,
+                "off",
+                List.of(),
+                false,
+                "round_robin",
+                null,
+                null,
+                null,
+                prefix.isEmpty() ? null : prefix,
+                all));
     }
 
     public Tables plainPort(int port) {
