@@ -8,11 +8,13 @@ source scripts/common.sh
 source e2e/lib/assert.sh
 source e2e/lib/hosts.sh
 source e2e/lib/nodes.sh
+source e2e/lib/services.sh
 hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-reg}
 hosts_count=3
 nodes=(2)
 edges=()
 client_host=3
+services_host=3
 agent_flags=(--driver container --allow-weak-isolation)
 nodes_begin registries
 
@@ -49,22 +51,6 @@ step_built_in() {
 
 # Debian's registry on the client's host, with a password and a certificate from a CA of its own.
 private='[fd99::3]:5000'
-password='correct horse battery staple'
-start_private_registry() {
-  local dir=$home/private key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2)
-  mkdir -p "$dir"
-  openssl req -x509 "${key[@]}" -subj '/CN=Test CA' -keyout "$dir/ca.key" -out "$dir/ca.pem" 2>/dev/null
-  openssl req -x509 "${key[@]}" -subj /CN=registry -keyout "$dir/key.pem" -out "$dir/cert.pem" -CA "$dir/ca.pem" -CAkey "$dir/ca.key" \
-    -addext basicConstraints=CA:FALSE -addext subjectAltName=IP:fd99::3 2>/dev/null
-  htpasswd -Bin ci <<<"$password" >"$dir/htpasswd"
-  jq -n --arg dir "$dir" '{version: "0.1", log: {level: "error"}, storage: {filesystem: {rootdirectory: "\($dir)/data"}},
-    auth: {htpasswd: {realm: "private", path: "\($dir)/htpasswd"}},
-    http: {addr: ":5000", tls: {certificate: "\($dir)/cert.pem", key: "\($dir)/key.pem"}}}' >"$dir/config.yml"
-  ip netns exec "$(host 3)" docker-registry serve "$dir/config.yml" >"$home/private.log" 2>&1 &
-  echo $! >"$home/private.pid"
-  disown
-  expect_within 30 on 1 curl -s -g --cacert "$dir/ca.pem" "https://$private/v2/" -o /dev/null
-}
 with_password() { operator "${@:2}" --username ci --password-stdin <<<"$1"; }
 # refused CODE PATTERN COMMAND...
 refused() {
@@ -76,13 +62,13 @@ refused() {
 step_private() {
   start_private_registry
   samples/hello/build.sh 2 >&2
-  local image=$private/team/hello:2 ca=(--ca-file "$home/private/ca.pem")
-  expect_exit 0 with_password "$password" image push guest/build/samples/hello-2 "$image" "${ca[@]}"
+  local image=$private/team/hello:2 ca=(--ca-file "$home/services/ca.pem")
+  expect_exit 0 with_password "$registry_password" image push guest/build/samples/hello-2 "$image" "${ca[@]}"
   refused 6 'private address.*registry.private_hosts' plan --image "$image"
   expect_exit 0 operator registries allow "$private"
   refused 6 'certificate .* is untrusted' plan --image "$image"
   refused 2 'rejected the username or password' with_password wrong registries login "$private" "${ca[@]}"
-  expect_exit 0 with_password "$password" registries login "$private" "${ca[@]}"
+  expect_exit 0 with_password "$registry_password" registries login "$private" "${ca[@]}"
   expect_exit 0 operator registries list
   expect_text "$work/out" ' ci +CN=Test CA'
   refused 2 'has no tag team/hello:3' plan --image "$private/team/hello:3"
@@ -95,9 +81,9 @@ step_private() {
   expect_exit 0 operator deploy "${target[@]}" --release "$release" --yes --no-wait
   expect_within 60 prints 'untrusted_certificate: .*vt registries login' operator instances list "${target[@]}" --json
   operator status "${target[@]}" >&2 || true
-  expect_exit 0 with_password "$password" registries login "$private" "${ca[@]}"
+  expect_exit 0 with_password "$registry_password" registries login "$private" "${ca[@]}"
   expect_within 180 runs_version 2
-  ! grep -rqF "$password" "$home/server" "$home/agent-2" "$home"/*.log || fail "the password is stored in plain text"
+  ! grep -rqF "$registry_password" "$home/server" "$home/agent-2" "$home"/*.log || fail "the password is stored in plain text"
 }
 runs_version() {
   local instance

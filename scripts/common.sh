@@ -20,6 +20,8 @@ need_packages() {
       run) wanted+=(qemu-system-x86 qemu-utils seabios ovmf crun squashfs-tools-ng e2fsprogs iproute2 curl openssl util-linux nftables wireguard-go tayga restic postgresql) ;;
       grpc) wanted+=(python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev) ;;
       images) wanted+=(mmdebstrap umoci skopeo postgresql-15 fdisk) ;;
+      lint) wanted+=(shellcheck mypy pyflakes3) ;;
+      stock) wanted+=(mmdebstrap libnss3-tools) ;;
       rival) wanted+=(etcd-server wrk) ;;
       http-rival) wanted+=(nginx caddy nghttp2-client python3) ;;
       test) wanted+=(clang libclang-rt-14-dev syslinux mtools skopeo umoci buildah docker-registry apache2-utils haproxy nginx libnginx-mod-stream gnutls-bin nodejs chromium squashfs-tools socat python3 wireguard-tools iputils-ping xfsprogs runc genisoimage pebble) ;;

@@ -1,5 +1,5 @@
 # Hosts as network namespaces on one bridge, IPv6 only, none of it in the machine's own network. Wants $hosts_prefix, $hosts_count.
-# Host N is fd99::N. Sourced; needs root.
+# Host N is fd99::N, and with hosts_ipv4=yes also 192.0.2.N. Sourced; needs root.
 
 host() { echo "$hosts_prefix-h$1"; }
 on() { # on N COMMAND...
@@ -27,6 +27,7 @@ hosts_up() {
     on "$n" sysctl -qw net.ipv6.conf.eth0.accept_dad=0
     on "$n" ip link set lo up
     on "$n" ip -6 addr add "fd99::$n/64" dev eth0 nodad
+    [ "${hosts_ipv4:-no}" = no ] || on "$n" ip addr add "192.0.2.$n/24" dev eth0
     on "$n" ip link set eth0 up
   done
 }
@@ -41,7 +42,10 @@ hosts_down() {
     for _ in $(seq 100); do [ -z "$(ip netns pids "$(host "$n")" 2>/dev/null)" ] && break; sleep 0.1; done
     ip netns pids "$(host "$n")" 2>/dev/null | while read -r pid; do kill -9 "$pid" 2>/dev/null || true; done
   done
-  for namespace in $(ip netns list | awk '{print $1}' | grep "^$hosts_prefix-"); do ip netns del "$namespace"; done
+  for namespace in $(ip netns list | awk '{print $1}' | grep "^$hosts_prefix-"); do
+    ip netns del "$namespace"
+    rm -rf "/etc/netns/${namespace:?}"
+  done
 }
 
 # cut A B: nothing passes between two hosts. lose A B PERCENT: some of it does not. heal: everything passes again.

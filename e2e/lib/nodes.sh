@@ -66,7 +66,7 @@ role() {
   local name=$1 n=$2
   shift 2
   # The process itself, not a shell that waits for it: it is told to stop by its number.
-  (as_node "$n" ./vt "$@") >>"$home/$name.log" 2>&1 &
+  (as_node "$n" "$vt_program" "$@") >>"$home/$name.log" 2>&1 &
   echo $! >"$home/$name.pid"
   disown || true # nobody wants to read how it ended
 }
@@ -123,15 +123,17 @@ join_all() {
   local n
   for n in "${nodes[@]}"; do
     operator tokens create --kind node --format ids >"$home/token"
-    on "$n" ./vt agent enroll --data-dir "$home/agent-$n" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
+    on "$n" "$vt_program" agent enroll --data-dir "$home/agent-$n" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
       --token-file "$home/token" --name "node-$n" >&2
     mkdir -p "$run/$n"
     start_agent "$n"
   done
   for n in "${edges[@]}"; do
     operator tokens create --kind edge --format ids >"$home/token"
-    on "$n" ./vt edge enroll --data-dir "$home/edge-$n" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
-      --token-file "$home/token" --name "edge-$n" --address "fd99::$n" >&2
+    local addresses=(--address "fd99::$n")
+    [ "${hosts_ipv4:-no}" = no ] || addresses+=(--address "192.0.2.$n")
+    on "$n" "$vt_program" edge enroll --data-dir "$home/edge-$n" --server '[fd99::1]:8441' --ca-file "$home/server/ca.pem" \
+      --token-file "$home/token" --name "edge-$n" "${addresses[@]}" >&2
     start_edge "$n"
   done
   expect_within 600 online ${#nodes[@]}

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # samples/images/build.sh NAME...: builds images of Debian packages, as people bring them, as tags of the OCI layout guest/build/samples/images:
-# nginx, postgres, redis, java. They share their first layer. Needs root, mmdebstrap, umoci and a mirror of Debian.
+# nginx, postgres, redis, java, and stock_db and stock_web of samples/stock. They share their first layer. Needs root, mmdebstrap, umoci and a mirror of Debian.
 set -euo pipefail
 # Building mounts parts of this machine below a directory that is removed afterwards, whatever happens: nobody else's /dev/shm is in reach
 # of that, because all of it is in a mount namespace of its own.
@@ -66,6 +66,17 @@ postgres() {
   install -m 755 "$here/postgres-start" "$1/usr/local/bin/postgres-start"
 }
 
+stock_db() {
+  postgres "$1"
+  rm "$1/usr/local/bin/postgres-start"
+  install -m 755 samples/stock/db/entrypoint.sh "$1/usr/local/bin/entrypoint.sh"
+}
+
+stock_web() {
+  packages gunicorn python3-psycopg2 "$1"
+  install -D -m 644 samples/stock/web/app.py "$1/srv/app.py"
+}
+
 redis() { packages redis-server "$1"; }
 
 java() {
@@ -90,6 +101,16 @@ for name in "$@"; do
     postgres)
       config postgres --config.exposedports 5432/tcp --config.user postgres --config.env PGDATA=/var/lib/postgresql/data \
         --config.env PATH=/usr/lib/postgresql/bin:/usr/local/bin:/usr/bin:/bin --config.cmd postgres-start
+      ;;
+    stock_db)
+      config stock_db --config.exposedports 5432/tcp --config.env PGDATA=/var/lib/postgresql/data --config.volume /var/lib/postgresql/data \
+        --config.env PATH=/usr/lib/postgresql/bin:/usr/local/bin:/usr/bin:/bin --config.stopsignal SIGINT \
+        --config.entrypoint entrypoint.sh --config.cmd postgres
+      ;;
+    stock_web)
+      # shellcheck disable=SC2016 # the image's shell expands PORT
+      config stock_web --config.user www-data --config.workingdir /srv --config.cmd sh --config.cmd -c \
+        --config.cmd 'exec gunicorn --bind "0.0.0.0:$PORT" --threads 4 --timeout 120 --error-logfile /dev/stderr app:application'
       ;;
     redis)
       config redis --config.exposedports 6379/tcp --config.user redis --config.workingdir /var/lib/redis --config.entrypoint redis-server \

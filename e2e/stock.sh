@@ -1,0 +1,179 @@
+#!/usr/bin/env bash
+# Two images that know nothing of vt (samples/stock) get an HTTPS address: PostgreSQL from a password-protected registry and a Python app
+# from the built-in one. Production mode, real VMs, and five hosts: the server, two nodes with edges, the client, and outside services.
+# Needs root, a mirror of Debian and a built program (./dev build).
+# e2e/stock.sh [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+set -euo pipefail
+cd "$(dirname "$(readlink -f "$0")")/.."
+source scripts/common.sh
+source e2e/lib/assert.sh
+source e2e/lib/hosts.sh
+source e2e/lib/nodes.sh
+source e2e/lib/services.sh
+hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-stock}
+hosts_count=5
+nodes=(2 3)
+edges=(2 3)
+client_host=4
+services_host=5
+hosts_ipv4=yes
+nodes_begin stock
+
+export VT_ORG=dev VT_PROJECT=stock VT_ENV=prod
+name=shop.example.test
+db_image=registry.example.test:5000/library/postgres:15
+web_image=$registry/dev/web:1
+roots=$home/services/pebble-root.pem
+
+all_steps() { printf '%s\n' up images database web https browser rollout tasks failures; }
+
+# show CODE COMMAND...: runs the client, expects an exit code, and prints what a user would see.
+show() {
+  say "   \$ vt ${*:2}"
+  expect_exit "$1" operator "${@:2}"
+  cat "$work/err" "$work/out" | tee "$work/all" | sed 's/^/     /' >&2
+}
+fetch() { on "$client_host" curl -sS --max-time 60 --cacert "$roots" "$@"; }
+# deploy_web CODE [SED_OPTION...]: deploys the sample's manifest with these edits.
+deploy_web() {
+  sed -e '' "${@:2}" samples/stock/web/vt.toml >"$home/web.toml"
+  show "$1" deploy --app web --manifest "$home/web.toml" --image "$web_image" --yes --wait --wait-timeout 10m
+}
+
+step_up() {
+  samples/images/build.sh stock_db stock_web >"$home/images.log" 2>&1 &
+  local images=$!
+  hosts_up
+  start_dns
+  start_pebble
+  start_private_registry
+  start_server
+  expect_within 300 serves
+  join_all
+  operator config set acme.directory=https://acme.example.test:14000/dir "acme.trusted_ca=$(cat "$home/services/ca.pem")" >/dev/null
+  operator projects create stock >/dev/null
+  local app
+  for app in db web; do
+    operator apps create $app >/dev/null
+    operator envs create prod --app $app >/dev/null
+  done
+  wait $images || fail "the images could not be built"
+}
+
+step_images() {
+  mkdir -p "$home/registry-certs"
+  cp "$home/services/ca.pem" "$home/registry-certs/ca.crt"
+  on "$client_host" skopeo copy --quiet --dest-cert-dir "$home/registry-certs" --dest-creds "ci:$registry_password" \
+    oci:guest/build/samples/images:stock_db "docker://$db_image"
+  show 0 registries allow registry.example.test:5000
+  operator registries login registry.example.test:5000 --username ci --password-stdin --ca-file "$home/services/ca.pem" <<<"$registry_password" >&2
+  # The file that docker save writes.
+  skopeo copy --quiet oci:guest/build/samples/images:stock_web "docker-archive:$home/web.tar:web:1"
+  show 0 image push "$home/web.tar"
+}
+
+step_database() {
+  echo 's3cr3t-p4ssw0rd' | operator secrets set POSTGRES_PASSWORD=- --app db >/dev/null
+  show 0 deploy --app db --manifest samples/stock/db/vt.toml --image "$db_image" --yes --wait --wait-timeout 10m
+  operator network-policies create --app db --from web/prod --port 5432 >/dev/null
+}
+
+step_web() {
+  # As an editor on Windows saves it.
+  sed -e '1s/^/\xef\xbb\xbf/' -e 's/$/\r/' >"$home/.env" <<'ENV'
+DB_HOST=postgres.prod.db.dev.vt.internal # the other app
+DATABASE_URL="postgres://postgres:s3cr3t-p4ssw0rd@${DB_HOST}/postgres"
+GREETING="first line
+second # line"
+ENV
+  show 0 secrets import "$home/.env" --app web
+  dns_record aaaa $name fd99::2
+  dns_record a $name 192.0.2.3
+  deploy_web 0
+  expect_text "$work/all" 'migrated; 0 visits so far'
+  expect_text "$work/all" "https://$name"
+}
+
+step_https() {
+  expect_within 120 prints '"version": "1"' fetch "https://$name/"
+  show 0 certs --app web
+  expect_text "$work/out" Pebble
+  # IPv6 reaches one edge and IPv4 the other.
+  expect_exit 0 fetch -6 --http2 -H 'X-Forwarded-For: 203.0.113.9' -w '\nHTTP/%{http_version}\n' "https://$name/visit"
+  sed 's/^/   /' "$work/out" >&2
+  expect_text "$work/out" '"greeting": "first line\\nsecond # line", "uid": 33, "client": "fd99::4", "scheme": "https", "visits": 1'
+  expect_text "$work/out" '^HTTP/2$'
+  expect_exit 0 fetch -4 --http1.1 "https://$name/visit"
+  expect_text "$work/out" '"client": "192.0.2.4", "scheme": "https", "visits": 2'
+  expect_exit 0 fetch -o /dev/null -w '%{http_code} %{redirect_url}' "http://$name/a?b=c"
+  expect_text "$work/out" "^308 https://$name/a\?b=c\$"
+}
+
+browse() {
+  on "$client_host" env HOME="$home/browser" timeout 120 chromium --headless --no-sandbox --disable-gpu --disable-quic --no-first-run \
+    --disable-background-networking --disable-component-update --disable-sync --dump-dom "https://$name/" 2>&1
+}
+
+step_browser() {
+  local store=$home/browser/.pki/nssdb
+  mkdir -p "$store"
+  certutil -d "sql:$store" -N --empty-password
+  browse >"$work/out" || true
+  expect_text "$work/out" 'ERR_CERT_AUTHORITY_INVALID|net_error -202'
+  certutil -d "sql:$store" -A -t C,, -n pebble -i "$roots"
+  browse >"$work/out"
+  expect_text "$work/out" '"uid": 33, "client": "[0-9a-f:.]+", "scheme": "https"'
+}
+
+step_rollout() {
+  operator scale web=2 --app web --yes --wait --wait-timeout 5m >/dev/null
+  ip netns exec "$(host "$client_host")" python3 e2e/lib/https_load.py $name "$roots" >"$home/load.json" &
+  local load=$!
+  show 0 certs renew $name --app web --wait
+  deploy_web 0 -e 's/VERSION = "1"/VERSION = "2"/'
+  expect_text "$work/all" 'migrated; 2 visits so far'
+  expect_within 120 old_instances_stopped
+  kill $load
+  wait $load
+  say "   under load: $(cat "$home/load.json")"
+  jq -e '.failed == 0 and .certificates == 2 and .by_version["1"] > 0 and .by_version["2"] > 0' "$home/load.json" >/dev/null ||
+    fail "requests failed, or the load did not span the deploy and the renewal"
+}
+old_instances_stopped() {
+  operator instances list --app web --json | jq -e '[.items[] | select(.process_type == "web" and .status != "stopped")] | length == 2' >/dev/null
+}
+
+step_tasks() {
+  cat >>"$home/web.toml" <<'TOML'
+[processes.report]
+args = ["python3", "app.py", "report"]
+schedule = "* * * * *"
+resources.memory = "128Mi"
+secrets.env = true
+TOML
+  show 0 deploy --app web --manifest "$home/web.toml" --image "$web_image" --process report --yes --wait --wait-timeout 10m
+  # shellcheck disable=SC2016 # the task's shell expands it
+  show 7 run --app web -- sh -c 'echo "user $(id -un), ${#DATABASE_URL} bytes"; exit 7'
+  expect_text "$work/out" '^user www-data, 77 bytes$'
+  expect_within 180 prints succeeded operator tasks list --app web --process report
+  show 0 status --app web
+  expect_text "$work/out" "https://$name"
+  # The image's SIGINT is a fast shutdown; SIGTERM would be logged as a smart one.
+  operator scale postgres=0 --app db --yes --wait >/dev/null
+  expect_within 60 prints 'received fast shutdown request' operator logs --app db
+}
+
+step_failures() {
+  # The database is down, so the migration fails and the rollout does not start.
+  deploy_web 9 -e 's/VERSION = "1"/VERSION = "3"/'
+  expect_text "$work/all" release_command_failed
+  deploy_web 9 -e '/^release_command/d' -e 's/^vars.VERSION.*/args = ["sh", "-c", "echo no such setting; exit 1"]/'
+  expect_text "$work/all" '^FAILED'
+  expect_text "$work/all" 'no such setting'
+  deploy_web 9 -e '/^release_command/d' -e 's/^vars.VERSION.*/args = ["gunicorn", "--bind", "127.0.0.1:8080", "app:application"]/'
+  expect_text "$work/all" 'listens_on_loopback.*0\.0\.0\.0'
+  expect_exit 0 fetch "https://$name/"
+  expect_text "$work/out" '"version": "2"'
+}
+
+run_steps stock "$@"

@@ -1,0 +1,29 @@
+#!/usr/bin/env bash
+# Runs ShellCheck on shell scripts, and Ruff and mypy on Python, except for the files in scripts/lint-exempt.txt.
+set -euo pipefail
+cd "$(dirname "$(readlink -f "$0")")/.."
+source scripts/common.sh
+need_packages lint
+
+# sources EXTENSION
+sources() {
+  find . \( -name target -o -name .git -o -name .dev -o -name node_modules -o -path ./guest/build \) -prune -o -name "*.$1" -printf '%P\n' |
+    grep -vxFf scripts/lint-exempt.txt | sort
+}
+mapfile -t shell < <(sources sh)
+mapfile -t python < <(sources py)
+
+shellcheck --external-sources "${shell[@]}"
+
+# Debian 12 has no Ruff. It comes from the PATH or from conda-forge; Pyflakes stands in where neither has it.
+PATH=$PATH:$PWD/guest/build/ruff/bin
+if ! command -v ruff >/dev/null && command -v micromamba >/dev/null; then
+  micromamba create -y -q -p "$PWD/guest/build/ruff" --override-channels -c conda-forge ruff >&2 || say "micromamba could not install Ruff"
+fi
+if command -v ruff >/dev/null; then
+  ruff check --quiet --no-cache --isolated --select E,F,I,B --line-length 150 "${python[@]}"
+else
+  say "Ruff is not installed: checking Python with Pyflakes"
+  pyflakes3 "${python[@]}"
+fi
+/usr/bin/mypy --strict --cache-dir guest/build/mypy --no-error-summary "${python[@]}"
