@@ -1,9 +1,11 @@
 #!/usr/bin/env bash
-# ./dev test [all|fast|slow|e2e|servers|network|images|cluster|recovery|raft|kvm|faults]: fast, slow, e2e and servers (all, the default, and what CI runs), or one of them.
+# ./dev test [STAGE]: fast, slow, e2e, servers and stock (all, the default, and what CI runs), or one of them.
 #   fast     formatter, compiler checks, unit, property, golden and PostgreSQL tests
 #   slow     the guest's tests under sanitizers and fuzzers, real VM boots, roles as processes
 #   e2e      the whole scenario on the real program
 #   servers  three servers as hosts of their own, their leader killed under clients whose histories are checked; then each replays its log, and all have the same
+#   stock    PostgreSQL and a Python app from two registries get an HTTPS address, on five hosts in production mode
+#   upgrade  an installation of the released version is upgraded role by role, in direct and in Raft mode; not in all, because it builds that version
 #   network  three nodes and two edges as hosts of their own; not in all, because it takes minutes
 #   images   nginx, Redis, a JVM and PostgreSQL from Debian's packages, and a database that is backed up and restored on another node under load;
 #            a disk with Debian, booted by UEFI; not in all, because it makes the images first
@@ -18,9 +20,9 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 case "${1:-all}" in
-  all) stages=(fast slow e2e servers) ;;
-  fast | slow | e2e | servers | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
-  *) die "./dev test takes all, fast, slow, e2e, servers, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
+  all) stages=(fast slow e2e servers stock) ;;
+  fast | slow | e2e | servers | stock | upgrade | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
+  *) die "./dev test takes all, fast, slow, e2e, servers, stock, upgrade, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
 esac
 if [ "$(id -u)" != 0 ] && [ "${stages[*]}" != fast ]; then
   say "some tests make VMs and network devices: going on with sudo"
@@ -30,6 +32,7 @@ need_packages build run test
 
 # Two modules at a time, for most tests wait more than they compute; how many JVMs a module's tests have, its pom.xml says.
 stage_fast() {
+  scripts/lint-scripts.sh
   build_guest
   maven -T 2 spotless:check test
 }
@@ -45,6 +48,18 @@ stage_e2e() { e2e/run.sh; }
 # The plan of this seed begins with the leader, killed with its database, and then the next leader, killed alone (FaultPlanTest).
 # That writes go on, on a machine that may be busy; how soon, say faults.
 stage_servers() { VT_FAULTS_GAP_SECONDS=30 stage_faults 14 8 KILL_9; }
+
+stage_stock() {
+  need_packages stock
+  build_all
+  e2e/stock.sh
+}
+
+stage_upgrade() {
+  build_all
+  e2e/upgrade.sh direct
+  e2e/upgrade.sh raft
+}
 
 stage_network() {
   build_all

@@ -1,0 +1,151 @@
+#!/usr/bin/env bash
+# Upgrades an installation of the released version role by role. Its VMs must keep running, its data must open whole, and the released
+# client, agent and edge must work against the new server. Needs root, a built program (./dev build) and the project's git history.
+# e2e/upgrade.sh direct|raft [STEP...]: all steps in order, or the named ones on what VT_E2E_KEEP=yes kept in VT_E2E_HOME and VT_E2E_RUN.
+set -euo pipefail
+cd "$(dirname "$(readlink -f "$0")")/.."
+source scripts/common.sh
+source e2e/lib/assert.sh
+source e2e/lib/hosts.sh
+source e2e/lib/nodes.sh
+mode=${1:?the mode of the log: direct or raft}
+release=b118f669
+released=${VT_RELEASED_DIR:-$PWD/guest/build/released-$release}
+hosts_prefix=${VT_E2E_PREFIX:-vt-e2e-upg}
+hosts_count=1
+nodes=(1)
+edges=(1)
+nodes_begin upgrade
+
+export VT_ORG=dev VT_PROJECT=sample VT_ENV=prod
+current=$PWD
+image=127.0.0.1:8440/dev/hello:1
+
+all_steps() { printf '%s\n' build up populate server agent restore_volume restore_server; }
+
+# Selects the program and the kernel bundle for the client and for roles that start from now on.
+use() { vt_program=$1/vt bundle_link=$1/guest/build/bundle; }
+
+# The released version can pull from its own registry only with --dev, so these replace the functions of nodes.sh.
+operator() {
+  on 1 env VT_SERVER=http://127.0.0.1:8440 XDG_CONFIG_HOME="$home/client" XDG_DATA_HOME="$home/client" XDG_STATE_HOME="$home/client" "$vt_program" "$@"
+}
+start_server() { role server 1 server run --data-dir "${1:-$home/server}" --mode "$mode" --dev --grpc-listen '[fd99::1]:8441'; }
+serves() { on 1 curl -sf --max-time 2 http://127.0.0.1:8440/readyz -o /dev/null; }
+
+deploy() { operator deploy --app "$1" --manifest "$released/samples/$1/vt.toml" --image $image --yes --wait --wait-timeout 5m; }
+in_keeper() { operator exec --app keeper --process keeper --no-tty -- "$@"; }
+answers() { prints 'secrets DATABASE_URL' on 1 curl -sf -g --max-time 5 'http://[fd99::1]:8080/'; }
+
+# What an upgrade must not change: the VMs' processes, the instances and their boots.
+running() {
+  vm_pids 1 | sort -u
+  local app
+  for app in hello keeper; do
+    operator instances list --app $app --json | jq -c '.items[] | select(.status != "stopped") | [.id, .status, .boot_id]'
+  done
+  operator vms list --json | jq -c '.items[] | [.id, .status, .overlay_ipv6]'
+}
+unchanged() { running >"$home/running.now" && cmp -s "$home/running" "$home/running.now"; }
+
+# The installation works as before, and deploying the same manifests again changes nothing.
+check() {
+  expect_within 120 online 1
+  expect_within 60 answers
+  expect_within 60 prints '^written once$' in_keeper cat /data/file
+  expect_within 30 prints '^kept$' operator vms console machine --no-tty -- cat /srv/mine
+  local app
+  for app in hello keeper; do
+    expect_exit 0 deploy $app
+    [ "$(operator releases list --app $app --format ids | wc -l)" = 1 ] || fail "the unchanged manifest of $app became a new release"
+    expect_exit 0 operator status --app $app
+    expect_exit 0 operator logs --app $app
+  done
+  await 30 unchanged || { diff "$home/running" "$home/running.now" >&2; fail "something was restarted"; }
+  expect_exit 0 operator cluster verify
+}
+
+step_build() {
+  [ ! -f "$released/$dist/built" ] || return 0
+  mkdir -p "$released"
+  git archive $release | tar -x -C "$released"
+  "$released/dev" build
+}
+
+step_up() {
+  use "$released"
+  cluster_up
+}
+
+step_populate() {
+  use "$released"
+  samples/hello/build.sh 1 >&2
+  operator image push guest/build/samples/hello-1 $image >/dev/null
+  operator projects create sample >/dev/null
+  local app backup
+  for app in hello keeper; do
+    operator apps create $app >/dev/null
+    operator envs create prod --app $app >/dev/null
+    printf 'correct horse' | operator secrets set DATABASE_URL=- --app $app >/dev/null
+    expect_exit 0 deploy $app
+  done
+  in_keeper sh -c 'echo written once >/data/file'
+  mkdir "$home/backups"
+  operator config set "backup.stores=[\"main=dir:$home/backups\"]" >/dev/null
+  backup=$(operator backups create --volume keeper-prod-data --yes --format ids)
+  expect_exit 0 operator wait backup "$backup" --for succeeded --wait-timeout 3m
+  echo "$backup" >"$home/backup-id"
+  expect_exit 0 operator vms create machine --image $image --memory 128Mi --disk 512Mi --start
+  expect_exit 0 operator wait vm machine --wait-timeout 3m
+  operator vms console machine --no-tty -- sh -c 'echo kept >/srv/mine'
+  on 1 "$vt_program" server backup --data-dir "$home/server" --out "$home/server.backup" >&2
+  running | tee "$home/running" >&2
+}
+
+step_server() {
+  stop_role TERM server
+  use "$current"
+  start_server
+  expect_within 300 serves
+  use "$released"
+  check
+  # The released agent also starts what the new server plans.
+  expect_exit 0 operator restart --app hello --process web --yes --wait --wait-timeout 5m
+  expect_within 60 one_instance hello
+  running >"$home/running"
+}
+one_instance() { operator instances list --app "$1" --json | jq -e '[.items[] | select(.status != "stopped")] | length == 1' >/dev/null; }
+
+step_agent() {
+  stop_role TERM agent-1
+  stop_role TERM edge-1
+  use "$current"
+  start_agent 1
+  start_edge 1
+  check
+}
+
+step_restore_volume() {
+  use "$current"
+  local restore
+  in_keeper sh -c 'echo written later >/data/file'
+  restore=$(operator restores create --backup "$(cat "$home/backup-id")" --name restored --yes --format ids)
+  expect_exit 0 operator wait restore "$restore" --for succeeded --wait-timeout 3m
+  expect_exit 0 operator scale keeper=0 --app keeper --yes --wait --wait-timeout 2m
+  expect_exit 0 operator volumes replace keeper-prod-data restored --yes
+  expect_exit 0 operator scale keeper=1 --app keeper --yes --wait --wait-timeout 5m
+  expect_within 60 prints '^written once$' in_keeper cat /data/file
+}
+
+step_restore_server() {
+  use "$current"
+  stop_role TERM server
+  on 1 ./vt server restore --data-dir "$home/restored" --from "$home/server.backup" --master-key-file "$home/server/master.key" >&2
+  start_server "$home/restored"
+  expect_within 300 serves
+  expect_within 60 prints DATABASE_URL operator secrets list --app hello
+  expect_within 30 prints machine operator vms list
+  expect_exit 0 operator cluster verify
+}
+
+run_steps "upgrade ($mode)" "${@:2}"
