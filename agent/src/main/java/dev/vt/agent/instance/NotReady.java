@@ -30,7 +30,7 @@ record NotReady(String reason, String detail) {
     private static NotReady notListening(int port) {
         return new NotReady(
                 PORT_NOT_LISTENING,
-                "declared port %d accepts no connections; make the process listen on 0.0.0.0:%d, or correct or remove the port in vt.toml"
+                "declared port %d accepts no connections yet; if the process has finished starting, make it listen on 0.0.0.0:%d or correct the port in vt.toml"
                         .formatted(port, port));
     }
 }

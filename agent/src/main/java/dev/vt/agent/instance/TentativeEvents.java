@@ -65,6 +65,11 @@ final class TentativeEvents implements GuestEvents {
     }
 
     @Override
+    public boolean confirmsLog() {
+        return events.confirmsLog();
+    }
+
+    @Override
     public byte[] secrets() throws SecretsUnavailableException {
         return events.secrets();
     }
