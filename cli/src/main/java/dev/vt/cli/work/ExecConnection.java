@@ -215,7 +215,8 @@ final class ExecConnection {
                         + switch (exit.get("cause").text().orElse(reason)) {
                             case "operator_revoked" -> "the session was revoked";
                             case "stale_server" -> "the server lost contact with the cluster";
-                            case "instance_stopped" -> "the instance does not run";
+                            case "instance_stopped", "not_running" -> "the instance does not run";
+                            case "busy" -> "the instance has too many sessions";
                             case "timeout" -> "its time is over";
                             case "idle" -> "nothing was typed or printed for too long";
                             case "node_lost" -> "the node cannot be reached";

@@ -317,7 +317,7 @@ final class ExecSocket implements WsListener {
     private void exited(WsSession session, ExecRelay from, byte[] frame) {
         JsonNode exit = Json.parse(Arrays.copyOfRange(frame, 1, frame.length));
         Integer code = exit.hasNonNull("exit_code") ? exit.path("exit_code").asInt() : null;
-        String reason = exit.path("reason").asText("exited");
+        String reason = ExecEnd.recordedReason(exit.path("reason").asText("exited"));
         // The node has counted over all connections of the session; of forwarded ports there is one.
         sessions.end(
                 execId,

@@ -309,6 +309,19 @@ class ExecSessionTest {
     }
 
     @Test
+    void aCommandThatTheGuestRefusesEndsTheSession() {
+        TestReply grant = grant(command("ps"));
+        try (TestSocket socket = connect(grant)) {
+            socket.send(CONTROL, hello(token(grant)));
+            node.dialExec(node.nextExec().getExecId())
+                    .send(TestNode.frame(EXIT, "{\"reason\":\"not_running\"}".getBytes(StandardCharsets.UTF_8)));
+            assertThat(socket.next(CONTROL)).contains("welcome");
+            assertThat(socket.next(EXIT)).contains("not_running");
+        }
+        assertThat(session(grant).path("end_reason").asText()).isEqualTo("instance_stopped");
+    }
+
+    @Test
     void aSessionEndsWithTheRightsOfWhoBeganItEx12() {
         People.Person admin = People.member(server, "leaving@example.com", "admin");
         TestReply grant = admin.token(List.of("exec:write"), null)
