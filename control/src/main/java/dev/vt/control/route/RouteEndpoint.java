@@ -118,13 +118,34 @@ record RouteEndpoint(
         if (bound.isEmpty()) {
             return failed.isEmpty()
                     ? new RouteEndpoint(addresses, State.PENDING, Reason.EDGE_NOT_APPLIED, backends, shown)
-                    : new RouteEndpoint(addresses, State.FAILED, Reason.BIND_FAILED, backends, shown);
+                    : failedOnEdges(
+                            reports.stream()
+                                    .filter(report -> failed.contains(report.edgeId()))
+                                    .map(RouteOnEdge::reasonCode)
+                                    .toList(),
+                            backends,
+                            shown);
         }
         if (backends == 0) {
             return new RouteEndpoint(addresses, State.PENDING, Reason.NO_READY_BACKEND, backends, shown);
         }
         return new RouteEndpoint(
                 addresses, State.SERVING, wanted && ipv4 == null ? Reason.IPV4_NOT_ENABLED : null, backends, shown);
+    }
+
+    private static RouteEndpoint failedOnEdges(List<@Nullable String> reasons, int backends, List<OnEdge> edges) {
+        if (reasons.contains("certificate_unusable")) {
+            return new RouteEndpoint(
+                    List.of(),
+                    State.FAILED,
+                    Reason.CERTIFICATE_FAILED,
+                    backends,
+                    edges,
+                    "the edges cannot load the certificate; see vt edge status on an edge");
+        }
+        String cause =
+                reasons.contains("http_proxy_down") ? "the edges' HTTP proxy is not running; see the edge's log" : null;
+        return new RouteEndpoint(List.of(), State.FAILED, Reason.BIND_FAILED, backends, edges, cause);
     }
 
     /** An HTTP route that would otherwise serve does not until its hostname has a certificate. */

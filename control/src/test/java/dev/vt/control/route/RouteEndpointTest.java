@@ -58,6 +58,16 @@ class RouteEndpointTest {
     }
 
     @Test
+    void aFaultOfTheHttpProxyIsNotReportedAsATakenPort() {
+        assertThat(of(List.of(new RouteOnEdge("edge_1", "failed", "http_proxy_down")), 1)
+                        .cause())
+                .contains("HTTP proxy");
+        assertThat(of(List.of(new RouteOnEdge("edge_1", "failed", "certificate_unusable")), 1)
+                        .reason())
+                .isEqualTo(RouteEndpoint.Reason.CERTIFICATE_FAILED);
+    }
+
+    @Test
     void aRouteServesOnTheEdgesThatHaveIt() {
         assertThat(of(List.of(on("edge_1", "bound"), on("edge_2", "failed")), 2))
                 .isEqualTo(new RouteEndpoint(
