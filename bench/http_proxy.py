@@ -191,9 +191,9 @@ def run(arguments: argparse.Namespace, work: Path, stack: contextlib.ExitStack) 
         ["openssl", "req", "-x509", *key.split(), "-keyout", "key.pem", "-out", "cert.pem"], cwd=work, check=True, capture_output=True
     )
     stack.enter_context(running(backend_command(work), other_cores(), work / "backend.log"))
-    commands = {"vt": lambda: vt_command(work, arguments.java), "nginx": lambda: nginx_command(work), "caddy": lambda: caddy_command(work)}
+    commands = {"vt": vt_command(work, arguments.java), "nginx": nginx_command(work), "caddy": caddy_command(work)}
     pids = {
-        name: stack.enter_context(running(commands[name](), "0", work / f"{name}.log"))
+        name: stack.enter_context(running(commands[name], "0", work / f"{name}.log"))
         for name in PORTS
         if name in arguments.only.split(",")
     }

@@ -20,7 +20,7 @@ hosts_ipv4=yes
 nodes_begin stock
 
 export VT_ORG=dev VT_PROJECT=stock VT_ENV=prod
-name=shop.example.test
+domain=shop.example.test
 db_image=registry.example.test:5000/library/postgres:15
 web_image=$registry/dev/web:1
 roots=$home/services/pebble-root.pem
@@ -37,7 +37,7 @@ fetch() { on "$client_host" curl -sS --max-time 60 --cacert "$roots" "$@"; }
 # deploy_web CODE [SED_OPTION...]: deploys the sample's manifest with these edits.
 deploy_web() {
   sed -e '' "${@:2}" samples/stock/web/vt.toml >"$home/web.toml"
-  show "$1" deploy --app web --manifest "$home/web.toml" --image "$web_image" --yes --wait --wait-timeout 10m
+  show "$1" deploy --app web --manifest "$home/web.toml" --image "$web_image" --allow-destructive --yes --wait --wait-timeout 10m
 }
 
 step_up() {
@@ -87,31 +87,31 @@ GREETING="first line
 second # line"
 ENV
   show 0 secrets import "$home/.env" --app web
-  dns_record aaaa $name fd99::2
-  dns_record a $name 192.0.2.3
+  dns_record aaaa $domain fd99::2
+  dns_record a $domain 192.0.2.3
   deploy_web 0
   expect_text "$work/all" 'migrated; 0 visits so far'
-  expect_text "$work/all" "https://$name"
+  expect_text "$work/all" "https://$domain"
 }
 
 step_https() {
-  expect_within 120 prints '"version": "1"' fetch "https://$name/"
+  expect_within 120 prints '"version": "1"' fetch "https://$domain/"
   show 0 certs --app web
   expect_text "$work/out" Pebble
   # IPv6 reaches one edge and IPv4 the other.
-  expect_exit 0 fetch -6 --http2 -H 'X-Forwarded-For: 203.0.113.9' -w '\nHTTP/%{http_version}\n' "https://$name/visit"
+  expect_exit 0 fetch -6 --http2 -H 'X-Forwarded-For: 203.0.113.9' -w '\nHTTP/%{http_version}\n' "https://$domain/visit"
   sed 's/^/   /' "$work/out" >&2
   expect_text "$work/out" '"greeting": "first line\\nsecond # line", "uid": 33, "client": "fd99::4", "scheme": "https", "visits": 1'
   expect_text "$work/out" '^HTTP/2$'
-  expect_exit 0 fetch -4 --http1.1 "https://$name/visit"
+  expect_exit 0 fetch -4 --http1.1 "https://$domain/visit"
   expect_text "$work/out" '"client": "192.0.2.4", "scheme": "https", "visits": 2'
-  expect_exit 0 fetch -o /dev/null -w '%{http_code} %{redirect_url}' "http://$name/a?b=c"
-  expect_text "$work/out" "^308 https://$name/a\?b=c\$"
+  expect_exit 0 fetch -o /dev/null -w '%{http_code} %{redirect_url}' "http://$domain/a?b=c"
+  expect_text "$work/out" "^308 https://$domain/a\?b=c\$"
 }
 
 browse() {
   on "$client_host" env HOME="$home/browser" timeout 120 chromium --headless --no-sandbox --disable-gpu --disable-quic --no-first-run \
-    --disable-background-networking --disable-component-update --disable-sync --dump-dom "https://$name/" 2>&1
+    --disable-background-networking --disable-component-update --disable-sync --dump-dom "https://$domain/" 2>&1
 }
 
 step_browser() {
@@ -127,9 +127,9 @@ step_browser() {
 
 step_rollout() {
   operator scale web=2 --app web --yes --wait --wait-timeout 5m >/dev/null
-  ip netns exec "$(host "$client_host")" python3 e2e/lib/https_load.py $name "$roots" >"$home/load.json" &
+  ip netns exec "$(host "$client_host")" python3 e2e/lib/https_load.py $domain "$roots" >"$home/load.json" &
   local load=$!
-  show 0 certs renew $name --app web --wait
+  show 0 certs renew $domain --app web --wait
   deploy_web 0 -e 's/VERSION = "1"/VERSION = "2"/'
   expect_text "$work/all" 'migrated; 2 visits so far'
   expect_within 120 old_instances_stopped
@@ -157,7 +157,7 @@ TOML
   expect_text "$work/out" '^user www-data, 77 bytes$'
   expect_within 180 prints succeeded operator tasks list --app web --process report
   show 0 status --app web
-  expect_text "$work/out" "https://$name"
+  expect_text "$work/out" "https://$domain"
   # The image's SIGINT is a fast shutdown; SIGTERM would be logged as a smart one.
   operator scale postgres=0 --app db --yes --wait >/dev/null
   expect_within 60 prints 'received fast shutdown request' operator logs --app db
@@ -172,7 +172,7 @@ step_failures() {
   expect_text "$work/all" 'no such setting'
   deploy_web 9 -e '/^release_command/d' -e 's/^vars.VERSION.*/args = ["gunicorn", "--bind", "127.0.0.1:8080", "app:application"]/'
   expect_text "$work/all" 'listens_on_loopback.*0\.0\.0\.0'
-  expect_exit 0 fetch "https://$name/"
+  expect_exit 0 fetch "https://$domain/"
   expect_text "$work/out" '"version": "2"'
 }
 

@@ -133,7 +133,8 @@ final class RouteRules {
                 findings.add(
                         W_NO_HEALTH,
                         port.at(),
-                        "process " + name.value() + " has no health check: it counts as ready after 2 s");
+                        "process " + name.value()
+                                + " has no health check: it counts as ready once its ports accept connections");
             }
         });
     }

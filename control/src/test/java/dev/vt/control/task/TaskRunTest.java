@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class TaskRunTest {
     /** Hourly, at a minute that is half an hour away, so that only the test's clock makes it due. */
-    private static final String SCHEDULED = Shop.MANIFEST
+    private final String scheduled = Shop.MANIFEST
             + """
             [processes.report]
             command = ["report"]
@@ -126,7 +126,7 @@ class TaskRunTest {
 
     @Test
     void aScheduledProcessRunsOnlyAsTasksAndNeverOverlaps() {
-        TaskFixture f = deployed(SCHEDULED);
+        TaskFixture f = deployed(scheduled);
         assertThat(f.list("/instances?process_type=report")).isEmpty();
         assertThat(f.scale("report", 1).toString()).contains("runs on a schedule");
 
@@ -135,7 +135,7 @@ class TaskRunTest {
         String instance = f.instanceOf(first);
         assertThat(f.node.workload(instance).process().argv()).containsExactly("report");
         assertThat(f.run(byHand).toString()).contains(first + " of process report has not ended");
-        f.untilDeploy(f.shop.deployed("two", SCHEDULED), "succeeded");
+        f.untilDeploy(f.shop.deployed("two", scheduled), "succeeded");
         assertThat(f.task(first).path("status").asText())
                 .as("a deploy leaves it alone")
                 .isEqualTo("running");

@@ -122,7 +122,8 @@ final class GuestBootTest {
                 5000,
                 true,
                 true,
-                10);
+                10,
+                null);
         try (GuestChannel channel = vm.open(events)) {
             channel.configure(database, TIMEOUT);
             Await.until(
