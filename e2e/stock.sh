@@ -166,7 +166,7 @@ TOML
 step_failures() {
   # The database is down, so the migration fails and the rollout does not start.
   deploy_web 9 -e 's/VERSION = "1"/VERSION = "3"/'
-  expect_text "$work/all" release_command_failed
+  expect_text "$work/all" 'outcome +failed: release command exited with code 1'
   deploy_web 9 -e '/^release_command/d' -e 's/^vars.VERSION.*/args = ["sh", "-c", "echo no such setting; exit 1"]/'
   expect_text "$work/all" '^FAILED'
   expect_text "$work/all" 'no such setting'
