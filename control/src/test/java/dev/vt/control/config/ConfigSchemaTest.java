@@ -49,6 +49,7 @@ class ConfigSchemaTest {
                         "retention",
                         "logs",
                         "kernel",
+                        "registry",
                         "certificates",
                         "acme",
                         "limits",
