@@ -42,7 +42,8 @@ final class LoginShredder implements Reconciler {
         for (RegistryLogin login : orphans) {
             system.asSystem(
                     "registry-logins",
-                    draft -> login.delete(draft.expect(login.key(), login.row().resourceVersion())));
+                    draft -> LoginVault.delete(
+                            draft.expect(login.key(), login.row().resourceVersion()), login));
         }
         return ReconcileReport.of(orphans.size(), orphans.size());
     }

@@ -8,6 +8,7 @@ import dev.vt.control.feature.StateReader;
 import dev.vt.control.key.KeyWrapper;
 import dev.vt.control.key.MasterKeyUnavailableException;
 import dev.vt.control.key.Sealing;
+import dev.vt.eventlog.Precondition;
 import dev.vt.eventlog.SideOperation;
 import dev.vt.images.RegistryHost;
 import dev.vt.kernel.ErrorCode;
@@ -74,8 +75,10 @@ public final class LoginVault {
         }
     }
 
-    static void shred(Draft draft, String orgId, RegistryHost host) {
-        draft.side(new SideOperation.Delete(KIND, key(orgId, host)));
+    /** Deletes the login and its secret, and frees its host. */
+    static void delete(Draft draft, RegistryLogin login) {
+        draft.require(new Precondition.ReleaseAll(login.key())).append(login.deleted());
+        draft.side(new SideOperation.Delete(KIND, key(login.orgId(), login.host())));
     }
 
     private static String key(String orgId, RegistryHost host) {

@@ -1,11 +1,9 @@
 package dev.vt.control.registrylogin;
 
 import dev.vt.control.feature.AggregateRow;
-import dev.vt.control.feature.Draft;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
-import dev.vt.eventlog.Precondition;
 import dev.vt.images.RegistryHost;
 import dev.vt.kernel.Json;
 import java.sql.ResultSet;
@@ -43,10 +41,7 @@ record RegistryLogin(AggregateRow row, RegistryHost host) {
         return new NewEvent(key(), UPDATED, Owner.org(orgId()), Json.object());
     }
 
-    /** Deletes the login and its secret, and frees its host. */
-    void delete(Draft draft) {
-        draft.require(new Precondition.ReleaseAll(key()))
-                .append(new NewEvent(key(), DELETED, Owner.org(orgId()), Json.object()));
-        LoginVault.shred(draft, orgId(), host);
+    NewEvent deleted() {
+        return new NewEvent(key(), DELETED, Owner.org(orgId()), Json.object());
     }
 }

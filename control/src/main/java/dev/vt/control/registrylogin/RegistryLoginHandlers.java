@@ -121,7 +121,7 @@ final class RegistryLoginHandlers {
                     RegistryLogin login = find(call.org().orgId(), id).orElseThrow(Refusals::notFound);
                     draft.target(login.key(), login.row().resourceVersion()).id(RegistryLogin.KIND, id);
                     if (!login.row().deleted()) {
-                        login.delete(draft);
+                        LoginVault.delete(draft, login);
                         draft.change(Change.delete(
                                 RegistryLogin.KIND, id, login.host().toString()));
                         Audit.allowed(draft, call, DELETE, id);

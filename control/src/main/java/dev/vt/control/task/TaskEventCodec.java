@@ -13,6 +13,7 @@ final class TaskEventCodec {
     static final String BLOCKED = "task.blocked";
     static final String STARTED = "task.started";
     static final String STOP_REQUESTED = "task.stop_requested";
+    static final String FINISHED = "task.finished";
 
     private TaskEventCodec() {}
 
@@ -26,7 +27,7 @@ final class TaskEventCodec {
             case TaskEvent.Blocked _ -> BLOCKED;
             case TaskEvent.Started _ -> STARTED;
             case TaskEvent.StopRequested _ -> STOP_REQUESTED;
-            case TaskEvent.Finished _ -> Tasks.FINISHED;
+            case TaskEvent.Finished _ -> FINISHED;
             case TaskEvent.Pruned _ -> TaskInstances.PRUNED;
         };
     }
@@ -38,7 +39,7 @@ final class TaskEventCodec {
             case BLOCKED -> Json.convert(payload, TaskEvent.Blocked.class);
             case STARTED -> Json.convert(payload, TaskEvent.Started.class);
             case STOP_REQUESTED -> Json.convert(payload, TaskEvent.StopRequested.class);
-            case Tasks.FINISHED -> Json.convert(payload, TaskEvent.Finished.class);
+            case FINISHED -> Json.convert(payload, TaskEvent.Finished.class);
             case TaskInstances.PRUNED -> Json.convert(payload, TaskEvent.Pruned.class);
             default -> throw new IllegalArgumentException("not a task event: " + type);
         };

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** What other resources may know of tasks, and the one place that writes their events. Thread-safe. */
 public final class Tasks {
-    public static final String FINISHED = "task.finished";
+    public static final String FINISHED = TaskEventCodec.FINISHED;
 
     static final int MAX_WORDS = 64;
 

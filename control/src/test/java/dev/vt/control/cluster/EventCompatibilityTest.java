@@ -72,9 +72,19 @@ class EventCompatibilityTest {
         out.removeAll(now);
         now.stream()
                 .filter(line -> !before.contains(line))
-                .filter(line -> line.contains(" may be ") || line.endsWith(" is required"))
+                .filter(line ->
+                        line.contains(" may be ") || line.endsWith(" is required") && existed(parent(line), before))
                 .forEach(out::add);
         return out;
+    }
+
+    private static String parent(String line) {
+        return line.substring(0, line.lastIndexOf('.'));
+    }
+
+    /** An old reader ignores a new optional object, whatever fields that object requires. */
+    private static boolean existed(String path, Set<String> before) {
+        return before.stream().anyMatch(line -> line.startsWith(path + " is "));
     }
 
     @Test
@@ -99,6 +109,8 @@ class EventCompatibilityTest {
                         "{\"x\": {\"enum\": [\"p\"]}, \"y\": {\"type\": \"string\"}}", 0,
                         "{\"x\": {\"enum\": [\"p\", \"q\"]}}", 1,
                         "{\"x\": {\"type\": \"string\"}}", 2,
+                        "{\"x\": {\"enum\": [\"p\"]}, \"y\": {\"properties\": {\"z\": {}}, \"required\": [\"z\"]}}", 0,
+                        "{\"x\": {\"enum\": [\"p\"], \"properties\": {\"z\": {}}, \"required\": [\"z\"]}}", 1,
                         "{}", 2)
                 .entrySet()) {
             Set<String> now = new TreeSet<>();
