@@ -30,7 +30,7 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
         assertThat(run(first, "echo first > /data/a/x; echo second > /data/b/x; cat /data/a/x /data/b/x"))
                 .isEqualTo("first\nsecond\n");
         assertThat(run(first, "busybox mount | busybox grep /data/"))
-                .contains("/data/a type ext4 (rw,nosuid,nodev,noatime,discard)");
+                .contains("/data/a type ext4 (rw,nodev,noatime,discard)");
         // ST4: what the guest frees is a hole again.
         run(first, "busybox dd if=/dev/urandom of=/data/a/big bs=1M count=40; busybox sync");
         assertThat(bytesUsed(A)).isGreaterThan(40L << 20);
