@@ -2,7 +2,7 @@
 
 all_steps() {
   printf '%s\n' up reach_tcp reach_tls deploy_v2_under_load rollback secrets scale exec port_forward logs forward keys volume backup vm refusals \
-    agent_killed server_killed_during_deploy canary verify down_up
+    agent_killed server_killed_during_deploy tasks canary verify down_up
 }
 
 target=(--org dev --project sample --app hello --env prod)
@@ -402,6 +402,17 @@ step_server_killed_during_deploy() {
   expect_within 30 version_is 2
   # No acknowledged command lost: what the receipts named is there.
   expect_exit 0 vt_dev deploys describe "$deploy_id" "${target[@]}"
+}
+
+# A one-off command passes on its output and exit code, and a release command that fails keeps the old release serving.
+step_tasks() {
+  expect_exit 7 vt_dev run "${target[@]}" -- sh -c 'echo out; echo err >&2; exit 7'
+  expect_text "$work/out" '^out$'
+  expect_text "$work/err" '^err$'
+  { cat samples/hello/vt.toml; printf '[deploy]\nrelease_command = ["sh", "-c", "echo no migration; exit 3"]\n'; } > "$work/gated.toml"
+  expect_exit 9 vt_dev deploy "${target[@]}" --manifest "$work/gated.toml" --image "127.0.0.1:$http_port/dev/hello:1" --yes
+  expect_text "$work/err" '^no migration$'
+  version_is 2 || fail "the release was rolled out although its command failed"
 }
 
 # On every server: each has a log and views of its own. What is rebuilt must be what it was.
