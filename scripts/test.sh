@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# ./dev test [STAGE]: fast, slow, e2e, servers and stock (all, the default, and what CI runs), or one of them.
+# ./dev test [STAGE]: fast, slow, e2e and servers (all, the default, and what CI runs), or one of them.
 #   fast     formatter, compiler checks, unit, property, golden and PostgreSQL tests
 #   slow     the guest's tests under sanitizers and fuzzers, real VM boots, roles as processes
 #   e2e      the whole scenario on the real program
 #   servers  three servers as hosts of their own, their leader killed under clients whose histories are checked; then each replays its log, and all have the same
-#   stock    PostgreSQL and a Python app from two registries get an HTTPS address, on five hosts in production mode
+#   stock    PostgreSQL and a Python app from two registries get an HTTPS address, on five hosts in production mode; not in all, because it takes minutes
 #   upgrade  an installation of the released version is upgraded role by role, in direct and in Raft mode; not in all, because it builds that version
 #   network  three nodes and two edges as hosts of their own; not in all, because it takes minutes
 #   images   nginx, Redis, a JVM and PostgreSQL from Debian's packages, and a database that is backed up and restored on another node under load;
@@ -20,7 +20,7 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 case "${1:-all}" in
-  all) stages=(fast slow e2e servers stock) ;;
+  all) stages=(fast slow e2e servers) ;;
   fast | slow | e2e | servers | stock | upgrade | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
   *) die "./dev test takes all, fast, slow, e2e, servers, stock, upgrade, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
 esac
