@@ -37,13 +37,13 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     /** How long after its end a certificate may still be renewed. */
     private static final Duration GRACE = Duration.ofDays(7);
 
-    private static final Duration LONGEST_PERIOD = Duration.ofHours(1);
-    private static final Duration SHORTEST_PERIOD = Duration.ofMillis(100);
+    private static final Duration MAX_PERIOD = Duration.ofHours(1);
+    private static final Duration MIN_PERIOD = Duration.ofMillis(100);
     /** While the authority that signed the certificate is about to be dropped. */
     private static final Duration PERIOD_OF_CHANGE = Duration.ofSeconds(10);
 
     private static final int MAX_AUTHORITIES = 4;
-    private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
+    private static final Duration MAX_CLOSE = Duration.ofSeconds(5);
     /** What the old key signs is this and the request, so that the signature is good for nothing else. */
     private static final byte[] PROOF = "vt-renew-v1\0".getBytes(StandardCharsets.US_ASCII);
 
@@ -159,10 +159,10 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
             return PERIOD_OF_CHANGE;
         }
         Duration part = life(identity.certificate()).dividedBy(60);
-        if (part.compareTo(LONGEST_PERIOD) > 0) {
-            return LONGEST_PERIOD;
+        if (part.compareTo(MAX_PERIOD) > 0) {
+            return MAX_PERIOD;
         }
-        return part.compareTo(SHORTEST_PERIOD) < 0 ? SHORTEST_PERIOD : part;
+        return part.compareTo(MIN_PERIOD) < 0 ? MIN_PERIOD : part;
     }
 
     private void look() throws InterruptedException {
@@ -217,14 +217,14 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
         }
     }
 
-    /** Ends what runs; when it returns nothing more is written, unless a write hangs for longer than {@link #LONGEST_CLOSE}. */
+    /** Ends what runs; when it returns nothing more is written, unless a write hangs for longer than {@link #MAX_CLOSE}. */
     @Override
     public void close() {
         closed = true;
         thread.interrupt();
         try {
-            if (thread.getState() != Thread.State.NEW && !thread.join(LONGEST_CLOSE)) {
-                log.warn("the renewal of the certificate did not end within {}", LONGEST_CLOSE);
+            if (thread.getState() != Thread.State.NEW && !thread.join(MAX_CLOSE)) {
+                log.warn("the renewal of the certificate did not end within {}", MAX_CLOSE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -20,7 +20,7 @@ public final class Supervisor {
     private static final int LIMIT = 5;
     private static final long FIRST_DELAY_MS = 100;
     private static final Duration DISK_DELAY = Duration.ofSeconds(1);
-    private static final long LONGEST_DELAY_MS = 30_000;
+    private static final long MAX_DELAY_MS = 30_000;
 
     private final Timeline timeline;
     private final RandomGenerator random;
@@ -80,7 +80,7 @@ public final class Supervisor {
     }
 
     private Duration delay(int failures) {
-        long plain = Math.min(LONGEST_DELAY_MS, FIRST_DELAY_MS << (failures - 1));
+        long plain = Math.min(MAX_DELAY_MS, FIRST_DELAY_MS << (failures - 1));
         return Duration.ofMillis(plain + random.nextLong(plain / 4 + 1));
     }
 

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.Lock;
 
 /** The clock and the only way to wait for it. Implementations are safe for any thread. */
 public interface Timeline extends InstantSource {
-    Duration LONGEST_WAIT = Duration.ofSeconds(10);
+    Duration MAX_WAIT = Duration.ofSeconds(10);
 
     /**
      * Waits on a condition until it is signalled, {@code until} has come, or spuriously.
@@ -31,7 +31,7 @@ public interface Timeline extends InstantSource {
             public void await(Lock lock, Condition condition, Instant until) throws InterruptedException {
                 // A bound on each wait follows a clock that was stepped meanwhile; the caller looks again.
                 Instant now = instant();
-                Instant atLatest = now.plus(LONGEST_WAIT);
+                Instant atLatest = now.plus(MAX_WAIT);
                 Duration wait = Duration.between(now, until.isBefore(atLatest) ? until : atLatest);
                 if (wait.isPositive()) {
                     condition.await(wait.toNanos(), TimeUnit.NANOSECONDS);

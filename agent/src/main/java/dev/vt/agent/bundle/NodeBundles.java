@@ -26,8 +26,8 @@ public final class NodeBundles implements NodeServices.Kernels {
     private static final Logger log = LoggerFactory.getLogger(NodeBundles.class);
     private static final Pattern NAME = Pattern.compile(NodePlan.KERNEL_BUNDLE_NAME);
     private static final Duration WINDOW = Duration.ofMinutes(10);
-    private static final int MOST_BOOTS = 10_000;
-    private static final int MOST_LISTED = 16;
+    private static final int MAX_BOOTS = 10_000;
+    private static final int MAX_LISTED = 16;
 
     private record Boot(Instant at, boolean failed) {}
 
@@ -82,7 +82,7 @@ public final class NodeBundles implements NodeServices.Kernels {
     public synchronized void booted(Path bundle, boolean failed) {
         if (wanted.equals(Optional.of(name(bundle)))) {
             boots.addLast(new Boot(clock.instant(), failed));
-            if (boots.size() > MOST_BOOTS) {
+            if (boots.size() > MAX_BOOTS) {
                 boots.removeFirst();
             }
         }
@@ -118,7 +118,7 @@ public final class NodeBundles implements NodeServices.Kernels {
             return all.map(NodeBundles::name)
                     .filter(NAME.asMatchPredicate())
                     .sorted(Comparator.reverseOrder())
-                    .limit(MOST_LISTED)
+                    .limit(MAX_LISTED)
                     .toList();
         } catch (IOException e) {
             log.warn("kernel bundles not listed", e);

@@ -29,7 +29,7 @@ final class LogForwarder {
     private static final Duration SHORTEST = Duration.ofMillis(200);
     private static final Duration LONGEST = Duration.ofSeconds(30);
     /** Of a collector that asks for a pause; longer ones would cost lines, which are not kept for ever. */
-    private static final Duration LONGEST_ASKED = Duration.ofMinutes(5);
+    private static final Duration MAX_ASKED = Duration.ofMinutes(5);
 
     private static final Duration SAVE = Duration.ofSeconds(1);
     private static final int BATCH = 500;
@@ -112,7 +112,7 @@ final class LogForwarder {
 
     private static Duration asked(Exception failure) {
         Throwable cause = failure instanceof UncheckedIOException wrapped ? wrapped.getCause() : failure;
-        return cause instanceof LogOutlet.BusyException busy ? min(busy.asked(), LONGEST_ASKED) : Duration.ZERO;
+        return cause instanceof LogOutlet.BusyException busy ? min(busy.asked(), MAX_ASKED) : Duration.ZERO;
     }
 
     private static Duration min(Duration a, Duration b) {

@@ -18,9 +18,9 @@ final class SyslogMessages {
     /** An element of our own needs an enterprise's number; this one is for everybody's examples (RFC 5612). */
     private static final String ELEMENT = "vt@32473";
 
-    private static final int MOST_HOST = 255;
-    private static final int MOST_APP = 48;
-    private static final int MOST_PROCESS = 128;
+    private static final int MAX_HOST = 255;
+    private static final int MAX_APP = 48;
+    private static final int MAX_PROCESS = 128;
 
     private SyslogMessages() {}
 
@@ -34,9 +34,9 @@ final class SyslogMessages {
             default -> INFORMATIONAL;
         };
         String header = "<" + (USER | severity) + ">1 " + record.path("ts").asText()
-                + ' ' + name(record, "node_id", MOST_HOST)
-                + ' ' + name(record, "process_type", MOST_APP)
-                + ' ' + name(record, "instance_id", MOST_PROCESS)
+                + ' ' + name(record, "node_id", MAX_HOST)
+                + ' ' + name(record, "process_type", MAX_APP)
+                + ' ' + name(record, "instance_id", MAX_PROCESS)
                 + ' ' + stream
                 + " [" + ELEMENT
                 + parameter(record, "org_id")

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class GuestLink {
     private static final Logger log = LoggerFactory.getLogger(GuestLink.class);
     private static final Duration FIRST_DELAY = Duration.ofMillis(200);
-    private static final Duration LONGEST_DELAY = Duration.ofSeconds(30);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(30);
     private static final State DOWN = new State.Down(Instant.MAX);
 
     private sealed interface State {
@@ -84,7 +84,7 @@ final class GuestLink {
 
     void reopenFailed(Instant now) {
         Duration doubled = delay.multipliedBy(2);
-        delay = doubled.compareTo(LONGEST_DELAY) < 0 ? doubled : LONGEST_DELAY;
+        delay = doubled.compareTo(MAX_DELAY) < 0 ? doubled : MAX_DELAY;
         reopenLater(now);
     }
 

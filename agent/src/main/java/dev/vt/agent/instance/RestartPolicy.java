@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * ten minutes are a crash loop: failed, and tried again each 300 s until the plan changes.
  */
 final class RestartPolicy {
-    static final Duration LONGEST_DELAY = Duration.ofMinutes(5);
+    static final Duration MAX_DELAY = Duration.ofMinutes(5);
     static final Duration CRASH_LOOP_WINDOW = Duration.ofMinutes(10);
     static final int CRASH_LOOP_ENDS = 5;
     static final Duration STEADY = Duration.ofMinutes(10);
@@ -82,7 +82,7 @@ final class RestartPolicy {
             String detail = outcome.reason().equals("image_pull_failed")
                     ? outcome.reason() + ": " + outcome.detail()
                     : outcome.reason();
-            return new Decision.Fail(history.withNextAttempt(now.plus(LONGEST_DELAY)), "crash_loop_backoff", detail);
+            return new Decision.Fail(history.withNextAttempt(now.plus(MAX_DELAY)), "crash_loop_backoff", detail);
         }
         return new Decision.Retry(history.withNextAttempt(now.plus(delay(lifecycle, exponent, random))));
     }
@@ -90,7 +90,7 @@ final class RestartPolicy {
     /** Never below the base's 80 %, never above 300 s plus 20 %. */
     static Duration delay(Lifecycle lifecycle, int exponent, RandomGenerator random) {
         long base = Math.max(1, lifecycle.backoffS()) * 1000L << Math.min(exponent, 20);
-        long plain = Math.min(LONGEST_DELAY.toMillis(), base);
+        long plain = Math.min(MAX_DELAY.toMillis(), base);
         return Duration.ofMillis(Math.round(plain * (0.8 + 0.4 * random.nextDouble())));
     }
 }

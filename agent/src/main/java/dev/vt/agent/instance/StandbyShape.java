@@ -19,9 +19,9 @@ public record StandbyShape(int count, String driver, Optional<String> kernelBund
     private static final Pattern MEMORY = Pattern.compile("([1-9][0-9]{0,6})(Mi|Gi)");
     private static final Set<String> KEYS = new TreeSet<>(Set.of("memory", "count", "vcpus", "driver", "kernel"));
     private static final int MOST = 64;
-    private static final long LEAST_MEMORY = 64L << 20;
+    private static final long MIN_MEMORY = 64L << 20;
     /** What has more starts no faster from a snapshot than by a boot, and so has none. */
-    private static final long MOST_MEMORY = 1L << 30;
+    private static final long MAX_MEMORY = 1L << 30;
 
     /**
      * {@code memory=256Mi,count=2}, and if wanted {@code vcpus=1,driver=qemu,kernel=NAME}.
@@ -44,7 +44,7 @@ public record StandbyShape(int count, String driver, Optional<String> kernelBund
         long bytes = memory.matches()
                 ? Long.parseLong(memory.group(1)) << (memory.group(2).equals("Mi") ? 20 : 30)
                 : 0;
-        if (bytes < LEAST_MEMORY || bytes > MOST_MEMORY) {
+        if (bytes < MIN_MEMORY || bytes > MAX_MEMORY) {
             throw new IllegalArgumentException("wants memory from 64Mi to 1Gi, such as memory=256Mi");
         }
         return new StandbyShape(

@@ -31,7 +31,7 @@ public final class Link {
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
     private static final Duration RESEND = Duration.ofSeconds(5);
     private static final Duration FIRST_RETRY = Duration.ofMillis(200);
-    private static final Duration LONGEST_RETRY = Duration.ofSeconds(5);
+    private static final Duration MAX_RETRY = Duration.ofSeconds(5);
 
     private final ServerAddress server;
     private final ManagedChannel channel;
@@ -205,7 +205,7 @@ public final class Link {
     /** By half, so that a server is found again within a third of the time it was away. */
     private static Duration longer(Duration retry) {
         Duration next = retry.multipliedBy(3).dividedBy(2);
-        return next.compareTo(LONGEST_RETRY) < 0 ? next : LONGEST_RETRY;
+        return next.compareTo(MAX_RETRY) < 0 ? next : MAX_RETRY;
     }
 
     private void pause(Duration delay) throws InterruptedException {

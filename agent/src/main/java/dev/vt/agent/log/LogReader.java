@@ -26,7 +26,7 @@ public final class LogReader {
     /** A reader that finds nothing for so long says that it is still there. */
     private static final long SAY_SO_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private static final long MOST_BEHIND = 1 << 20;
+    private static final long MAX_BEHIND = 1 << 20;
     /** Shorter, and it is a burst of the writer. */
     private static final Duration BURST = Duration.ofSeconds(5);
 
@@ -38,7 +38,7 @@ public final class LogReader {
 
     /** For people who follow: what is new matters more than what was. */
     public LogReader(LogStore store) {
-        this(store, MOST_BEHIND, BURST);
+        this(store, MAX_BEHIND, BURST);
     }
 
     LogReader(LogStore store, long mostBehind, Duration burst) {

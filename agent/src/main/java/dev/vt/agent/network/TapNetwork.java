@@ -45,7 +45,7 @@ public final class TapNetwork implements NodeServices.Network {
     /** The same on all nodes: a guest that moves while it runs remembers its gateway's for half a minute, and would speak to nobody. */
     public static final String GATEWAY_MAC = "02:00:00:00:00:01";
 
-    private static final int MOST_JOINED = 3;
+    private static final int MAX_JOINED = 3;
     private static final Path NETWORK_DEVICES = Path.of("/sys/class/net");
     private static final Pattern FAILED_LINE = Pattern.compile("Command failed [^:]*:(\\d+)");
     private static final Path SYSCTL = Path.of("/proc/sys/net/ipv6/conf");
@@ -84,7 +84,7 @@ public final class TapNetwork implements NodeServices.Network {
     /** All that an instance or VM may have. */
     private static Stream<String> taps(String id) {
         return Stream.concat(
-                Stream.of(tapName(id)), IntStream.rangeClosed(1, MOST_JOINED).mapToObj(n -> joinedTap(id, n)));
+                Stream.of(tapName(id)), IntStream.rangeClosed(1, MAX_JOINED).mapToObj(n -> joinedTap(id, n)));
     }
 
     /** The end of a pair that goes into a container. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The disks of VMs: what a VM writes over its image, from its first run to its deletion. Safe for any thread. */
 public final class VmDisks implements NodeServices.Scratch {
     /** Characters of what people are told; programs that read a bad disk may say more. */
-    private static final int MOST_SAID = 400;
+    private static final int MAX_SAID = 400;
 
     private final Pool pool;
     private final FileSystemTools tools;
@@ -74,7 +74,7 @@ public final class VmDisks implements NodeServices.Scratch {
 
     private static BootException refused(String why, @Nullable Exception cause) {
         return new BootException(
-                Outcome.DISK_REFUSED, why.length() > MOST_SAID ? why.substring(0, MOST_SAID) : why, cause);
+                Outcome.DISK_REFUSED, why.length() > MAX_SAID ? why.substring(0, MAX_SAID) : why, cause);
     }
 
     private static long mebibytes(long bytes) {

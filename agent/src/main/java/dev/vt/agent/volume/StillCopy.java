@@ -23,7 +23,7 @@ public final class StillCopy {
     /** That a frozen file system still was frozen, whichever clock is a little off. */
     private static final Duration CERTAINLY_FROZEN = Duration.ofSeconds(4);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
+    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
     private final Pool pool;
     private final Guests guests;
@@ -60,7 +60,7 @@ public final class StillCopy {
 
     private JobEnd copyPaused(String holder, LongSupplier copy, Runnable undo, boolean frozen, long frozenAt)
             throws InterruptedException {
-        Optional<Guests.Pause> pause = guests.pause(holder, LONGEST_PAUSE);
+        Optional<Guests.Pause> pause = guests.pause(holder, MAX_PAUSE);
         // While the VM stands still its own timer does, too.
         boolean application = frozen && isStill(frozenAt);
         long bytes;

@@ -31,7 +31,7 @@ final class VolumeActor {
     private static final Logger log = LoggerFactory.getLogger(VolumeActor.class);
     private static final int MAILBOX = 8;
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
-    private static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
+    private static final Duration MAX_RETRY = Duration.ofMinutes(5);
 
     /** What others tell a volume. */
     sealed interface Message {
@@ -157,7 +157,7 @@ final class VolumeActor {
     private void tryLater() {
         retryAt = node.timeline().instant().plus(retryDelay);
         Duration next = retryDelay.multipliedBy(2);
-        retryDelay = next.compareTo(LONGEST_RETRY) < 0 ? next : LONGEST_RETRY;
+        retryDelay = next.compareTo(MAX_RETRY) < 0 ? next : MAX_RETRY;
     }
 
     private void tryAtOnce() {

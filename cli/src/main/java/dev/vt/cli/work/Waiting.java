@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Waiting {
     private static final Duration PAUSE = Duration.ofMillis(500);
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(15);
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(15);
 
     /**
      * What was seen at one look.
@@ -128,7 +128,7 @@ final class Waiting {
                 "after_event_id",
                 cursor > 0 ? Long.toString(cursor) : "");
         Outcome[] found = new Outcome[1];
-        Duration silence = left().compareTo(LONGEST_SILENCE) < 0 ? left() : LONGEST_SILENCE;
+        Duration silence = left().compareTo(MAX_SILENCE) < 0 ? left() : MAX_SILENCE;
         try {
             session.api().stream(path, "following events", silence.plusMillis(1), line -> {
                 long event = line.number("event_id");

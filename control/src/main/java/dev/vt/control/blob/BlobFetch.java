@@ -35,11 +35,11 @@ final class BlobFetch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(BlobFetch.class);
     private static final int AT_ONCE = 4;
     /** That wait for their turn. */
-    private static final int MOST_WAITING = 10_000;
+    private static final int MAX_WAITING = 10_000;
 
-    private static final Duration LEAST_TIME = Duration.ofSeconds(60);
+    private static final Duration MIN_TIME = Duration.ofSeconds(60);
     /** Whoever is slower is given up; what came stays. */
-    private static final long LEAST_BYTES_PER_SECOND = 1 << 20;
+    private static final long MIN_BYTES_PER_SECOND = 1 << 20;
 
     private final RegistryStore store;
     private final Supplier<List<Server>> others;
@@ -57,7 +57,7 @@ final class BlobFetch implements AutoCloseable {
 
     /** True: it is in the store; false: no server has it. Fails with {@link UncheckedIOException} if it cannot be said. */
     CompletableFuture<Boolean> start(BlobRef blob) {
-        if (running.size() >= MOST_WAITING) {
+        if (running.size() >= MAX_WAITING) {
             return CompletableFuture.failedFuture(
                     new UncheckedIOException(new IOException("too many blobs are to be fetched")));
         }
@@ -147,7 +147,7 @@ final class BlobFetch implements AutoCloseable {
                 }
             }
         }
-        Duration limit = LEAST_TIME.plusSeconds(blob.size() / LEAST_BYTES_PER_SECOND);
+        Duration limit = MIN_TIME.plusSeconds(blob.size() / MIN_BYTES_PER_SECOND);
         long size = offset;
         try (InputStream in = transport.read(server, blob.digest(), offset, limit);
                 OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {

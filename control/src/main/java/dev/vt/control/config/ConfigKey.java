@@ -27,8 +27,8 @@ import java.util.TreeSet;
  * @param component of the section's record
  */
 record ConfigKey(String section, String name, RecordComponent component, Key rules) {
-    private static final int MOST_NUMBERS = 64;
-    private static final int MOST_TEXTS = 8;
+    private static final int MAX_NUMBERS = 64;
+    private static final int MAX_TEXTS = 8;
 
     /** What is wrong with a value; the value itself is not repeated. */
     record Wrong(String code, String message) {}
@@ -126,9 +126,9 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         Set<String> names = new HashSet<>();
         for (JsonNode value : values) {
             boolean fits = value.isTextual() && value.asText().matches(rules.form());
-            if (!fits || !names.add(value.asText().replaceFirst("=.*$", "")) || names.size() > MOST_TEXTS) {
+            if (!fits || !names.add(value.asText().replaceFirst("=.*$", "")) || names.size() > MAX_TEXTS) {
                 return Optional.of(new Wrong(
-                        "not_allowed", "must hold at most " + MOST_TEXTS + " different texts like " + rules.form()));
+                        "not_allowed", "must hold at most " + MAX_TEXTS + " different texts like " + rules.form()));
             }
         }
         return Optional.empty();
@@ -147,10 +147,10 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
                     && value.canConvertToInt()
                     && value.intValue() >= rules.min()
                     && value.intValue() <= rules.max();
-            if (!inRange || !seen.add(value.intValue()) || seen.size() > MOST_NUMBERS) {
+            if (!inRange || !seen.add(value.intValue()) || seen.size() > MAX_NUMBERS) {
                 return Optional.of(new Wrong(
                         "not_allowed",
-                        "must hold at most " + MOST_NUMBERS + " different numbers from " + rules.min() + " to "
+                        "must hold at most " + MAX_NUMBERS + " different numbers from " + rules.min() + " to "
                                 + rules.max()));
             }
         }

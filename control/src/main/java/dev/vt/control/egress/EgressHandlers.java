@@ -38,8 +38,8 @@ final class EgressHandlers {
     record Rule(@Nullable String cidr, @Nullable Integer port) {}
 
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/egress";
-    private static final int MOST_RULES = 64;
-    private static final int MOST_PORTS = 65_535;
+    private static final int MAX_RULES = 64;
+    private static final int MAX_PORTS = 65_535;
 
     private final Mutations mutations;
     private final StateReader state;
@@ -98,7 +98,7 @@ final class EgressHandlers {
         Checks checks = new Checks()
                 .oneOf("/mode", body.mode(), Set.of("internet", "list", "none"))
                 .oneOf("/ipv4", ipv4, Set.of(Egress.OFF, Egress.NAT64))
-                .that(rules.size() <= MOST_RULES, "/rules", "must be at most " + MOST_RULES)
+                .that(rules.size() <= MAX_RULES, "/rules", "must be at most " + MAX_RULES)
                 .that(lists || rules.isEmpty(), "/rules", "are for mode list");
         List<Destination> destinations = new ArrayList<>();
         for (int i = 0; i < rules.size(); i++) {
@@ -106,7 +106,7 @@ final class EgressHandlers {
             Integer port = rule.port();
             Optional<Ipv6Prefix> prefix = prefix(rule.cidr());
             checks.that(prefix.isPresent(), "/rules/" + i + "/cidr", "must be a prefix, such as 2001:db8::/32")
-                    .between("/rules/" + i + "/port", port == null ? null : port.longValue(), 1, MOST_PORTS);
+                    .between("/rules/" + i + "/port", port == null ? null : port.longValue(), 1, MAX_PORTS);
             if (prefix.isPresent() && port != null) {
                 destinations.add(new Destination(prefix.get().toString(), port));
             }

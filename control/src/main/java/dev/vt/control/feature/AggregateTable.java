@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param columns the noun's own as SQL, for example {@code name text COLLATE "C" NOT NULL}
  */
 public record AggregateTable(String name, List<String> columns, List<String> indexes) {
-    private static final int MOST_TEXTS = 1000;
+    private static final int MAX_TEXTS = 1000;
     private static final Map<Statement, String> TEXTS = new ConcurrentHashMap<>();
 
     private record Statement(String table, boolean insert, List<String> columns) {}
@@ -119,7 +119,7 @@ public record AggregateTable(String name, List<String> columns, List<String> ind
             return known;
         }
         String text = insert ? insertText(key.columns()) : updateText(key.columns());
-        if (TEXTS.size() < MOST_TEXTS) {
+        if (TEXTS.size() < MAX_TEXTS) {
             TEXTS.put(key, text);
         }
         return text;

@@ -23,15 +23,15 @@ import java.util.function.Consumer;
 /**
  * Looks for the challenges of routes that await one (R2). A name is looked up at most every quarter of the time that its route
  * has waited, at first every 10 s, at last every hour: people who make the record now see it soon, and names that nobody
- * proves cost next to nothing. At most {@link #MOST_LOOKUPS} names in a run; who was not asked is first in the next. A route that waited
+ * proves cost next to nothing. At most {@link #MAX_LOOKUPS} names in a run; who was not asked is first in the next. A route that waited
  * for {@link #PATIENCE} goes, so that nobody keeps a name from its owner.
  */
 final class HostnameProver implements Reconciler {
-    static final int MOST_LOOKUPS = 20;
+    static final int MAX_LOOKUPS = 20;
     static final Duration PATIENCE = Duration.ofDays(7);
-    private static final int MOST_PENDING = 10_000;
-    private static final Duration SHORTEST_REST = Duration.ofSeconds(10);
-    private static final Duration LONGEST_REST = Duration.ofHours(1);
+    private static final int MAX_PENDING = 10_000;
+    private static final Duration MIN_REST = Duration.ofSeconds(10);
+    private static final Duration MAX_REST = Duration.ofHours(1);
 
     private record Name(String envId, String hostname) {}
 
@@ -72,7 +72,7 @@ final class HostnameProver implements Reconciler {
         Instant now = clock.instant();
         List<String> problems = new ArrayList<>();
         int changed = 0;
-        for (Route route : routes.pending(MOST_PENDING)) {
+        for (Route route : routes.pending(MAX_PENDING)) {
             if (now.isAfter(route.row().createdAt().plus(PATIENCE))) {
                 changed += givenUp(route, problems);
                 continue;
@@ -87,7 +87,7 @@ final class HostnameProver implements Reconciler {
                 .filter(each -> isDue(each.getKey(), each.getValue().getFirst(), now))
                 .map(Map.Entry::getKey)
                 .sorted((a, b) -> lastAsked(a).compareTo(lastAsked(b)))
-                .limit(MOST_LOOKUPS)
+                .limit(MAX_LOOKUPS)
                 .toList();
         for (Name name : due) {
             asked.put(name, now);
@@ -115,10 +115,10 @@ final class HostnameProver implements Reconciler {
             return true;
         }
         Duration rest = Duration.between(oldest.row().createdAt(), now).dividedBy(4);
-        if (rest.compareTo(SHORTEST_REST) < 0) {
-            rest = SHORTEST_REST;
-        } else if (rest.compareTo(LONGEST_REST) > 0) {
-            rest = LONGEST_REST;
+        if (rest.compareTo(MIN_REST) < 0) {
+            rest = MIN_REST;
+        } else if (rest.compareTo(MAX_REST) > 0) {
+            rest = MAX_REST;
         }
         return !now.isBefore(last.plus(rest));
     }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * argument, and nothing prints them.
  */
 final class KeyShareCommand {
-    private static final int MOST_SHARES = 16;
+    private static final int MAX_SHARES = 16;
     private static final int USUAL_THRESHOLD = 2;
     private static final int MAX_INPUT = 1 << 20;
 
@@ -36,8 +36,8 @@ final class KeyShareCommand {
         List<String> threshold = values(words, "--threshold");
         requireOnly(words, 2 * (files.size() + threshold.size()));
         int needed = threshold.isEmpty() ? USUAL_THRESHOLD : number(threshold.getLast());
-        if (needed < 2 || files.size() < needed || files.size() > MOST_SHARES) {
-            throw new IllegalArgumentException("from 2 to " + MOST_SHARES
+        if (needed < 2 || files.size() < needed || files.size() > MAX_SHARES) {
+            throw new IllegalArgumentException("from 2 to " + MAX_SHARES
                     + " shares, each --to a file of its own, and a --threshold of 2 to as many");
         }
         List<Path> present = files.stream().filter(Files::exists).toList();

@@ -16,8 +16,8 @@ final class NetworkConditions {
     /** In metrics there is a series for each. */
     static final List<String> CODES = List.of(PARTITION, LARGE, POOL_LOW);
 
-    private static final int MOST_NODES = 50;
-    private static final double MOST_USED = 0.8;
+    private static final int MAX_NODES = 50;
+    private static final double MAX_USED_SHARE = 0.8;
 
     private NetworkConditions() {}
 
@@ -41,10 +41,10 @@ final class NetworkConditions {
                         pair.one() + " and " + pair.two() + " do not reach each other, nor by a third node"));
             }
         }
-        if (nodes > MOST_NODES) {
-            out.add(new Condition(LARGE, nodes + " nodes are in one mesh; it is made for " + MOST_NODES));
+        if (nodes > MAX_NODES) {
+            out.add(new Condition(LARGE, nodes + " nodes are in one mesh; it is made for " + MAX_NODES));
         }
-        if (ipv4Used > MOST_USED) {
+        if (ipv4Used > MAX_USED_SHARE) {
             out.add(new Condition(
                     POOL_LOW, "%.0f %% of the IPv4 pool is taken or cools down".formatted(100 * ipv4Used)));
         }

@@ -32,7 +32,7 @@ final class NetworkPolicyHandlers {
 
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/network-policies";
     private static final String ITEM = "/v1/orgs/{org_id}/network-policies/{network_policy_id}";
-    private static final int MOST_PORTS = 65_535;
+    private static final int MAX_PORTS = 65_535;
 
     private final Mutations mutations;
     private final StateReader state;
@@ -81,7 +81,7 @@ final class NetworkPolicyHandlers {
         Integer port = body.port();
         new Checks()
                 .id("/from_env_id", body.fromEnvId(), "env")
-                .between("/port", port == null ? null : port.longValue(), 1, MOST_PORTS)
+                .between("/port", port == null ? null : port.longValue(), 1, MAX_PORTS)
                 .done();
         return mutations.run(
                 call,

@@ -33,7 +33,7 @@ final class BlobCalls {
     private static final Logger log = LoggerFactory.getLogger(BlobCalls.class);
     private static final int READS_AT_ONCE = 32;
     private static final int KEEPS_AT_ONCE = 256;
-    private static final Duration LONGEST_KEEP = Duration.ofMinutes(30);
+    private static final Duration MAX_KEEP = Duration.ofMinutes(30);
     /** Blobs of a manifest, and the manifest. */
     private static final int MOST = RegistryCatalog.MAX_BLOBS + 1;
 
@@ -127,9 +127,8 @@ final class BlobCalls {
 
     private static Duration left() {
         Deadline deadline = Context.current().getDeadline();
-        Duration asked =
-                deadline == null ? LONGEST_KEEP : Duration.ofMillis(deadline.timeRemaining(TimeUnit.MILLISECONDS));
-        return asked.compareTo(LONGEST_KEEP) > 0 ? LONGEST_KEEP : asked;
+        Duration asked = deadline == null ? MAX_KEEP : Duration.ofMillis(deadline.timeRemaining(TimeUnit.MILLISECONDS));
+        return asked.compareTo(MAX_KEEP) > 0 ? MAX_KEEP : asked;
     }
 
     private static void refuse(StreamObserver<?> out, Status status, String what) {

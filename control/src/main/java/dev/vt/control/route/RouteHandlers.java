@@ -71,7 +71,7 @@ final class RouteHandlers {
     private static final Set<String> KINDS = Set.of(RouteDefinition.TLS, RouteDefinition.RAW, RouteDefinition.HTTP);
     private static final Set<String> TLVS = Set.of("authority", "unique_id", "route_id", "crc32c");
 
-    private static final int MOST_CONNECTIONS = 10_000_000;
+    private static final int MAX_CONNECTIONS = 10_000_000;
 
     private final Mutations mutations;
     private final StateReader state;
@@ -211,7 +211,7 @@ final class RouteHandlers {
         oneOf(checks, "/ipv4", body.ipv4(), Set.of("off", "also", "required"));
         oneOf(checks, "/balance", body.balance(), Set.of("round_robin", "least_connections"));
         Integer most = body.maxConnections();
-        checks.between("/max_connections", most == null ? 0L : most.longValue(), 0, MOST_CONNECTIONS);
+        checks.between("/max_connections", most == null ? 0L : most.longValue(), 0, MAX_CONNECTIONS);
         if (body.proxyTlvs() != null) {
             checks.that(
                     TLVS.containsAll(body.proxyTlvs())

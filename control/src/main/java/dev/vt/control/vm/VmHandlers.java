@@ -250,7 +250,7 @@ final class VmHandlers {
                 .that(
                         VmImage.areSshKeys(keys),
                         "/ssh_keys",
-                        "must be at most " + VmImage.MOST_KEYS + " public keys as OpenSSH writes them");
+                        "must be at most " + VmImage.MAX_KEYS + " public keys as OpenSSH writes them");
     }
 
     private static void check(Checks checks, Resources resources, List<String> command, Map<String, String> labels) {

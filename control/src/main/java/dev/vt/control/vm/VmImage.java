@@ -23,13 +23,13 @@ public record VmImage(
         List<String> sshKeys) {
     static final Set<String> FIRMWARE = Set.of("bios", "uefi");
 
-    static final int MOST_KEYS = 32;
+    static final int MAX_KEYS = 32;
     /** As OpenSSH writes them, each on its line: type, key, comment. */
     private static final Pattern SSH_KEY =
             Pattern.compile("[a-z][a-z0-9@.-]{0,63} [A-Za-z0-9+/]{16,3000}=*( \\P{Cntrl}{0,256})?");
 
     static boolean areSshKeys(List<String> keys) {
-        return keys.size() <= MOST_KEYS
+        return keys.size() <= MAX_KEYS
                 && keys.stream().allMatch(key -> SSH_KEY.matcher(key).matches());
     }
 

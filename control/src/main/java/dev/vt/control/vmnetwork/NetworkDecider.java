@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Pure: state and command in, events or a refusal out. */
 final class NetworkDecider {
     /** Each node of a member knows all of them. */
-    static final int MOST_MEMBERS = 250;
+    static final int MAX_MEMBERS = 250;
 
     private NetworkDecider() {}
 
@@ -86,8 +86,8 @@ final class NetworkDecider {
                             ErrorCode.INVALID_STATE,
                             "the VM is in the network with another address; it must leave first");
         }
-        if (live.members().size() >= MOST_MEMBERS) {
-            return Decision.refuse(ErrorCode.INVALID_STATE, "a network has at most " + MOST_MEMBERS + " VMs");
+        if (live.members().size() >= MAX_MEMBERS) {
+            return Decision.refuse(ErrorCode.INVALID_STATE, "a network has at most " + MAX_MEMBERS + " VMs");
         }
         Set<String> taken = new HashSet<>();
         live.members().forEach(member -> {
@@ -113,7 +113,7 @@ final class NetworkDecider {
         }
         Optional<String> ipv6 = asked(
                 wanted.ipv6(),
-                LongStream.rangeClosed(1, MOST_MEMBERS)
+                LongStream.rangeClosed(1, MAX_MEMBERS)
                         .mapToObj(n -> cidr6.plus(n).address()),
                 taken);
         Optional<String> ipv4 = cidr4 == null ? Optional.empty() : asked(wanted.ipv4(), hosts(cidr4), taken);

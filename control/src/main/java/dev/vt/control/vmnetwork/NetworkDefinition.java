@@ -24,7 +24,7 @@ record NetworkDefinition(
     /** Of the mesh, less what carries a frame through it (S1): 40 for IPv6, 8 for UDP, 8 for VXLAN, 14 for the frame's head. */
     static final int MTU = 1420 - 70;
 
-    static final int LEAST_MTU = 1280;
+    static final int MIN_MTU = 1280;
 
     /** Which of its VMs reach each other. */
     enum Span {
@@ -94,8 +94,8 @@ record NetworkDefinition(
      * @param cluster the prefix that the platform's own addresses are of
      */
     Optional<Problem> problem(Ipv6Prefix cluster) {
-        if (mtu < LEAST_MTU || mtu > span.mostMtu) {
-            return invalid("mtu must be from " + LEAST_MTU + " to " + span.mostMtu + " in a network that spans the "
+        if (mtu < MIN_MTU || mtu > span.mostMtu) {
+            return invalid("mtu must be from " + MIN_MTU + " to " + span.mostMtu + " in a network that spans the "
                     + span.word());
         }
         if (cidr6.length() < SHORTEST_V6 || cidr6.length() > LONGEST_V6) {

@@ -52,14 +52,14 @@ final class NetworkHandlers {
 
     private static final Set<String> SPANS = Set.of("node", "cluster");
     private static final Set<String> GATEWAYS = Set.of("none");
-    private static final long MOST_MTU = 9000;
+    private static final long MAX_MTU = 9000;
 
     private static final String PATH = "/v1/networks";
     private static final String ITEM = PATH + "/{network_id}";
     private static final String NAME_SCOPE = "network_name";
     private static final String VNI_SCOPE = "network_vni";
     /** What a machine has room for beside its disks. */
-    private static final int MOST_OF_A_VM = 3;
+    private static final int MAX_OF_A_VM = 3;
 
     private final Mutations mutations;
     private final StateReader state;
@@ -141,7 +141,7 @@ final class NetworkHandlers {
         long mtu = Objects.requireNonNullElse(body.mtu(), (long) NetworkDefinition.MTU);
         checks.oneOf("/span", span, SPANS)
                 .oneOf("/gateway", gateway, GATEWAYS)
-                .between("/mtu", mtu, NetworkDefinition.LEAST_MTU, MOST_MTU)
+                .between("/mtu", mtu, NetworkDefinition.MIN_MTU, MAX_MTU)
                 .done();
         NetworkDefinition network = new NetworkDefinition(
                 String.valueOf(body.name()),
@@ -226,8 +226,8 @@ final class NetworkHandlers {
                     .filter(found -> found.status() != VmStatus.DELETED)
                     .orElseThrow(Refusals::notFound);
             stopped(draft, vm);
-            if (networks.countOf(vmId) >= MOST_OF_A_VM) {
-                draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "a VM is in at most " + MOST_OF_A_VM + " networks"));
+            if (networks.countOf(vmId) >= MAX_OF_A_VM) {
+                draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "a VM is in at most " + MAX_OF_A_VM + " networks"));
             }
             draft.require(new Precondition.Alive(vm.key()), ErrorCode.NOT_FOUND, "the VM is gone")
                     .change(Change.update(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Pure: what is asked and what is known in, an event or a refusal out. */
 final class AttachmentDecider {
     /** Mounts of one process (runtime.md §2). */
-    static final int MOST_MOUNTS = 8;
+    static final int MAX_MOUNTS = 8;
 
     /**
      * Another volume of the same process type.
@@ -76,9 +76,9 @@ final class AttachmentDecider {
                             "a process with volumes has one instance; " + process + " shall have " + facts.replicas())
                     .withHint("vt scale " + process + "=1");
         }
-        if (facts.neighbours().size() >= MOST_MOUNTS) {
+        if (facts.neighbours().size() >= MAX_MOUNTS) {
             return Problem.of(
-                    ErrorCode.VOLUME_CONSTRAINTS_INVALID, "process " + process + " has " + MOST_MOUNTS + " volumes");
+                    ErrorCode.VOLUME_CONSTRAINTS_INVALID, "process " + process + " has " + MAX_MOUNTS + " volumes");
         }
         for (Neighbour neighbour : facts.neighbours()) {
             if (!neighbour.homeNodeId().equals(volume.homeNodeId())) {

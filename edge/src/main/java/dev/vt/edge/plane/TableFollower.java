@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class TableFollower implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TableFollower.class);
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
-    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+    private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
 
     private static final int NICE = 10;
 
@@ -121,16 +121,16 @@ public final class TableFollower implements AutoCloseable {
     private void follow() {
         // Connections first: a large table takes long enough to be noticed by those on the same core.
         ThisProcess.yieldCpuToOthers(NICE);
-        Duration pause = SHORTEST_PAUSE;
+        Duration pause = MIN_PAUSE;
         int turn = 0;
         while (!closed) {
             ServerAddress server = servers.get(turn++ % servers.size());
             try {
                 pause = switch (followOnce(server)) {
                     case NO_TABLE -> pause;
-                    case SERVED -> SHORTEST_PAUSE;
+                    case SERVED -> MIN_PAUSE;
                     // By a successor, which is not to be replaced in turn.
-                    case REPLACED -> LONGEST_PAUSE;
+                    case REPLACED -> MAX_PAUSE;
                 };
             } catch (IOException | RuntimeException e) {
                 log.warn("server cannot be followed server={}", server, e);
@@ -151,7 +151,7 @@ public final class TableFollower implements AutoCloseable {
     /** By half, so that a server is found again within a third of the time it was away. */
     private static Duration longer(Duration pause) {
         Duration next = pause.multipliedBy(3).dividedBy(2);
-        return next.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : next;
+        return next.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : next;
     }
 
     /** Waits with a fifth of jitter, trying refused ports meanwhile. @return false if this follower was closed */

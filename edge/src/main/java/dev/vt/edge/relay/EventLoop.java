@@ -46,8 +46,8 @@ final class EventLoop implements Runnable {
     private final ConnectionObserver observer;
     private final Poller poller;
     private final StreamSockets sockets = new StreamSockets();
-    private final NativeBuffer scratch = new NativeBuffer(Flow.MOST_HELD);
-    private final Buffers buffers = new Buffers(Flow.MOST_HELD);
+    private final NativeBuffer scratch = new NativeBuffer(Flow.MAX_HELD);
+    private final Buffers buffers = new Buffers(Flow.MAX_HELD);
     private final Pipes pipes = new Pipes(sockets);
     private final ConnectionIds ids = new ConnectionIds();
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

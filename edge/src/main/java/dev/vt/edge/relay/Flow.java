@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One direction of a connection (F1–F3). Small amounts are copied through the loop's own buffer; once reads have filled it,
- * bytes are spliced through a pipe and never seen. At most {@link #MOST_SPLICED} bytes are held while the receiver is full, and
+ * bytes are spliced through a pipe and never seen. At most {@link #MAX_SPLICED} bytes are held while the receiver is full, and
  * nothing is read until they are gone. With nothing to hold a flow has neither buffer nor pipe. Used by its connection's
  * loop.
  */
 final class Flow {
     /** Of the loop's buffer, and of what waits for a slow receiver. */
-    static final int MOST_HELD = 1 << 16;
+    static final int MAX_HELD = 1 << 16;
 
     /** Of a pipe, whose places may hold pieces larger than a page. Half as much costs half more CPU. */
-    static final int MOST_SPLICED = 1 << 17;
+    static final int MAX_SPLICED = 1 << 17;
 
     private static final int ROUNDS = 8;
     private static final int BULK_AFTER = 2;
@@ -113,14 +113,14 @@ final class Flow {
     private @Nullable Outcome copy(EventLoop loop) throws ErrnoException {
         StreamSockets sockets = loop.sockets();
         NativeBuffer scratch = loop.scratch();
-        int n = sockets.read(from.fd(), scratch, 0, MOST_HELD);
+        int n = sockets.read(from.fd(), scratch, 0, MAX_HELD);
         if (n <= 0) {
             return nothingRead(n);
         }
         bytes += n;
         from.afterRead(loop, bytes);
         int flags = 0;
-        if (n < MOST_HELD) {
+        if (n < MAX_HELD) {
             changing = 0;
             // Less than asked for: there is no more now (epoll(7)). The last bytes leave together with the end of the
             // stream, which is passed on next.
@@ -157,7 +157,7 @@ final class Flow {
             }
             pipe = through;
         }
-        int n = loop.sockets().splice(from.fd(), through.writeEnd(), MOST_SPLICED);
+        int n = loop.sockets().splice(from.fd(), through.writeEnd(), MAX_SPLICED);
         if (n <= 0) {
             Outcome stopped = nothingRead(n);
             if (stopped == Outcome.WAITS) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class Relay implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Relay.class);
     private static final int BACKLOG = 4096;
-    private static final int MOST_SUSPECTS = 256;
+    private static final int MAX_SUSPECTS = 256;
     /** What a handshake takes from near and far, with one packet lost. */
     private static final Duration HANDSHAKES = Duration.ofSeconds(1);
 
@@ -44,7 +44,7 @@ public final class Relay implements AutoCloseable {
     private volatile RelaySettings settings;
     private final ClientLimiter limiter;
     private final AtomicInteger open = new AtomicInteger();
-    private final BlockingQueue<InetSocketAddress> suspects = new ArrayBlockingQueue<>(MOST_SUSPECTS);
+    private final BlockingQueue<InetSocketAddress> suspects = new ArrayBlockingQueue<>(MAX_SUSPECTS);
     private final List<EventLoop> loops = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     /** A socket of each door; sockets belong to loops. */
@@ -212,7 +212,7 @@ public final class Relay implements AutoCloseable {
                 int fd = KeepAlive.listen(sockets, new InetSocketAddress(addressOf(door), door.port()), BACKLOG);
                 fds.add(fd);
                 // Connections inherit it.
-                sockets.boundUnsent(fd, Side.MOST_UNSENT);
+                sockets.boundUnsent(fd, Side.MAX_UNSENT);
             }
         } catch (ErrnoException e) {
             if (failed.put(door, String.valueOf(e.getMessage())) == null) {

@@ -11,10 +11,10 @@ final class Side {
     private static final int READING = Poller.READ | Poller.URGENT | Poller.PEER_FINISHED | Poller.EDGE;
 
     /** Bytes that wait in the kernel for a peer that does not keep up (F3). */
-    static final int MOST_UNSENT = 1 << 16;
+    static final int MAX_UNSENT = 1 << 16;
 
     /** Bytes that a near peer may send ahead; the kernel takes twice this, for what it needs itself. */
-    private static final int MOST_UNREAD = 1 << 16;
+    private static final int MAX_UNREAD = 1 << 16;
 
     /** Bytes; the kernel leaves a receive buffer as it is until more than this was read within one round trip. */
     private static final int FEW_MESSAGES = 1 << 13;
@@ -117,7 +117,7 @@ final class Side {
         if (delaying && !(first && count <= ONE_PACKET)) {
             delaying = false;
             loop.sockets().noDelay(fd);
-            loop.sockets().boundUnsent(fd, MOST_UNSENT);
+            loop.sockets().boundUnsent(fd, MAX_UNSENT);
         }
     }
 
@@ -135,7 +135,7 @@ final class Side {
         bufferSettled = true;
         int roundTrip = loop.sockets().roundTrip(fd);
         if (roundTrip >= 0 && roundTrip <= NEAR) {
-            loop.sockets().boundUnread(fd, MOST_UNREAD);
+            loop.sockets().boundUnread(fd, MAX_UNREAD);
         }
     }
 

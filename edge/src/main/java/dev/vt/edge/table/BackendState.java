@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class BackendState {
     private static final int RISE = 2;
     /** 600 s, the longest first time, times 2^12 is far from overflow and longer than the longest. */
-    private static final int MOST_DOUBLINGS = 12;
+    private static final int MAX_DOUBLINGS = 12;
 
     private static final long WINDOW = Duration.ofSeconds(10).toNanos();
 
@@ -107,7 +107,7 @@ public final class BackendState {
     }
 
     synchronized void eject(long now, Ejection policy) {
-        long time = policy.first().toNanos() << Math.min(ejections, MOST_DOUBLINGS);
+        long time = policy.first().toNanos() << Math.min(ejections, MAX_DOUBLINGS);
         ejectedUntil = now + Math.min(time, policy.longest().toNanos());
         ejected = true;
         failureCount = 0;

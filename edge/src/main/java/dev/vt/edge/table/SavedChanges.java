@@ -28,7 +28,7 @@ record SavedChanges(Path file) {
     private static final String TABLE = ".json";
     private static final int DIGEST = 64;
     /** Reading changes again takes a start its time. */
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
 
     /** Those of a saved table. */
     static SavedChanges of(Path table) {
@@ -59,7 +59,7 @@ record SavedChanges(Path file) {
         String line = Digests.sha256Hex(json) + new String(json, StandardCharsets.UTF_8) + "\n";
         ByteBuffer bytes = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.APPEND)) {
-            if (channel.size() + bytes.remaining() > MOST_BYTES) {
+            if (channel.size() + bytes.remaining() > MAX_BYTES) {
                 return false;
             }
             while (bytes.hasRemaining()) {

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Refuses settings by which an edge could not work; servers have checked the ranges they allow. Pure. */
 final class SettingsCheck {
-    private static final int MOST_SNIFFED = 1 << 14;
-    private static final int MOST_FAILURES = 100;
+    private static final int MAX_SNIFFED = 1 << 14;
+    private static final int MAX_FAILURES = 100;
     private static final int DAY = 86_400;
 
     private SettingsCheck() {}
@@ -14,11 +14,11 @@ final class SettingsCheck {
     /** @throws InvalidTableException naming the first that is wrong */
     static void check(EdgeTable.Settings settings) {
         within("sniff_timeout_ms", settings.sniffTimeoutMs(), 1, DAY);
-        within("max_sniff_bytes", settings.maxSniffBytes(), 1, MOST_SNIFFED);
+        within("max_sniff_bytes", settings.maxSniffBytes(), 1, MAX_SNIFFED);
         within("connect_timeout_ms", settings.connectTimeoutMs(), 1, DAY * 1000);
         within("connect_retries", settings.connectRetries(), 0, 100);
         within("connect_within_ms", settings.connectWithinMs(), 1, DAY * 1000);
-        within("eject_failures", settings.ejectFailures(), 1, MOST_FAILURES);
+        within("eject_failures", settings.ejectFailures(), 1, MAX_FAILURES);
         within("eject_for_seconds", settings.ejectForSeconds(), 1, DAY);
         within("eject_max_seconds", settings.ejectMaxSeconds(), 1, DAY);
         within("stale_after_seconds", settings.staleAfterSeconds(), 1, DAY);

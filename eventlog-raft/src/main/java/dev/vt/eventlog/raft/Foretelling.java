@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class Foretelling {
     private static final Logger log = LoggerFactory.getLogger(Foretelling.class);
     /** Enough to share a commit. */
-    private static final int MOST_BATCHES = 1024;
+    private static final int MAX_BATCHES = 1024;
     /** Whoever follows the log hears of an event this much later at the most, if entries come without a pause. */
     private static final Duration OPEN_AT_MOST = Duration.ofMillis(25);
     /** With nothing under way, a commit waits so long for one more entry. */
@@ -96,7 +96,7 @@ final class Foretelling {
         }
         while (groups.halted() == null && !ending && !coming.isEmpty() && coming.peek() != alone) {
             GroupApplier.Growing current = open;
-            if (current != null && (current.size() >= MOST_BATCHES || openFor(OPEN_AT_MOST))) {
+            if (current != null && (current.size() >= MAX_BATCHES || openFor(OPEN_AT_MOST))) {
                 end();
                 continue;
             }

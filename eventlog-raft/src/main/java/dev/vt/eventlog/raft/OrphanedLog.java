@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * can be appended. Used by one thread.
  */
 public final class OrphanedLog implements LogEngine {
-    private static final SizeInBytes LARGEST_ENTRY = SizeInBytes.valueOf("32MB");
+    private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("32MB");
 
     private final EngineContext context;
     private final Path directory;
@@ -67,7 +67,7 @@ public final class OrphanedLog implements LogEngine {
                 LogSegment.readSegmentFile(
                         segment.getPath().toFile(),
                         segment.getStartEnd(),
-                        LARGEST_ENTRY,
+                        MAX_ENTRY,
                         CorruptionPolicy.WARN_AND_RETURN,
                         null,
                         entry -> read(handle, entry, position));

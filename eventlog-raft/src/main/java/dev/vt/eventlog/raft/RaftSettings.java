@@ -14,7 +14,7 @@ import org.apache.ratis.util.TimeDuration;
 /** Ratis' settings; ADR 7 says why each. */
 final class RaftSettings {
     /** A batch is at most 4 MiB of payloads; with its envelope it must pass. */
-    private static final SizeInBytes LARGEST_ENTRY = SizeInBytes.valueOf("12MB");
+    private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("12MB");
 
     private RaftSettings() {}
 
@@ -56,7 +56,7 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setForceSyncNum(properties, 4096);
         // One request to a follower is under way at a time, so its thread need not be handed over to append.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, LARGEST_ENTRY);
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MAX_ENTRY);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("16MB"));
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf("16MB"));
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(properties, SizeInBytes.valueOf("64MB"));

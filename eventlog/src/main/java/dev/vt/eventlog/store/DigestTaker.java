@@ -34,7 +34,7 @@ public final class DigestTaker implements AutoCloseable {
     /** One part of the time is the most that they take: a tenth of a core. */
     private static final int SHARE = 10;
 
-    private static final int MOST_LEFT_OUT = 1024;
+    private static final int MAX_LEFT_OUT = 1024;
 
     private final Database database;
     private final ProjectionSet projections;
@@ -109,7 +109,7 @@ public final class DigestTaker implements AutoCloseable {
     /** @param interval between two boundaries */
     static long stride(long interval, long cost) {
         long stride = 1;
-        while (stride < MOST_LEFT_OUT && stride * interval < SHARE * cost) {
+        while (stride < MAX_LEFT_OUT && stride * interval < SHARE * cost) {
             stride *= 2;
         }
         return stride;

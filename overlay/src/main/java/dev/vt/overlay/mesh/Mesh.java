@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Mesh implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Mesh.class);
-    private static final long MOST_PATIENCE = 30;
+    private static final long MAX_PATIENCE = 30;
 
     private final Settings settings;
     private final WireGuard device;
@@ -182,7 +182,7 @@ public final class Mesh implements AutoCloseable {
 
     /** What fails again and again is tried less often: at most so much longer than the period. */
     private Duration pause() {
-        return settings.period().multipliedBy(Math.min(MOST_PATIENCE, 1L << Math.min(failures, 16)));
+        return settings.period().multipliedBy(Math.min(MAX_PATIENCE, 1L << Math.min(failures, 16)));
     }
 
     /** Why the device is not as it should be; empty: it is. */

@@ -34,7 +34,7 @@ import org.xbill.DNS.Section;
 public final class NameServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(NameServer.class);
     private static final int PLAIN_UDP = 512;
-    private static final int MOST_UDP = 1232;
+    private static final int MAX_UDP = 1232;
     private static final int CONNECTIONS = 64;
     private static final int FORWARDS = 256;
     private static final int CONNECTION_IDLE_MS = 10_000;
@@ -87,7 +87,7 @@ public final class NameServer implements AutoCloseable {
     }
 
     private void receive() {
-        byte[] buffer = new byte[MOST_UDP];
+        byte[] buffer = new byte[MAX_UDP];
         while (!udp.isClosed()) {
             DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
             try {
@@ -216,12 +216,12 @@ public final class NameServer implements AutoCloseable {
     private static byte[] wire(Message answer, Message query, boolean stream) {
         OPTRecord options = query.getOPT();
         if (options != null) {
-            answer.addRecord(new OPTRecord(MOST_UDP, 0, 0), Section.ADDITIONAL);
+            answer.addRecord(new OPTRecord(MAX_UDP, 0, 0), Section.ADDITIONAL);
         }
         if (stream) {
             return answer.toWire();
         }
-        int limit = options == null ? PLAIN_UDP : Math.clamp(options.getPayloadSize(), PLAIN_UDP, MOST_UDP);
+        int limit = options == null ? PLAIN_UDP : Math.clamp(options.getPayloadSize(), PLAIN_UDP, MAX_UDP);
         return answer.toWire(limit);
     }
 

@@ -26,7 +26,7 @@ import org.xbill.DNS.Type;
 
 /** From a query to its answer, for names of the zone. Pure but for the rotation that the caller gives. */
 final class QueryAnswers {
-    private static final int MOST_ADDRESSES = 8;
+    private static final int MAX_ADDRESSES = 8;
     private static final Name ZONE = Name.fromConstantString(Zone.NAME + ".");
     private static final Pattern SERVICE = Pattern.compile("_(\\d{1,5})\\._tcp\\.(.+)");
 
@@ -112,7 +112,7 @@ final class QueryAnswers {
         if (!out.isEmpty()) {
             Collections.rotate(out, -Math.floorMod(rotation, out.size()));
         }
-        return out.subList(0, Math.min(MOST_ADDRESSES, out.size()));
+        return out.subList(0, Math.min(MAX_ADDRESSES, out.size()));
     }
 
     private static Record aaaa(Name owner, String address, long ttl) {

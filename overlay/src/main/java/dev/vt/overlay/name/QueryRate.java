@@ -7,7 +7,7 @@ import java.util.Map;
 /** 200 queries a second for each asker (D5), with a second's burst. Thread-safe; remembers at most so many askers. */
 final class QueryRate {
     private static final int PER_SECOND = 200;
-    private static final int MOST_ASKERS = 4096;
+    private static final int MAX_ASKERS = 4096;
     private static final double NANOS = 1e9;
 
     private record Bucket(double tokens, long at) {}
@@ -17,7 +17,7 @@ final class QueryRate {
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<Ipv6Prefix, Bucket> eldest) {
-            return size() > MOST_ASKERS;
+            return size() > MAX_ASKERS;
         }
     };
 

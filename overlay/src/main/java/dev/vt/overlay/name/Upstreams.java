@@ -21,13 +21,13 @@ import org.slf4j.LoggerFactory;
 public final class Upstreams {
     private static final Logger log = LoggerFactory.getLogger(Upstreams.class);
     private static final int LIMIT_MS = 2000;
-    private static final int MOST_SERVERS = 3;
+    private static final int MAX_SERVERS = 3;
     private static final int PORT = 53;
 
     private final List<InetSocketAddress> servers;
 
     Upstreams(List<InetSocketAddress> servers) {
-        this.servers = List.copyOf(servers.subList(0, Math.min(MOST_SERVERS, servers.size())));
+        this.servers = List.copyOf(servers.subList(0, Math.min(MAX_SERVERS, servers.size())));
     }
 
     /** The {@code nameserver} lines of a resolv.conf(5); none if there is no such file. */

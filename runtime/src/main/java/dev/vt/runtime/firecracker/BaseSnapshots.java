@@ -49,7 +49,7 @@ final class BaseSnapshots {
     private static final String UNPROVEN = ".unproven";
     private static final String HASH = "memory.sha256";
     private static final int MOST = 4;
-    private static final long MOST_MEMORY = 1L << 30;
+    private static final long MAX_MEMORY = 1L << 30;
     private static final int LOW_CPU_WEIGHT = 10;
     private static final int PLACEHOLDER_BYTES = 4096;
     private static final Duration SETTLE = Duration.ofSeconds(10);
@@ -79,7 +79,7 @@ final class BaseSnapshots {
     }
 
     Optional<BaseSnapshot> find(VmSpec spec) {
-        return spec.memoryBytes() > MOST_MEMORY
+        return spec.memoryBytes() > MAX_MEMORY
                 ? Optional.empty()
                 : read(driver.shape(spec))
                         .map(saved -> new BaseSnapshot(saved.machine(), saved.guestId(), saved.guestBootId()));
@@ -122,7 +122,7 @@ final class BaseSnapshots {
     }
 
     void take(VmSpec like) throws InterruptedException {
-        if (like.memoryBytes() > MOST_MEMORY) {
+        if (like.memoryBytes() > MAX_MEMORY) {
             throw new VmDriverException(Kind.UNSUPPORTED, "snapshot", "too much memory for a base snapshot", null);
         }
         making.lockInterruptibly();

@@ -38,7 +38,7 @@ final class VmmOutput implements Closeable {
     /** What the keeper found in the pipe after the end. */
     private static final String LAST_WORDS = "last";
 
-    private static final int MOST_COUNTERS = 8;
+    private static final int MAX_COUNTERS = 8;
     private static final Pattern BAD_NEWS = Pattern.compile(".*(fail|fault|panic|error).*");
 
     private final Path runDir;
@@ -151,7 +151,7 @@ final class VmmOutput implements Closeable {
                 count(field.getValue(), name + ".", found);
             } else if (field.getValue().asLong() > 0
                     && BAD_NEWS.matcher(field.getKey()).matches()
-                    && found.size() < MOST_COUNTERS) {
+                    && found.size() < MAX_COUNTERS) {
                 found.add(printable(name.getBytes(StandardCharsets.UTF_8)) + "="
                         + field.getValue().asLong());
             }

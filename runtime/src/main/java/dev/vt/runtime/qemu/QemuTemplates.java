@@ -35,7 +35,7 @@ final class QemuTemplates {
     private static final String TRIAL_PREFIX = ID_PREFIX + "trial-";
     private static final TemplateStore.Limits LIMITS = new TemplateStore.Limits(8, 1L << 30);
     /** While a template is made, it takes all its memory from the node's instances. */
-    private static final long MOST_MEMORY = 1L << 30;
+    private static final long MAX_MEMORY = 1L << 30;
 
     private static final int LOW_CPU_WEIGHT = 10;
     private static final Duration SETTLE = Duration.ofSeconds(10);
@@ -60,7 +60,7 @@ final class QemuTemplates {
     }
 
     Optional<BaseSnapshot> find(VmSpec spec) {
-        if (spec.memoryBytes() > MOST_MEMORY || spec.boot() instanceof VmSpec.Firmware) {
+        if (spec.memoryBytes() > MAX_MEMORY || spec.boot() instanceof VmSpec.Firmware) {
             return Optional.empty();
         }
         return store.find(driver.shape(spec).id()).map(QemuTemplates::snapshot);
@@ -89,7 +89,7 @@ final class QemuTemplates {
     }
 
     void take(VmSpec like) throws InterruptedException {
-        if (like.memoryBytes() > MOST_MEMORY) {
+        if (like.memoryBytes() > MAX_MEMORY) {
             throw new VmDriverException(Kind.UNSUPPORTED, "snapshot", "too much memory for a template", null);
         }
         making.lockInterruptibly();

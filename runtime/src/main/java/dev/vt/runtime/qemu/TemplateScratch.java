@@ -19,14 +19,14 @@ final class TemplateScratch {
     static final int INDEX = 1;
 
     /** What is no hole in an empty disk grows with its length, and is read at each start. */
-    private static final long MOST_BYTES = 64L << 30;
+    private static final long MAX_BYTES = 64L << 30;
 
     private TemplateScratch() {}
 
     /** Of the disk that this VM's template has mounted; 0: none. */
     static long bytes(VmSpec spec) {
         long bytes = spec.disks().size() > INDEX ? spec.disks().get(INDEX).emptyBytes() : 0;
-        return bytes <= MOST_BYTES ? bytes : 0;
+        return bytes <= MAX_BYTES ? bytes : 0;
     }
 
     /** The stream of a paused machine, and its disk behind it. */

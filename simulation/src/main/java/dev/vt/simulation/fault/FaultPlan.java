@@ -26,9 +26,9 @@ public record FaultPlan(long seed, List<Step> steps) {
         }
     }
 
-    private static final int SHORTEST_MILLIS = 1000;
+    private static final int MIN_MILLIS = 1000;
     /** Beyond the longest election and S17's five seconds. */
-    private static final int LONGEST_MILLIS = 7000;
+    private static final int MAX_MILLIS = 7000;
 
     private static final int CALM_MILLIS = 2000;
 
@@ -51,7 +51,7 @@ public record FaultPlan(long seed, List<Step> steps) {
                     ? Target.LEADER
                     : random.nextBoolean() ? Target.FIRST_FOLLOWER : Target.LAST_FOLLOWER;
             Fault fault = deck.removeLast().deal(target, random);
-            Duration lasting = Duration.ofMillis(random.nextInt(SHORTEST_MILLIS, LONGEST_MILLIS));
+            Duration lasting = Duration.ofMillis(random.nextInt(MIN_MILLIS, MAX_MILLIS));
             steps.add(new Step(calm, fault, lasting));
         }
         return new FaultPlan(seed, steps);

@@ -31,7 +31,7 @@ public final class FaultsMain {
     private static final Duration LEADER_KILL_GAP =
             Duration.ofSeconds(Long.parseLong(System.getenv().getOrDefault("VT_FAULTS_GAP_SECONDS", "3")));
 
-    private static final int SHORTEST_STEP_SECONDS = 2;
+    private static final int MIN_STEP_SECONDS = 2;
 
     private final Options options;
     private final FaultPlan plan;
@@ -67,7 +67,7 @@ public final class FaultsMain {
 
     private FaultsMain(Options options) {
         this.options = options;
-        int most = 1 + (int) options.seconds().toSeconds() / SHORTEST_STEP_SECONDS;
+        int most = 1 + (int) options.seconds().toSeconds() / MIN_STEP_SECONDS;
         this.plan = FaultPlan.of(options.seed(), options.kinds(), most);
     }
 

@@ -19,7 +19,7 @@ final class PeerConnection implements Closeable {
     static final int PROTOCOL = 0x76747201;
 
     /** Above the largest message that a leader makes; see {@code RaftSettings}. */
-    static final int LARGEST_FRAME = 32 * 1024 * 1024;
+    static final int MAX_FRAME = 32 * 1024 * 1024;
 
     private static final byte DONE = 0;
     private static final byte FAILED = 1;
@@ -83,7 +83,7 @@ final class PeerConnection implements Closeable {
 
     private void write(byte kind, MessageLite message) throws IOException {
         int size = message.getSerializedSize();
-        if (size > LARGEST_FRAME) {
+        if (size > MAX_FRAME) {
             throw new IOException("a message of " + size + " bytes");
         }
         byte[] frame = new byte[HEADER + size];
@@ -102,7 +102,7 @@ final class PeerConnection implements Closeable {
     /** @throws java.io.EOFException if the other side has closed */
     Frame read() throws IOException {
         int size = in.readInt();
-        if (size < 0 || size > LARGEST_FRAME) {
+        if (size < 0 || size > MAX_FRAME) {
             throw new IOException("a frame of " + size + " bytes");
         }
         byte kind = in.readByte();

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerListener implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(PeerListener.class);
-    private static final int MOST_CONNECTIONS = 256;
+    private static final int MAX_CONNECTIONS = 256;
     private static final Duration GREETING_WITHIN = Duration.ofSeconds(5);
     /** A leader is never silent for so long; other connections are made anew when they are needed. */
     private static final Duration SILENT_AT_MOST = Duration.ofMinutes(1);
@@ -46,7 +46,7 @@ final class PeerListener implements Closeable {
     private final Answers answers;
     private final ServerSocket socket;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    private final Semaphore room = new Semaphore(MOST_CONNECTIONS);
+    private final Semaphore room = new Semaphore(MAX_CONNECTIONS);
     private volatile boolean closed;
 
     /** Binds the address; nothing is answered before {@link #start}. */
