@@ -124,7 +124,7 @@ record DevOptions(
         return port;
     }
 
-    /** @param number of the server, from 1 */
+    /** @param number the server's number, starting at 1 */
     InetSocketAddress httpAddress(int number) {
         return new InetSocketAddress("127.0.0.1", httpPort + STRIDE * (number - 1));
     }
@@ -137,7 +137,7 @@ record DevOptions(
         return "[::1]:" + (grpcPort + STRIDE * (number - 1));
     }
 
-    /** For clients: all servers. */
+    /** Returns the URLs of all servers, in the format of {@code VT_SERVER}. */
     String urls() {
         return numbers().mapToObj(number -> "http://" + httpText(number)).collect(Collectors.joining(","));
     }
@@ -163,7 +163,7 @@ record DevOptions(
         return command;
     }
 
-    /** Run once per further server, before its first start. */
+    /** Returns the command that joins an additional server, run once before its first start. */
     List<String> joinCommand(int number, Path token) {
         List<String> command = new ArrayList<>(List.of("server", "join"));
         command.addAll(placeOf(number));

@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * {@code vt dev}: server (or three), agent and edge of one machine as children of this process. A child that dies is started again after
- * a pause that doubles to {@link #MAX_PAUSE}; VMs are children of nobody and outlive everything here. SIGTERM stops the edge, the
- * agent and the servers in this order.
+ * Implements {@code vt dev}: runs one or three servers, an agent and an edge as child processes. A child that exits is
+ * restarted with a backoff that doubles up to {@link #MAX_PAUSE}. VMs are detached and outlive all of them. SIGTERM
+ * stops the edge, the agent and the servers, in that order.
  */
 final class DevSupervisor {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
@@ -56,7 +56,7 @@ final class DevSupervisor {
         try {
             return supervisor.supervise();
         } catch (IOException e) {
-            System.err.println("error: vt dev cannot go on: " + e.getMessage());
+            System.err.println("error: vt dev failed: " + e.getMessage());
             supervisor.stop();
             return 1;
         } catch (InterruptedException e) {
@@ -75,7 +75,8 @@ final class DevSupervisor {
                 keep(DevOptions.serverName(number), options.serverCommand(number));
             }
         }
-        // Enrolled ones need no server to start: the node goes on from its saved plan, the edge from its last table.
+        // Enrolled roles start without a server: the agent resumes from its saved plan, and the edge from its last
+        // table.
         boolean agentKnown = isEnrolled("agent");
         boolean edgeKnown = isEnrolled("edge");
         if (agentKnown) {
@@ -104,7 +105,7 @@ final class DevSupervisor {
         return 0;
     }
 
-    /** Starts a child and a thread that starts it again whenever it ends. */
+    /** Starts a child, and a thread that restarts it whenever it exits. */
     private void keep(String name, List<String> arguments) throws IOException {
         start(name, arguments);
         Thread.ofVirtual().name("dev-" + name).start(() -> {
@@ -119,7 +120,7 @@ final class DevSupervisor {
                         ? Duration.ofMillis(500)
                         : pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
                 System.err.println(
-                        "vt dev: " + name + " ended with " + exit + ", again in " + pause.toMillis() + " ms");
+                        "vt dev: " + name + " exited with code " + exit + ", restarting in " + pause.toMillis() + " ms");
                 if (pausedUntilStop(pause)) {
                     return;
                 }
@@ -172,7 +173,7 @@ final class DevSupervisor {
         }
     }
 
-    /** The same launcher that started this process. */
+    /** Returns a command line that uses the launcher that started this process. */
     private static List<String> command(List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(System.getProperty("vt.launcher", "vt"));
@@ -180,7 +181,7 @@ final class DevSupervisor {
         return command;
     }
 
-    /** The first start of a role: a single-use token is made with the operator's credentials and spent at once. */
+    /** Enrolls a role before its first start, with a single-use token created with the operator's credentials. */
     private void enroll(String kind, String role) throws IOException, InterruptedException {
         Path dataDir = options.dataDir().resolve(role);
         Path token = options.dataDir().resolve(role + ".token");
@@ -253,7 +254,7 @@ final class DevSupervisor {
                 "dev");
     }
 
-    /** Runs a client command with the credentials of this installation and gives what it printed. */
+    /** Runs a client command with this installation's credentials and returns its output. */
     private String client(String... arguments) throws IOException, InterruptedException {
         return run(List.of(arguments));
     }
@@ -271,7 +272,7 @@ final class DevSupervisor {
         String out = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int exit = child.waitFor();
         if (exit != 0) {
-            throw new IOException("vt " + String.join(" ", arguments.subList(0, 2)) + " ended with " + exit);
+            throw new IOException("vt " + String.join(" ", arguments.subList(0, 2)) + " exited with code " + exit);
         }
         return out;
     }

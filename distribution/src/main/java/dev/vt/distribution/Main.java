@@ -17,7 +17,7 @@ import java.util.Base64;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** {@code vt}: a role if the first word names one, else the client. */
+/** The entry point of {@code vt}. Runs a role if the first argument names one, and the client otherwise. */
 public final class Main {
     private static final long END_LIMIT_SECONDS = 2;
 
@@ -31,16 +31,19 @@ public final class Main {
                             OldClasses.run(Arrays.stream(args).map(Path::of).toList());
                         case "train" -> Training.run();
                         case "train-server" -> ServerTraining.run();
-                        default -> throw new IllegalArgumentException("vt.build is not " + step);
+                        default -> throw new IllegalArgumentException("unknown vt.build step: " + step);
                     });
         }
         int exit = isRole(args) ? role(args[0], Arrays.copyOfRange(args, 1, args.length)) : client(args);
         System.out.flush();
-        // Threads of the libraries must not keep a finished command alive.
+        // Library threads must not keep a finished command alive.
         Runtime.getRuntime().halt(exit);
     }
 
-    /** {@code server status} and {@code server leave} ask a running server, as a client; so does {@code image push}. */
+    /**
+     * {@code server status}, {@code server leave} and {@code image push} are client commands, although they start with
+     * a role's name.
+     */
     private static boolean isRole(String[] args) {
         if (args.length > 1 && args[0].equals("server") && (args[1].equals("status") || args[1].equals("leave"))) {
             return false;
@@ -55,7 +58,7 @@ public final class Main {
         return Role.of(name).orElseThrow().run(args);
     }
 
-    /** Ctrl-C lets the command end in order, for a moment; then the machine ends it with 130. */
+    /** On Ctrl-C the command gets a short time to finish cleanly; then the JVM exits with code 130. */
     private static int client(String[] args) {
         Interrupts interrupts = new Interrupts();
         CountDownLatch ended = new CountDownLatch(1);
@@ -64,7 +67,7 @@ public final class Main {
                         () -> {
                             interrupts.raise();
                             try {
-                                // Without an end in time the virtual machine goes on to stop.
+                                // After the timeout the JVM continues its shutdown.
                                 boolean _ = ended.await(END_LIMIT_SECONDS, TimeUnit.SECONDS);
                             } catch (InterruptedException e) {
                                 Thread.currentThread().interrupt();

@@ -18,8 +18,9 @@ import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 
 /**
- * Writes the classes of a jar again in a form that the start-up cache takes: it leaves out class files from before version 50, which
- * have no stack maps, and picocli's are of version 49. The code stays what it was. Only the build runs it, before the training.
+ * A build step that upgrades the class files of a jar so that the AOT cache accepts them. The cache skips class files
+ * before version 50, which have no stack maps, and picocli's are version 49. The bytecode is unchanged. It runs before
+ * the training run.
  */
 final class OldClasses {
     private static final int FIRST_WITH_STACK_MAPS = ClassFile.JAVA_6_VERSION;
@@ -27,7 +28,7 @@ final class OldClasses {
 
     private OldClasses() {}
 
-    /** @param args jars to rewrite in place; their classes and what they extend must be on the class path */
+    /** @param args jars to rewrite in place; their classes and superclasses must be on the class path */
     static int run(List<Path> args) throws IOException {
         for (Path jar : args) {
             int renewed = rewrite(jar);
@@ -61,7 +62,7 @@ final class OldClasses {
         return count;
     }
 
-    /** The stack maps come from writing each method's code again, which a shared constant pool would spare. */
+    /** Stack maps are generated only when a method is rewritten, which a shared constant pool would skip. */
     static byte[] renew(byte[] content) {
         ClassFile format = ClassFile.of(
                 ClassFile.StackMapsOption.GENERATE_STACK_MAPS, ClassFile.ConstantPoolSharingOption.NEW_POOL);

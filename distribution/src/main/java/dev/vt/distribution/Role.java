@@ -6,15 +6,15 @@ import dev.vt.edge.EdgeMain;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What this program can be besides a client. */
+/** The top-level commands of {@code vt} that run locally instead of calling the API. */
 enum Role {
     SERVER,
     AGENT,
     EDGE,
     IMAGE,
-    /** Keys of a data directory, by hand. */
+    /** Offline maintenance of the keys in a data directory. */
     ADMIN,
-    /** Measures an agent's work, without a server. */
+    /** Benchmarks the agent without a server. */
     BENCH,
     DEV;
 
@@ -27,7 +27,7 @@ enum Role {
         return Optional.empty();
     }
 
-    /** Runs in the calling thread until the role ends. */
+    /** Runs in the calling thread until the role exits. */
     int run(String[] args) {
         return switch (this) {
             case SERVER -> ServerMain.run(args);

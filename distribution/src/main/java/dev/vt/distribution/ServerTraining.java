@@ -28,15 +28,15 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The run that the server's start-up cache is made from (JEP 514, 515): a server in Raft mode with its own PostgreSQL in a new directory, and
- * clients that write and read until the paths of every request have a profile. So a server that is started again, and the first requests
- * of a new leader, run on what this run learned. Only the build runs it.
+ * The build's training run for the server's AOT cache (JEP 514, 515). It starts a server in Raft mode with its own
+ * PostgreSQL in a temporary directory, and sends reads and writes until the request paths are profiled. The cache
+ * speeds up a restart and the first requests of a new leader.
  */
 final class ServerTraining {
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(30);
     private static final int CLIENTS = 8;
-    /** Beyond 1 000 calls of a method the profile no longer changes what is compiled first. */
+    /** Beyond 1,000 calls of a method, its profile no longer changes the order of compilation. */
     private static final int PROJECTS = 400;
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -48,9 +48,9 @@ final class ServerTraining {
         this.server = server;
     }
 
-    /** Returns while the server still runs: the end of the process ends it as a signal does. */
+    /** Returns while the server is still running. Exiting the process stops it, as a signal would. */
     static int run() throws IOException, InterruptedException {
-        // The database's user, who is not root, passes through.
+        // PostgreSQL runs as a non-root user, which must be able to traverse this directory.
         Path directory = Files.createTempDirectory(
                 "vt-training", PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx--x--x")));
         int[] ports = freePorts();
@@ -83,7 +83,7 @@ final class ServerTraining {
         }
     }
 
-    /** The signal's other thread ends the server. */
+    /** Waits until the server's own shutdown hook has stopped it, then deletes its directory. */
     private static void clear(Path directory, Thread server) {
         try {
             server.join();
@@ -95,7 +95,7 @@ final class ServerTraining {
         }
     }
 
-    /** Held open together, so that they differ. */
+    /** Binds all three at the same time, so that the ports differ. */
     private static int[] freePorts() throws IOException {
         try (ServerSocket http = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ServerSocket grpc = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -168,7 +168,7 @@ final class ServerTraining {
                                 : HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body)));
         HttpResponse<byte[]> response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() / 100 != 2) {
-            throw new IOException(method + " " + path + " answered " + response.statusCode());
+            throw new IOException(method + " " + path + " returned " + response.statusCode());
         }
         return Json.parse(response.body());
     }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Which standard streams are terminals, by what they are open on. */
+/** Detects which standard streams are terminals, from their links in {@code /proc/self/fd}. */
 final class Terminals {
     private static final int DEFAULT_WIDTH = 100;
 

@@ -23,9 +23,9 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * The run that the client's start-up cache is made from (JEP 514): daily commands against a server of this process that answers every
- * call with the same document, and then every class of the client and of its parser, because the cache leaves out a class when one
- * that its verification needs was never linked. Only the build runs it.
+ * The build's training run for the client's AOT cache (JEP 514). It runs common commands against an in-process stub
+ * server, and then links every class of the client and of picocli, because the cache omits a class if one needed to
+ * verify it was never linked.
  */
 final class Training {
     private static final String ID = "01k9ejze95es8r65rzyjka792g";
@@ -143,7 +143,7 @@ final class Training {
         }
     }
 
-    /** Every class of the jar that has this one. */
+    /** Links every class in the jar that contains the given class. */
     private static void linkAll(String oneOfThem) throws IOException {
         ClassLoader loader = Training.class.getClassLoader();
         try {

@@ -1,7 +1,7 @@
 /**
- * One program for every role: {@link dev.vt.distribution.Main} hands the command line to a role or to the client, and
+ * The {@code vt} program. {@link dev.vt.distribution.Main} dispatches the command line to a role or to the client, and
  * {@link dev.vt.distribution.DevSupervisor} runs all roles on one machine. {@link dev.vt.distribution.OldClasses} and
- * {@link dev.vt.distribution.Training} are steps of the build that make the start-up cache (docs/adr/0012).
+ * {@link dev.vt.distribution.Training} are build steps that create the AOT cache for fast start-up (docs/adr/0012).
  */
 @NullMarked
 package dev.vt.distribution;

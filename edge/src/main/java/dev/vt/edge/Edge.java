@@ -43,7 +43,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One running edge: the wiring, from the saved table to the drain. */
+/** One running edge. Creates and connects its components, and drains and closes them at shutdown. */
 final class Edge implements AdminServer.Sources, AutoCloseable {
     static final String VERSION = Optional.ofNullable(Edge.class.getPackage().getImplementationVersion())
             .orElse("0.1.0");
@@ -65,7 +65,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     private final OrderedDrain orderedDrain;
     private volatile boolean draining;
 
-    /** Listens by the saved table before any server is asked (C3). */
+    /** Starts listening with the saved routing table before it contacts any server. */
     Edge(EdgeOptions options, EdgeIdentity identity) throws IOException {
         this.options = options;
         this.identity = identity;
@@ -103,7 +103,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         follower.start();
         this.probes = new BackendProbes(() -> relay.table().withoutHttp(), probing, relay.suspects());
         log.info(
-                "edge runs edge={} address={} admin_port={}", identity.edgeId(), options.listenAddress(), admin.port());
+                "edge started edge={} address={} admin_port={}", identity.edgeId(), options.listenAddress(), admin.port());
     }
 
     private void tableApplied(boolean inForce, long nanos) {
@@ -212,13 +212,13 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         return draining || orderedDrain.isOrdered();
     }
 
-    /** Unready, a pause, listeners closed, open connections waited for (C6). */
+    /** Reports not ready, waits for load balancers to notice, closes the listeners, and waits for open connections. */
     void drain() throws InterruptedException {
         draining = true;
         orderedDrain.close();
-        log.info("edge drains open={}", relay.openConnections());
+        log.info("edge is draining open={}", relay.openConnections());
         TimeUnit.MILLISECONDS.sleep(options.unreadyTime().toMillis());
-        // A successor follows from now on, with the same identity.
+        // Stop following the server: a successor process with the same identity may take over the stream.
         follower.close();
         int left = relay.drain(options.drainTime().orElse(relay.settings().drain()));
         log.info("edge drained reset={}", left);

@@ -10,18 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What {@code vt edge run} was told.
+ * The validated options of {@code vt edge run}.
  *
- * @param servers gRPC addresses, tried in turn
- * @param listenAddress what listeners bind
- * @param adminAddress of metrics and health; port 0 takes a free one, which {@code admin.json} names
- * @param unreadyTime between becoming unready and closing the listeners, for those who watch readiness (C6)
- * @param drainTime that open connections get after that; empty: as the cluster is configured
- * @param clientLimits whether one client's connections are bounded (F5)
+ * @param servers gRPC addresses of the servers, tried in turn
+ * @param listenAddress the address that listeners bind
+ * @param adminAddress the address for metrics and health checks; port 0 selects a free port, which is written to
+ *     {@code admin.json}
+ * @param unreadyTime the delay between reporting not ready and closing the listeners, so that load balancers notice
+ * @param drainTime how long open connections may continue after that; empty to use the cluster setting
+ * @param clientLimits whether connections are limited per client
  * @param accessLog whether connections are logged
- * @param cutAddresses whether that log names networks of clients only
- * @param trustedProxies whose PROXY headers are believed (X2)
- * @param probes whether backends are always probed, not only while no server is followed (B5)
+ * @param cutAddresses whether the access log records only the client's network prefix
+ * @param trustedProxies the addresses whose PROXY headers are trusted
+ * @param probes whether backends are always probed, not only while no server is connected
  */
 record EdgeOptions(
         Path dataDir,

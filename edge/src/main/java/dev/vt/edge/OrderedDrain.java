@@ -9,8 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Empties an edge that goes on running ({@code vt edges drain}, C6), until it is wanted again. Its steps are as those of an edge that ends:
- * unready for a while, so that balancers go elsewhere; then no new connections; then none. They run on a thread of their own.
+ * Drains an edge that keeps running ({@code vt edges drain}), until the drain is cancelled. The steps are the same as
+ * at shutdown and run on a dedicated thread: report not ready so that load balancers move away, stop accepting, and
+ * reset the remaining connections.
  */
 final class OrderedDrain implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OrderedDrain.class);
@@ -22,8 +23,8 @@ final class OrderedDrain implements AutoCloseable {
     private volatile boolean ordered;
 
     /**
-     * @param unready between the order and the end of listening
-     * @param limit of open connections after that; empty: as the cluster is configured
+     * @param unready the delay between the drain request and closing the listeners
+     * @param limit how long open connections may continue after that; empty to use the cluster setting
      */
     OrderedDrain(Relay relay, Duration unready, Optional<Duration> limit) {
         this.relay = relay;
@@ -31,12 +32,12 @@ final class OrderedDrain implements AutoCloseable {
         this.limit = limit;
     }
 
-    /** From the order until it listens again. */
+    /** Returns true from the drain request until the edge listens again. */
     boolean isOrdered() {
         return ordered;
     }
 
-    /** The same again changes nothing. */
+    /** Starts or cancels the drain. Idempotent. */
     synchronized void want(boolean drained) {
         if (drained == ordered) {
             return;
@@ -46,7 +47,7 @@ final class OrderedDrain implements AutoCloseable {
             running = Thread.ofPlatform().name("edge-drain").daemon().start(this::run);
         } else {
             close();
-            log.info("edge serves again");
+            log.info("drain cancelled, edge is accepting connections again");
             relay.resume();
             ordered = false;
         }
@@ -54,7 +55,7 @@ final class OrderedDrain implements AutoCloseable {
 
     private void run() {
         try {
-            log.info("edge drains by order open={}", relay.openConnections());
+            log.info("edge is draining on request open={}", relay.openConnections());
             TimeUnit.NANOSECONDS.sleep(unready.toNanos());
             relay.suspend();
             TimeUnit.NANOSECONDS.sleep(
@@ -62,11 +63,11 @@ final class OrderedDrain implements AutoCloseable {
             log.info("edge is drained reset={}", relay.openConnections());
             relay.resetAll();
         } catch (InterruptedException e) {
-            log.debug("drain called off", e);
+            log.debug("drain cancelled", e);
         }
     }
 
-    /** Goes no further; what it closed stays closed. */
+    /** Stops the drain thread. Listeners that it has closed stay closed. */
     @Override
     public synchronized void close() {
         Thread thread = running;

@@ -1,12 +1,13 @@
 /**
- * The L4 edge: accepts connections, picks a backend by server name or port, relays bytes (ingress.md §1–§8).
+ * The L4 edge: accepts connections, selects a backend by server name or port, and relays bytes.
  *
- * <p>{@link dev.vt.edge.EdgeMain} is the entry of the role; {@code edge.sniff} and {@code edge.proxy} know bytes,
- * {@code edge.table} knows routes, {@code edge.relay} moves bytes, {@code edge.probe} finds out who
- * answers, {@code edge.plane} follows the servers, {@code edge.observe} tells what happens. HTTP routes are served by a
- * child process: {@code edge.http} is that proxy, {@code edge.supervisor} runs it, {@code edge.handoff} has their messages.
+ * <p>{@link dev.vt.edge.EdgeMain} is the entry point. {@code edge.sniff} and {@code edge.proxy} parse TLS ClientHellos
+ * and PROXY headers, {@code edge.table} holds the routing table, {@code edge.relay} forwards bytes, {@code edge.probe}
+ * checks backends, {@code edge.plane} receives tables from the servers, and {@code edge.observe} provides metrics and
+ * logs. HTTP routes are served by a child process: {@code edge.http} is that proxy, {@code edge.supervisor} runs it,
+ * and {@code edge.handoff} defines the messages between the two.
  *
- * <p><b>Architecture Invariant:</b> an edge with a saved table needs no server, to start or to go on (C3, C4).
+ * <p><b>Architecture Invariant:</b> an edge with a saved table starts and keeps serving without any server.
  */
 @NullMarked
 package dev.vt.edge;

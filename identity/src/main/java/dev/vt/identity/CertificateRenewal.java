@@ -28,29 +28,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews a machine's certificate when two thirds of its life are over (SC-6), or when another authority issues than the one that
- * signed it (SC-7); each time with a new key. One virtual thread looks once an hour or when the authorities change; its period is
- * the retry.
+ * Renews a machine's certificate, with a new key, after two thirds of its lifetime or when the cluster's issuing CA
+ * changes. One virtual thread checks at least hourly and whenever the CAs change; a failed renewal is retried at the
+ * next check.
  */
 public final class CertificateRenewal implements MemberCredentials, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CertificateRenewal.class);
-    /** How long after its end a certificate may still be renewed. */
+    /** How long after its expiry a certificate can still be renewed. */
     private static final Duration GRACE = Duration.ofDays(7);
 
     private static final Duration MAX_PERIOD = Duration.ofHours(1);
     private static final Duration MIN_PERIOD = Duration.ofMillis(100);
-    /** While the authority that signed the certificate is about to be dropped. */
+    /** The check interval during a CA rotation, when the CA that signed the certificate is about to be removed. */
     private static final Duration PERIOD_OF_CHANGE = Duration.ofSeconds(10);
 
     private static final int MAX_AUTHORITIES = 4;
     private static final Duration MAX_CLOSE = Duration.ofSeconds(5);
-    /** What the old key signs is this and the request, so that the signature is good for nothing else. */
+    /**
+     * The prefix that the old key signs together with the request, so that the signature is valid for no other purpose.
+     */
     private static final byte[] PROOF = "vt-renew-v1\0".getBytes(StandardCharsets.US_ASCII);
 
-    /** Asks servers, one after the other, without a client certificate: the old one may have ended. */
+    /**
+     * Sends a renewal request to each server in turn. It uses no client certificate, because the old one may have
+     * expired.
+     */
     @FunctionalInterface
     public interface Servers {
-        /** @throws RenewalException if none renewed it; the message says why, for people */
+        /** @throws RenewalException if no server renewed the certificate; the message is shown to the operator */
         RenewResponse renew(RenewRequest request) throws RenewalException, InterruptedException;
     }
 
@@ -65,7 +70,10 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     private volatile Map<String, String> conditions = Map.of();
     private volatile boolean closed;
 
-    /** @param enrolAgain what a person does once it is too late, for example {@code vt agent enroll --data-dir D …} */
+    /**
+     * @param enrolAgain the command that an operator must run once renewal is impossible, for example {@code vt agent
+     *     enroll --data-dir D …}
+     */
     public CertificateRenewal(
             MemberFiles files,
             CurrentIdentity identity,
@@ -85,7 +93,10 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
         thread.start();
     }
 
-    /** {@code certificate_renewal_failed}, {@code certificate_expired}: what is wrong now, with the reason. */
+    /**
+     * Returns the active conditions, {@code certificate_renewal_failed} or {@code certificate_expired}, with their
+     * reasons.
+     */
     @Override
     public Map<String, String> conditions() {
         return conditions;
@@ -106,18 +117,19 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
                 parsed.add(MemberFiles.parse(each.toByteArray()));
             }
             if (parsed.isEmpty() || parsed.size() > MAX_AUTHORITIES) {
-                log.warn("a server names {} authorities, which cannot be", parsed.size());
+                log.warn("ignoring a CA update with an invalid number of certificates count={}", parsed.size());
             } else if (authorities.replace(parsed)) {
-                log.info("the cluster's authorities changed trusted={}", parsed.size());
+                log.info("cluster CAs changed trusted={}", parsed.size());
                 wakeUps.release();
             }
         } catch (GeneralSecurityException | IdentityException e) {
-            log.error("the cluster's authorities changed and cannot be taken, trying again when a server says so", e);
+            log.error("cannot apply the new cluster CAs, retrying at the next update from a server", e);
         }
     }
 
     /**
-     * Whether it is too late to renew the certificate of a machine that was enrolled; then it may be enrolled as another.
+     * Returns whether an enrolled machine's certificate expired too long ago to be renewed. The machine can then enroll
+     * again with a new identity.
      *
      * @throws IdentityException if there is no certificate
      */
@@ -153,7 +165,9 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
         }
     }
 
-    /** A sixtieth of the life: twelve looks between two thirds and the end, if they are shorter than hours. */
+    /**
+     * Returns the check interval: a sixtieth of the lifetime, at most an hour, which allows many retries before expiry.
+     */
     private Duration period() {
         if (!authorities.isIssuerOf(identity.certificate())) {
             return PERIOD_OF_CHANGE;
@@ -170,16 +184,16 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
         Instant now = clock.instant();
         if (isLost(held, now)) {
             log.error(
-                    "the certificate ended more than {} days ago and cannot be renewed; VMs and connections go on; enrol again: {}",
+                    "the certificate expired more than {} days ago and cannot be renewed; VMs and connections keep running; enroll again: {}",
                     GRACE.toDays(),
                     enrolAgain);
-            conditions = Map.of("certificate_expired", "enrol again: " + enrolAgain);
+            conditions = Map.of("certificate_expired", "enroll again: " + enrolAgain);
         } else if (isDue(held, now) || !authorities.isIssuerOf(held)) {
             try {
                 renew();
                 conditions = Map.of();
             } catch (RenewalException | IdentityException e) {
-                log.warn("the certificate was not renewed, trying again until={}", held.getNotAfter(), e);
+                log.warn("certificate renewal failed, will retry until={}", held.getNotAfter(), e);
                 conditions = Map.of("certificate_renewal_failed", String.valueOf(e.getMessage()));
             }
         }
@@ -192,7 +206,7 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
         try {
             renewed = MemberFiles.parse(answer.getCertificateDer().toByteArray());
         } catch (GeneralSecurityException e) {
-            throw new RenewalException("the server answered with what is no certificate", e);
+            throw new RenewalException("the server returned an invalid certificate", e);
         }
         identity.replace(files.install(renewed, next));
         log.info("the certificate was renewed until={}", renewed.getNotAfter());
@@ -213,18 +227,21 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
                     .setProof(ByteString.copyFrom(proof.sign()))
                     .build();
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new IdentityException("cannot make a certificate request", e);
+            throw new IdentityException("cannot create a certificate request", e);
         }
     }
 
-    /** Ends what runs; when it returns nothing more is written, unless a write hangs for longer than {@link #MAX_CLOSE}. */
+    /**
+     * Stops the renewal thread. No file is written after this returns, unless a write hangs for longer than
+     * {@link #MAX_CLOSE}.
+     */
     @Override
     public void close() {
         closed = true;
         thread.interrupt();
         try {
             if (thread.getState() != Thread.State.NEW && !thread.join(MAX_CLOSE)) {
-                log.warn("the renewal of the certificate did not end within {}", MAX_CLOSE);
+                log.warn("certificate renewal did not stop within {}", MAX_CLOSE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

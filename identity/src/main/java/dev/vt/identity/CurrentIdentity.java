@@ -9,9 +9,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** The identity that the next handshake shows; a client's only. Thread-safe. */
+/** A client-side key manager that presents the machine's current certificate in each handshake. Thread-safe. */
 public final class CurrentIdentity extends X509ExtendedKeyManager {
-    /** Aliases are looked up twice in a handshake: the generation tells which identity was meant. */
+    /**
+     * One version of the identity. A handshake looks up its alias twice, and both look-ups must find the same version.
+     */
     private record Generation(String alias, Held held) {}
 
     private volatile Generation current;
@@ -34,7 +36,7 @@ public final class CurrentIdentity extends X509ExtendedKeyManager {
         return current.held();
     }
 
-    /** One thread: the renewal's. */
+    /** Called only by the renewal thread. */
     void replace(Held renewed) {
         Generation old = current;
         before = old;

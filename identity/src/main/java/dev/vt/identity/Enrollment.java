@@ -21,16 +21,16 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/** Asks servers for certificates: the first with a single-use token, the next with the old one. */
+/** Requests certificates from servers: the first with a single-use token, later ones with the previous certificate. */
 public final class Enrollment {
     private static final long DEADLINE_SECONDS = 30;
 
     private Enrollment() {}
 
     /**
-     * What is to be saved, each file as PEM.
+     * The result of an enrollment: the files to save, in PEM format.
      *
-     * @param answer with the ids
+     * @param answer the server's response, with the assigned ids
      */
     public record Enrolled(EnrollResponse answer, byte[] key, byte[] certificate, byte[] authorities) {
         @Override
@@ -40,13 +40,13 @@ public final class Enrollment {
     }
 
     /**
-     * Makes a key, which never leaves this machine, and trades the token for its certificate. Broken off, it can be repeated with the
-     * same token, until {@link MemberFiles#enrolled} says that the answer has been saved.
+     * Generates a key, which never leaves this machine, and exchanges the token for a certificate. An interrupted
+     * enrollment can be repeated with the same token until {@link MemberFiles#enrolled} is called.
      *
-     * @param files in a directory that is there
-     * @param authority certificate that the server must show; checked before the token is sent
-     * @param request all but the certificate request
-     * @throws EnrollmentException if the server refuses or cannot be reached
+     * @param files in an existing directory
+     * @param authority the CA certificate that the server is verified against before the token is sent
+     * @param request complete except for the certificate request
+     * @throws EnrollmentException if the server rejects the request or is unreachable
      */
     public static Enrolled enroll(
             MemberFiles files, ServerAddress server, Path authority, EnrollRequest.Builder request) throws IOException {
@@ -57,7 +57,7 @@ public final class Enrollment {
                             .build(new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate()))
                             .getEncoded()));
         } catch (OperatorCreationException e) {
-            throw new EnrollmentException("a request could not be signed", e);
+            throw new EnrollmentException("cannot sign the certificate request", e);
         }
         EnrollResponse answer = ask(server, authority, request.build());
         ByteArrayOutputStream authorities = new ByteArrayOutputStream();
@@ -80,7 +80,7 @@ public final class Enrollment {
         } catch (StatusRuntimeException e) {
             String reason = e.getStatus().getDescription();
             throw new EnrollmentException(
-                    "the server did not enrol this " + request.getKind() + ": "
+                    "the server did not enroll this " + request.getKind() + ": "
                             + (reason == null ? e.getStatus().getCode().name() : reason),
                     e);
         } finally {
@@ -89,13 +89,13 @@ public final class Enrollment {
     }
 
     /**
-     * Asks each server in turn for the next certificate.
+     * Asks each server in turn to renew the certificate.
      *
-     * @throws RenewalException with what the last one said
+     * @throws RenewalException with the last server's error
      */
     public static RenewResponse renew(List<ServerAddress> servers, TrustedAuthorities authorities, RenewRequest request)
             throws RenewalException {
-        String reason = "there is no server";
+        String reason = "no server is configured";
         for (ServerAddress server : servers) {
             try {
                 ManagedChannel channel = ServerChannels.anonymous(server, authorities);
@@ -110,7 +110,7 @@ public final class Enrollment {
                 reason = server + ": " + e.getStatus().getCode() + " "
                         + e.getStatus().getDescription();
             } catch (IOException e) {
-                throw new RenewalException("TLS cannot be set up", e);
+                throw new RenewalException("cannot set up TLS", e);
             }
         }
         throw new RenewalException(reason, null);

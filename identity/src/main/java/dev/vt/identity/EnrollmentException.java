@@ -2,7 +2,7 @@ package dev.vt.identity;
 
 import org.jspecify.annotations.Nullable;
 
-/** The machine could not be enrolled; no more was written than the key that it asked with. */
+/** Thrown when a machine cannot enroll. Nothing has been written except the key of the request. */
 public final class EnrollmentException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

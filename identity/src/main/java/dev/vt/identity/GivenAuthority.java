@@ -20,8 +20,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a machine that joins is given of the cluster's authority (SC-1): the file with its certificate, or the fingerprint of that, with
- * which the certificate is taken from the server itself before the token is sent.
+ * Resolves the cluster CA that a joining machine was given: a certificate file or a fingerprint. For a fingerprint, the
+ * CA certificate is fetched from the server and checked before the token is sent.
  */
 public final class GivenAuthority {
     private static final String FINGERPRINT = "sha256:";
@@ -31,8 +31,8 @@ public final class GivenAuthority {
 
     /**
      * @param given a file name, or {@code sha256:} and 64 hexadecimal digits
-     * @return a file with the certificate
-     * @throws IOException if the server cannot be reached, or shows another authority
+     * @return a file with the CA certificate
+     * @throws IOException if the server is unreachable or presents a different CA
      */
     public static Path file(String given, ServerAddress server) throws IOException {
         if (!given.startsWith(FINGERPRINT)) {
@@ -58,15 +58,18 @@ public final class GivenAuthority {
             }
             X509Certificate found = pinned.found;
             if (found == null) {
-                throw new IOException(server + " showed no certificate");
+                throw new IOException(server + " presented no certificate");
             }
             return found.getEncoded();
         } catch (GeneralSecurityException e) {
-            throw new IOException("cannot read the authority that " + server + " shows", e);
+            throw new IOException("cannot read the CA certificate that " + server + " presented", e);
         }
     }
 
-    /** Looks for the one certificate; that the server's own is signed by it is checked when the token is sent. */
+    /**
+     * A trust manager that finds the certificate with the fingerprint. The server's own certificate is verified against
+     * it later, when the token is sent.
+     */
     private static final class Pinned extends X509ExtendedTrustManager {
         private final String fingerprint;
         private volatile @Nullable X509Certificate found;
@@ -88,10 +91,10 @@ public final class GivenAuthority {
                     }
                 }
             } catch (GeneralSecurityException e) {
-                throw new CertificateException("cannot read what the server shows", e);
+                throw new CertificateException("cannot read the server's certificate chain", e);
             }
             throw new CertificateException(
-                    "the server belongs to another cluster: its authority has another fingerprint");
+                    "the server belongs to another cluster: its CA has a different fingerprint");
         }
 
         @Override
@@ -108,7 +111,7 @@ public final class GivenAuthority {
 
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            throw new CertificateException("nobody connects here");
+            throw new CertificateException("client certificates are not accepted");
         }
 
         @Override

@@ -2,7 +2,7 @@ package dev.vt.identity;
 
 import org.jspecify.annotations.Nullable;
 
-/** The files of an identity could not be read or written, or do not belong together. */
+/** Thrown when the files of an identity cannot be read or written, or do not match each other. */
 public final class IdentityException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

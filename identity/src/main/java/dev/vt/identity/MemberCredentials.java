@@ -6,21 +6,27 @@ import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Map;
 
-/** What a node or edge tells servers of its certificate with each heartbeat, and is told by them. Safe for any thread. */
+/**
+ * The certificate state that a node or edge reports in each heartbeat, and the CA updates that it receives.
+ * Thread-safe.
+ */
 @FunctionalInterface
 public interface MemberCredentials {
-    /** What is wrong now, by name. */
+    /** Returns the current problems, by condition name. */
     Map<String, String> conditions();
 
-    /** {@code authorities}: fingerprints of those it trusts, the one that issues first; {@code issuer}: who signed its certificate. */
+    /**
+     * Returns {@code authorities}, the fingerprints of the trusted CAs with the issuing CA first, and {@code issuer},
+     * the CA that signed this machine's certificate.
+     */
     default ObjectNode observed() {
         return Json.object();
     }
 
     /**
-     * The authorities in force (SC-7).
+     * Replaces the trusted CAs.
      *
-     * @param certificates DER, the one that issues first
+     * @param certificates in DER format, with the issuing CA first
      */
     default void trust(List<ByteString> certificates) {}
 }

@@ -27,13 +27,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The files of an identity in a data directory, all 0600: {@code key.pem}, {@code certificate.pem}, {@code ca.pem}, during a
- * renewal {@code next-key.pem}, and during an enrolment {@code enrolling-key.pem}. One thread at a time.
+ * The files of a machine's identity in its data directory, all with mode 0600: {@code key.pem},
+ * {@code certificate.pem}, {@code ca.pem}, {@code next-key.pem} during a renewal, and {@code enrolling-key.pem} during
+ * an enrollment. Used by one thread at a time.
  */
 public record MemberFiles(Path directory) {
     private static final String CURVE = "secp256r1";
 
-    /** A certificate and the key that it is for. */
+    /** A certificate and its private key. */
     public record Held(PrivateKey key, X509Certificate certificate) {
         @Override
         public String toString() {
@@ -41,7 +42,7 @@ public record MemberFiles(Path directory) {
         }
     }
 
-    /** The cluster's authority; during a change two, the one that issues first. */
+    /** The file with the cluster CA. During a rotation it holds two, with the issuing CA first. */
     Path authority() {
         return directory.resolve("ca.pem");
     }
@@ -63,9 +64,9 @@ public record MemberFiles(Path directory) {
     }
 
     /**
-     * What is in force; finishes a renewal that was interrupted after its certificate had been saved.
+     * Loads the active identity, and completes a renewal that was interrupted after its certificate was saved.
      *
-     * @throws IdentityException if the files are damaged, or no key is the certificate's
+     * @throws IdentityException if the files are damaged or no key matches the certificate
      */
     public Held load() {
         try {
@@ -81,7 +82,7 @@ public record MemberFiles(Path directory) {
                     return new Held(next, certificate);
                 }
             }
-            throw new IdentityException("no key in " + directory + " is the certificate's", null);
+            throw new IdentityException("no key in " + directory + " matches the certificate", null);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new IdentityException("cannot read the identity in " + directory, e);
         }
@@ -107,7 +108,7 @@ public record MemberFiles(Path directory) {
             }
             return found;
         } catch (IOException | GeneralSecurityException e) {
-            throw new IdentityException("cannot read the authority in " + directory, e);
+            throw new IdentityException("cannot read the CA certificate in " + directory, e);
         }
     }
 
@@ -119,17 +120,21 @@ public record MemberFiles(Path directory) {
             }
             write(authority(), all.toString());
         } catch (IOException | GeneralSecurityException e) {
-            throw new IdentityException("cannot save the authority in " + directory, e);
+            throw new IdentityException("cannot save the CA certificate in " + directory, e);
         }
     }
 
-    /** The key to renew with: the one of an attempt that was not answered, or a new one; it is on disk before it is returned. */
+    /**
+     * Returns the key for a renewal: that of an unanswered attempt, or a new one. The key is saved before it is
+     * returned.
+     */
     KeyPair nextKeyPair() {
         return keptOrMade(nextKey());
     }
 
     /**
-     * Whether an enrolment was broken off: its answer may be on the way, or with the servers, who give it to the same key again.
+     * Returns whether an enrollment was interrupted. If the servers issued a certificate, they return it again for the
+     * same key.
      *
      * @throws IdentityException if the key cannot be read
      */
@@ -139,11 +144,14 @@ public record MemberFiles(Path directory) {
                     && !(Files.exists(certificate())
                             && isPair(privateKey(Files.readAllBytes(enrollingKey())), readCertificate()));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new IdentityException("cannot read the key to enrol with in " + directory, e);
+            throw new IdentityException("cannot read the enrollment key in " + directory, e);
         }
     }
 
-    /** The key to enrol with: of the attempt that was broken off, or a new one; it is on disk before it is returned. */
+    /**
+     * Returns the key for an enrollment: that of an interrupted attempt, or a new one. The key is saved before it is
+     * returned.
+     */
     KeyPair enrollingKeyPair() {
         if (!isEnrolling()) {
             enrolled();
@@ -151,12 +159,12 @@ public record MemberFiles(Path directory) {
         return keptOrMade(enrollingKey());
     }
 
-    /** To be called once the identity has been saved. */
+    /** Deletes the enrollment key. Call it after the identity has been saved. */
     public void enrolled() {
         try {
             Files.deleteIfExists(enrollingKey());
         } catch (IOException e) {
-            throw new IdentityException("cannot remove the key to enrol with from " + directory, e);
+            throw new IdentityException("cannot remove the enrollment key from " + directory, e);
         }
     }
 
@@ -177,14 +185,14 @@ public record MemberFiles(Path directory) {
                             + text("PUBLIC KEY", made.getPublic().getEncoded()));
             return made;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new IdentityException("cannot make a key in " + file.getParent(), e);
+            throw new IdentityException("cannot create a key in " + file.getParent(), e);
         }
     }
 
     /**
-     * Puts a renewed certificate in force.
+     * Activates a renewed certificate.
      *
-     * @throws IdentityException if it is not the next key's, or cannot be written
+     * @throws IdentityException if it does not match the next key, or cannot be written
      */
     Held install(X509Certificate renewed, KeyPair next) {
         try {
@@ -208,7 +216,7 @@ public record MemberFiles(Path directory) {
         return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(pem(file, "PRIVATE KEY")));
     }
 
-    /** The JDK does not compute a public key from a private one; a signature tells whether they belong together. */
+    /** Checks the pair with a signature, because the JDK cannot derive a public key from a private one. */
     private static boolean isPair(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
         byte[] probe = {1};
         Signature signing = Signature.getInstance("SHA256withECDSA");
@@ -236,7 +244,7 @@ public record MemberFiles(Path directory) {
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 
-    /** Whole or not at all, also after a loss of power. */
+    /** Writes the file atomically and durably. */
     private static void write(Path target, String content) throws IOException {
         Path temporary = target.resolveSibling(target.getFileName() + ".new");
         Files.deleteIfExists(temporary);

@@ -2,7 +2,7 @@ package dev.vt.identity;
 
 import org.jspecify.annotations.Nullable;
 
-/** No server renewed the certificate; what was in force still is. */
+/** Thrown when no server renewed the certificate. The previous certificate stays active. */
 public final class RenewalException extends Exception {
     private static final long serialVersionUID = 1L;
 

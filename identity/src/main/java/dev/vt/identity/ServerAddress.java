@@ -1,9 +1,9 @@
 package dev.vt.identity;
 
 /**
- * Where a server's gRPC port is.
+ * The address of a server's gRPC port.
  *
- * @param host name or address, IPv6 without brackets
+ * @param host a name or an address; IPv6 without brackets
  */
 public record ServerAddress(String host, int port) {
     /** @throws IllegalArgumentException if the text is not {@code host:port} or {@code [address]:port} */

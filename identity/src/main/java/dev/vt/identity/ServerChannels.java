@@ -9,23 +9,26 @@ import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** gRPC channels to a server, TLS 1.3 with the cluster's own authority. */
+/** Creates gRPC channels to a server, using TLS 1.3 and the cluster CA. */
 public final class ServerChannels {
     private static final int MAX_MESSAGE = 64 << 20;
 
     private ServerChannels() {}
 
-    /** For enrolment, with the authority that a person has given: no certificate of our own yet. */
+    /** Creates a channel for enrollment, with the CA that the operator supplied and no client certificate. */
     static ManagedChannel anonymous(ServerAddress server, Path authority) throws IOException {
         return build(server, GrpcSslContexts.forClient().trustManager(authority.toFile()));
     }
 
-    /** For a renewal: the certificate may have ended. */
+    /** Creates a channel for renewal, without a client certificate because it may have expired. */
     static ManagedChannel anonymous(ServerAddress server, TrustedAuthorities authorities) throws IOException {
         return build(server, GrpcSslContexts.forClient().trustManager(authorities));
     }
 
-    /** Mutual TLS as the enrolled node or edge; each handshake shows what is in force then. */
+    /**
+     * Creates a mutual TLS channel for an enrolled node or edge. Each handshake uses the certificate that is active at
+     * that time.
+     */
     public static ManagedChannel asMember(
             ServerAddress server, TrustedAuthorities authorities, CurrentIdentity identity) throws IOException {
         return build(

@@ -13,7 +13,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Whose certificates servers may show, asked at each handshake: another authority needs no restart (SC-7). Thread-safe. */
+/**
+ * A trust manager for the cluster CAs. It is consulted at each handshake, so a CA rotation needs no restart.
+ * Thread-safe.
+ */
 public final class TrustedAuthorities extends X509ExtendedTrustManager {
     private record Current(List<X509Certificate> certificates, X509ExtendedTrustManager trust) {}
 
@@ -41,11 +44,15 @@ public final class TrustedAuthorities extends X509ExtendedTrustManager {
             trust.init(store);
             return new Current(List.copyOf(certificates), (X509ExtendedTrustManager) trust.getTrustManagers()[0]);
         } catch (IOException | GeneralSecurityException e) {
-            throw new IdentityException("cannot set up whom this machine trusts", e);
+            throw new IdentityException("cannot set up the trust store", e);
         }
     }
 
-    /** On disk first. @return whether they were others */
+    /**
+     * Saves the CAs and then activates them.
+     *
+     * @return whether they changed
+     */
     synchronized boolean replace(List<X509Certificate> certificates) {
         if (certificates.equals(current.certificates)) {
             return false;
@@ -56,19 +63,19 @@ public final class TrustedAuthorities extends X509ExtendedTrustManager {
         return true;
     }
 
-    /** Whether the one that issues now has signed the certificate. */
+    /** Returns whether the current issuing CA signed the certificate. */
     boolean isIssuerOf(X509Certificate certificate) {
         return signed(current.certificates.getFirst(), certificate);
     }
 
-    /** Fingerprints, the one that issues first. */
+    /** Returns the fingerprints of the CAs, with the issuing CA first. */
     List<String> fingerprints() {
         return current.certificates.stream()
                 .map(TrustedAuthorities::fingerprint)
                 .toList();
     }
 
-    /** The fingerprint of the one that signed the certificate; empty if none of them did. */
+    /** Returns the fingerprint of the CA that signed the certificate; empty if no trusted CA did. */
     String issuer(X509Certificate certificate) {
         return current.certificates.stream()
                 .filter(authority -> signed(authority, certificate))
@@ -82,7 +89,7 @@ public final class TrustedAuthorities extends X509ExtendedTrustManager {
             certificate.verify(authority.getPublicKey());
             return true;
         } catch (GeneralSecurityException e) {
-            // Another one's.
+            // Signed by a different CA.
             return false;
         }
     }
@@ -112,7 +119,7 @@ public final class TrustedAuthorities extends X509ExtendedTrustManager {
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-        throw new CertificateException("nobody connects here");
+        throw new CertificateException("client certificates are not accepted");
     }
 
     @Override

@@ -13,8 +13,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * A connection to a Unix stream socket over which open files can be handed to another process: unix(7), SCM_RIGHTS; cmsg(3). Lines of
- * text go both ways. Owned by one platform thread. The kernel copies all that a call points to; it lies in the arena of this object.
+ * A Unix stream connection that exchanges lines of text and can pass open files to another process: unix(7),
+ * SCM_RIGHTS; cmsg(3). Owned by one platform thread. All pointers refer to this object's arena, and the kernel copies
+ * their content during the call.
  */
 public final class DescriptorSocket implements AutoCloseable {
     private static final int AF_UNIX = 1;
@@ -54,7 +55,7 @@ public final class DescriptorSocket implements AutoCloseable {
         }
     }
 
-    /** The next line, without its end; at most 64 KiB. */
+    /** Returns the next line without its terminator; at most 64 KiB. */
     public String readLine() throws ErrnoException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         while (line.size() < LINE) {
@@ -73,7 +74,10 @@ public final class DescriptorSocket implements AutoCloseable {
         check("send", (int) libc.send(fd, text.address(), length, NO_SIGNAL));
     }
 
-    /** Sends a line and the file with it: the other process gets a descriptor of the same open file, so its locks too. */
+    /**
+     * Sends a line together with a file. The other process receives a descriptor of the same open file, including its
+     * locks.
+     */
     public void send(String line, DiskFile file) throws ErrnoException {
         MemorySegment part = arena.allocate(16, 8); // struct iovec
         part.set(JAVA_LONG_UNALIGNED, 0, text.address());

@@ -5,8 +5,8 @@ import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 
 /**
- * A file that is a disk: its lock, its holes, its clones. Owned by one thread, a platform thread: a clone may take long. The path's
- * bytes lie in a confined arena for the call of open(2); no other call takes memory.
+ * An open disk image, with locking, hole detection and reflink cloning. Owned by one platform thread, because a clone
+ * can block for a long time. The path is in a confined arena during open(2); no other call takes a pointer.
  */
 public final class DiskFile implements AutoCloseable {
     private static final int O_RDONLY = 0;
@@ -38,21 +38,21 @@ public final class DiskFile implements AutoCloseable {
         return System.getProperty("os.arch").equals("aarch64") ? 0x8000 : O_NOFOLLOW;
     }
 
-    /** An existing file; a link in its place is refused. */
+    /** Opens an existing file for reading. A symbolic link is rejected. */
     public static DiskFile read(Path path) throws ErrnoException {
         return new DiskFile(path, O_RDONLY);
     }
 
-    /** As {@link #read}, to be written too. */
+    /** Like {@link #read}, but for reading and writing. */
     public static DiskFile write(Path path) throws ErrnoException {
         return new DiskFile(path, O_RDWR);
     }
 
     /**
-     * Takes the exclusive lock of flock(2), which belongs to the open file: it ends with {@link #close}, or when the last process that
-     * inherited the descriptor has ended.
+     * Takes an exclusive flock(2) lock. It belongs to the open file, so it is released by {@link #close}, or when the
+     * last process that inherited the descriptor exits.
      *
-     * @return false if somebody else has it
+     * @return false if the file is already locked
      */
     public boolean tryLock() throws ErrnoException {
         int result = libc.flock(fd, LOCK_EX | LOCK_NB);
@@ -63,9 +63,9 @@ public final class DiskFile implements AutoCloseable {
     }
 
     /**
-     * Makes this file share all bytes of another one, ioctl_ficlone(2).
+     * Makes this file a reflink copy of another one, ioctl_ficlone(2).
      *
-     * @return false if the file system cannot; nothing is changed then
+     * @return false, with the file unchanged, if the file system does not support it
      */
     public boolean cloneFrom(DiskFile source) throws ErrnoException {
         int result = libc.ioctl(fd, FICLONE, source.fd);
@@ -81,7 +81,7 @@ public final class DiskFile implements AutoCloseable {
         return true;
     }
 
-    /** Where the next bytes are that are no hole, at or after an offset; −1 if there are none, lseek(2). */
+    /** Returns the offset of the next data at or after an offset, or −1 if there is none; lseek(2). */
     public long nextData(long from) throws ErrnoException {
         long result = libc.lseek(fd, from, SEEK_DATA);
         if (result == -Errno.ENXIO) {
@@ -93,7 +93,9 @@ public final class DiskFile implements AutoCloseable {
         return result;
     }
 
-    /** Where the next hole begins, at or after an offset within the file; its end if there is none. */
+    /**
+     * Returns the offset of the next hole at or after an offset within the file, or the file's size if there is none.
+     */
     public long nextHole(long from) throws ErrnoException {
         long result = libc.lseek(fd, from, SEEK_HOLE);
         if (result < 0) {

@@ -1,6 +1,6 @@
 package dev.vt.os;
 
-/** Error numbers of errno(3) that callers tell apart; the same on x86-64 and arm64. */
+/** The errno(3) values that callers distinguish. They are the same on x86-64 and arm64. */
 public final class Errno {
     public static final int EINTR = 4;
     public static final int ENXIO = 6;

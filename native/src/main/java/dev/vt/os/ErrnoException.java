@@ -2,15 +2,15 @@ package dev.vt.os;
 
 import java.io.IOException;
 
-/** A system call that failed. */
+/** Thrown when a system call fails. */
 public final class ErrnoException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final int errno;
 
     /**
-     * @param call as in section 2 of the manual
-     * @param arguments what it was called with, for people
+     * @param call the name in section 2 of the manual
+     * @param arguments a description of the arguments, for the message
      */
     public ErrnoException(String call, int errno, String arguments) {
         super(call + "(" + arguments + ") failed: " + word(errno));

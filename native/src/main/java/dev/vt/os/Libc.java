@@ -11,8 +11,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 
 /**
- * The C library's wrappers of system calls, by 64-bit address. All return the result or {@code -errno}. One instance per
- * thread, because each holds the place where errno is left.
+ * Downcalls to the C library's system call wrappers, with pointers passed as 64-bit addresses. Each returns the result
+ * or {@code -errno}. Use one instance per thread, because an instance holds the memory that captures errno.
  */
 @SuppressWarnings("restricted")
 final class Libc {

@@ -10,9 +10,9 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Unix sockets in the abstract namespace that carry whole messages, each with at most one descriptor: unix(7), SOCK_SEQPACKET and
- * SCM_RIGHTS. One instance per thread. Only {@link #accept} blocks. The kernel keeps no pointer after a call; all of them lie in this
- * object's arena or in the caller's {@link NativeBuffer}.
+ * Unix sockets in the abstract namespace that carry whole messages, each with at most one descriptor: unix(7),
+ * SOCK_SEQPACKET and SCM_RIGHTS. One instance per thread. Only {@link #accept} blocks. All pointers refer to this
+ * object's arena or the caller's {@link NativeBuffer}, and the kernel retains none after a call.
  */
 public final class MessageSockets {
     public static final int NO_DESCRIPTOR = -1;
@@ -76,7 +76,7 @@ public final class MessageSockets {
     /**
      * Sends the first bytes of a buffer as one message.
      *
-     * @param descriptor of which the peer gets a duplicate, or {@link #NO_DESCRIPTOR}
+     * @param descriptor a descriptor to duplicate into the peer, or {@link #NO_DESCRIPTOR}
      * @return {@code count}, or {@code -errno}
      */
     public int send(int fd, NativeBuffer from, int count, int descriptor) {

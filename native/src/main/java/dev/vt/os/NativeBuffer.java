@@ -5,7 +5,7 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
-/** Memory that system calls read and write, freed when nothing refers to it any more. Used by one thread at a time. */
+/** An off-heap buffer for system calls, freed by the garbage collector. Used by one thread at a time. */
 public final class NativeBuffer {
     private final MemorySegment memory;
     private final ByteBuffer bytes;
@@ -20,7 +20,7 @@ public final class NativeBuffer {
         return bytes.capacity();
     }
 
-    /** The same memory; position and limit are the caller's. */
+    /** Returns a view of the memory. The caller controls its position and limit. */
     public ByteBuffer bytes() {
         return bytes;
     }

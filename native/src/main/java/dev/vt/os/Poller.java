@@ -7,20 +7,20 @@ import java.lang.foreign.MemorySegment;
 import java.nio.ByteOrder;
 
 /**
- * Readiness of descriptors, epoll(7). Used by one thread, but for {@link #wakeup}. A descriptor that is closed needs no
- * removal, as long as nothing has duplicated it.
+ * An epoll(7) instance. Used by one thread, except for {@link #wakeup}. A closed descriptor is removed automatically,
+ * unless it has been duplicated.
  */
 public final class Poller implements AutoCloseable {
     public static final int READ = 1;
-    /** Urgent data has come, EPOLLPRI; a read stops before it. */
+    /** EPOLLPRI: urgent data has arrived. A read stops before it. */
     public static final int URGENT = 2;
 
     public static final int WRITE = 4;
     public static final int ERROR = 8;
     public static final int HANGUP = 0x10;
-    /** The peer has sent its end of stream, EPOLLRDHUP. */
+    /** EPOLLRDHUP: the peer has closed its side of the stream. */
     public static final int PEER_FINISHED = 0x2000;
-    /** An event is told once, when it comes, EPOLLET. */
+    /** EPOLLET: edge-triggered notification. */
     public static final int EDGE = 1 << 31;
 
     private static final int ADD = 1;
@@ -47,7 +47,7 @@ public final class Poller implements AutoCloseable {
     private final int eventfd;
     private boolean closed;
 
-    /** @param max events told at once */
+    /** @param max the maximum number of events per wait */
     public Poller(int max) throws ErrnoException {
         this.max = max;
         this.events = arena.allocate((long) SIZE * max, 16);
@@ -61,12 +61,12 @@ public final class Poller implements AutoCloseable {
         add(eventfd, READ, WAKEUP);
     }
 
-    /** @param token told with each event of this descriptor, not negative */
+    /** @param token a non-negative number that is reported with each event of this descriptor */
     public void add(int fd, int interest, int token) throws ErrnoException {
         control(ADD, fd, interest, token);
     }
 
-    /** What is ready already is told again. */
+    /** Changes the interest set. A descriptor that is already ready is reported again. */
     public void modify(int fd, int interest, int token) throws ErrnoException {
         control(MODIFY, fd, interest, token);
     }
@@ -83,10 +83,10 @@ public final class Poller implements AutoCloseable {
     }
 
     /**
-     * Waits for events; blocks its platform thread.
+     * Waits for events, blocking the platform thread.
      *
-     * @param millis at most so long, 0 not at all
-     * @return how many there are; an interrupted wait has none
+     * @param millis the timeout; 0 returns immediately
+     * @return the number of events; 0 if a signal interrupted the wait
      */
     public int await(int millis) throws ErrnoException {
         int n = libc.epollWait(epoll, events.address(), max, millis);
@@ -96,7 +96,7 @@ public final class Poller implements AutoCloseable {
         return Math.max(0, n);
     }
 
-    /** Whose the event is; negative for that of {@link #wakeup}, which the caller passes over. */
+    /** Returns the token of an event. It is negative for a {@link #wakeup}, which the caller should skip. */
     public int token(int event) {
         int token = events.get(JAVA_INT_UNALIGNED, (long) event * SIZE + DATA);
         if (token == WAKEUP) {
@@ -109,7 +109,7 @@ public final class Poller implements AutoCloseable {
         return events.get(JAVA_INT_UNALIGNED, (long) event * SIZE);
     }
 
-    /** Ends the wait in progress, or the next one. May be called by any thread. */
+    /** Interrupts the current wait, or the next one. May be called by any thread. */
     public synchronized void wakeup() {
         if (!closed) {
             wakeupLibc.write(eventfd, wakeupCount.address(0, 8), 8);

@@ -18,12 +18,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs a program that inherits open taps, which {@link ProcessBuilder} cannot: posix_spawn(3), of glibc 2.34 or later. Any thread may call. All
- * that the calls point to lies in a confined arena until posix_spawnp has returned, and by then the child has memory of its own.
+ * Runs a program that inherits open tap devices, which {@link ProcessBuilder} cannot do. Uses posix_spawn(3) and needs
+ * glibc 2.34 or later. Thread-safe. All pointers refer to a confined arena that stays open until posix_spawnp returns,
+ * by which time the child has its own memory.
  */
 @SuppressWarnings("restricted")
 public final class Spawn {
-    /** The child's descriptor of the first tap. A POSIX shell may use those below, and passes the others on. */
+    /**
+     * The child's descriptor number for the first tap. A POSIX shell may use lower numbers itself, but passes higher
+     * ones on.
+     */
     public static final int FIRST_TAP = 10;
 
     private static final int O_RDONLY = 0;
@@ -50,13 +54,14 @@ public final class Spawn {
     private Spawn() {}
 
     /**
-     * Starts it in a session of its own, and waits for its end, also when interrupted. It has no input, and no other file of this process.
+     * Starts the program in a new session and waits, uninterruptibly, for it to exit. It has no input and inherits no
+     * other file.
      *
-     * @param argv the first is looked up in this process's {@code PATH}
-     * @param environment all of it
-     * @param output is made anew, for standard output and error
-     * @param taps its descriptors from {@link #FIRST_TAP} on; they are still the caller's to close
-     * @param limit after which it is killed; its children are not
+     * @param argv the first element is looked up in this process's {@code PATH}
+     * @param environment the complete environment
+     * @param output a file for standard output and error, which is truncated
+     * @param taps become descriptors {@link #FIRST_TAP} and up; the caller must still close them
+     * @param limit the time after which the program is killed; its children are not
      * @throws ErrnoException if it did not start
      */
     public static void run(
@@ -70,7 +75,7 @@ public final class Spawn {
                 variables,
                 output,
                 taps.stream().map(TapDevice::descriptor).toList());
-        // The JDK sees a process end that it did not start, and leaves it to be reaped.
+        // The JDK detects the exit of a process that it did not start, but does not reap it.
         ProcessHandle child = ProcessHandle.of(pid).orElseThrow();
         CompletableFuture<Boolean> ended = child.onExit().thenApply(zombie -> {
             WAITPID.result(pid, MemorySegment.NULL, 0);
@@ -111,7 +116,7 @@ public final class Spawn {
         }
     }
 
-    /** By way of numbers above all of them, for one may lie where another belongs. */
+    /** Renumbers the descriptors through temporary higher numbers, because a source may occupy another one's target. */
     private static void inherit(MemorySegment actions, List<Integer> descriptors) throws ErrnoException {
         int end = FIRST_TAP + descriptors.size();
         int above = descriptors.stream().reduce(end, Math::max) + 1;
@@ -158,7 +163,7 @@ public final class Spawn {
             }
         }
 
-        /** For those that return zero or an error number. */
+        /** Calls a function that returns zero or an error number. */
         void check(Object... arguments) throws ErrnoException {
             int errno = result(arguments);
             if (errno != 0) {

@@ -15,11 +15,11 @@ import java.net.UnknownHostException;
 import java.nio.ByteOrder;
 
 /**
- * TCP sockets by descriptor, never blocking: socket(7), tcp(7), splice(2). One instance per thread. A descriptor is its
- * opener's to close, once.
+ * Non-blocking TCP sockets by file descriptor: socket(7), tcp(7), splice(2). One instance per thread. The caller that
+ * opens a descriptor must close it exactly once.
  */
 public final class StreamSockets {
-    /** More is about to be written: a packet that is not full waits for it, MSG_MORE of send(2). */
+    /** MSG_MORE of send(2): more data follows, so a partial packet is held back. */
     public static final int MORE = 0x8000;
 
     private static final int NO_SIGNAL = 0x4000;
@@ -47,7 +47,7 @@ public final class StreamSockets {
     private static final int TCP_KEEPINTVL = 5;
     private static final int TCP_KEEPCNT = 6;
     private static final int TCP_INFO = 11;
-    /** Where {@code tcpi_min_rtt} is in {@code struct tcp_info}. */
+    /** The offset of {@code tcpi_min_rtt} in {@code struct tcp_info}. */
     private static final int TCP_INFO_MIN_RTT = 148;
 
     private static final int TCP_QUICKACK = 12;
@@ -68,12 +68,12 @@ public final class StreamSockets {
     // ---- listening
 
     /**
-     * A listening socket that shares its port with others of the same user ({@code SO_REUSEPORT}); on an IPv6 address it takes
-     * IPv6 only. What it accepts inherits {@code TCP_NODELAY} and keepalive.
+     * Opens a listening socket that shares its port with other sockets of the same user ({@code SO_REUSEPORT}). On an
+     * IPv6 address it accepts only IPv6. Accepted sockets inherit {@code TCP_NODELAY} and keepalive.
      *
      * @param idle seconds without traffic before the first keepalive probe
      * @param interval seconds between probes
-     * @param count unanswered probes that end a connection
+     * @param count unanswered probes that close a connection
      */
     public int listen(InetSocketAddress where, int backlog, int idle, int interval, int count) throws ErrnoException {
         boolean ipv6 = where.getAddress() instanceof Inet6Address;
@@ -96,10 +96,11 @@ public final class StreamSockets {
     }
 
     /**
-     * Sends all new connections on this socket's port to one of the sockets that share it, by a classic BPF program
-     * (socket(7), SO_ATTACH_REUSEPORT_CBPF). If there is no such one, the kernel spreads connections over all, as without.
+     * Steers all new connections on this socket's port to one of the sockets that share it, with a classic BPF program
+     * (socket(7), SO_ATTACH_REUSEPORT_CBPF). If that socket does not exist, the kernel distributes connections as
+     * usual.
      *
-     * @param index in the order in which the sockets began to listen
+     * @param index the position of the socket, in the order in which the sockets started listening
      */
     public void steerTo(int fd, int index) throws ErrnoException {
         // struct sock_fprog of one struct sock_filter {BPF_RET | BPF_K, index}; the kernel copies both.
@@ -114,40 +115,44 @@ public final class StreamSockets {
                 "SO_ATTACH_REUSEPORT_CBPF");
     }
 
-    /** Ends what {@link #steerTo} began, whoever called it. */
+    /** Removes the steering that any process set up with {@link #steerTo}. */
     public void spread(int fd) {
         trySet(fd, SOL_SOCKET, SO_DETACH_REUSEPORT_BPF, 0);
     }
 
-    /** @return a descriptor, whose peer {@link #acceptedFrom} tells until the next call; or {@code -errno} */
+    /** @return a descriptor, or {@code -errno}; {@link #acceptedFrom} returns its peer until the next call */
     public int accept(int listener) {
         length.set(JAVA_INT_UNALIGNED, 0, ADDRESS_SIZE);
         return libc.accept4(listener, address.address(), length.address(), NONBLOCK_CLOEXEC);
     }
 
-    /** Peer of the connection that was accepted last. */
+    /** Returns the peer address of the last accepted connection. */
     public InetSocketAddress acceptedFrom() {
         return readAddress();
     }
 
     // ---- connecting
 
-    /** A socket for a connection to such an address. @return a descriptor or {@code -errno} */
+    /**
+     * Creates a socket for the family of the address.
+     *
+     * @return a descriptor or {@code -errno}
+     */
     public int open(InetAddress family) {
         return libc.socket(family instanceof Inet6Address ? AF_INET6 : AF_INET, STREAM_NONBLOCK_CLOEXEC, 0);
     }
 
-    /** Small writes go out at once, whatever is still unacknowledged. */
+    /** Disables Nagle's algorithm (TCP_NODELAY). */
     public void noDelay(int fd) {
         trySet(fd, IPPROTO_TCP, TCP_NODELAY, 1);
     }
 
-    /** A socket with this much that it has not sent yet takes no more; what is on its way does not count. */
+    /** Limits the unsent bytes in the send buffer (TCP_NOTSENT_LOWAT). Bytes in flight do not count. */
     public void boundUnsent(int fd, int bytes) {
         trySet(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, bytes);
     }
 
-    /** What the peer may send ahead of being read no longer grows with the speed at which it is. */
+    /** Fixes the size of the receive buffer (SO_RCVBUF), which disables its auto-tuning. */
     public void boundUnread(int fd, int bytes) {
         trySet(fd, SOL_SOCKET, SO_RCVBUF, bytes);
     }
@@ -158,21 +163,21 @@ public final class StreamSockets {
     }
 
     /**
-     * Whether what the peer sends is acknowledged at once, or with the next bytes that go out. The latter saves a packet where
-     * those follow in a moment, and must be undone where they do not.
+     * Selects immediate or delayed ACKs (TCP_QUICKACK). A delayed ACK saves a packet if data is sent shortly
+     * afterwards; otherwise it must be switched off again.
      */
     public void acknowledgeAtOnce(int fd, boolean atOnce) {
         trySet(fd, IPPROTO_TCP, TCP_QUICKACK, atOnce ? 1 : 0);
     }
 
-    /** Why the socket failed, as an error number, or 0; this clears it. */
+    /** Returns and clears the socket's pending error number; 0 if there is none. */
     public int takeError(int fd) {
         length.set(JAVA_INT_UNALIGNED, 0, 4);
         int result = libc.getsockopt(fd, SOL_SOCKET, SO_ERROR, value.address(), length.address());
         return result < 0 ? -result : value.get(JAVA_INT_UNALIGNED, 0);
     }
 
-    /** The shortest time to the peer and back so far, in microseconds; negative if it is not known. */
+    /** Returns the minimum round-trip time so far in microseconds; negative if it is unknown. */
     public int roundTrip(int fd) {
         length.set(JAVA_INT_UNALIGNED, 0, TCP_INFO_MIN_RTT + 4);
         int result = libc.getsockopt(fd, IPPROTO_TCP, TCP_INFO, info.address(), length.address());
@@ -219,9 +224,11 @@ public final class StreamSockets {
     }
 
     /**
-     * @param size wished for, in bytes: each 4096 of them are one place for a piece of any length (pipe(7)); the kernel may leave
-     *     it at its own
-     * @return read end in the lower half, write end in the upper one; or {@code -errno}
+     * Creates a pipe.
+     *
+     * @param size the requested capacity in bytes, which the kernel may ignore; every 4096 bytes provide one slot for a
+     *     fragment of any length (pipe(7))
+     * @return the read end in the lower half and the write end in the upper half, or {@code -errno}
      */
     public long pipe(int size) {
         int result = libc.pipe2(value.address(), NONBLOCK_CLOEXEC);
@@ -234,7 +241,11 @@ public final class StreamSockets {
 
     // ---- end
 
-    /** Sends the end of this side's stream. @return 0 or {@code -errno} */
+    /**
+     * Shuts down the write side.
+     *
+     * @return 0 or {@code -errno}
+     */
     public int finish(int fd) {
         return libc.shutdown(fd, SHUTDOWN_WRITE);
     }
@@ -243,7 +254,7 @@ public final class StreamSockets {
         libc.close(fd);
     }
 
-    /** The peer sees a reset, and what was not sent yet is dropped. */
+    /** Closes the socket with a reset, discarding unsent data. */
     public void reset(int fd) {
         value.set(JAVA_INT_UNALIGNED, 0, 1);
         value.set(JAVA_INT_UNALIGNED, 4, 0);
@@ -274,11 +285,11 @@ public final class StreamSockets {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(ip), address.get(PORT, 2) & 0xffff);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address of " + ip.length + " bytes", e);
+            throw new IllegalStateException("invalid address length: " + ip.length + " bytes", e);
         }
     }
 
-    /** For options that only make things faster. */
+    /** Sets an option and ignores failure. For options that only affect performance. */
     private void trySet(int fd, int level, int name, int to) {
         value.set(JAVA_INT_UNALIGNED, 0, to);
         libc.setsockopt(fd, level, name, value.address(), 4);

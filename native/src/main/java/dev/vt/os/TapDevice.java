@@ -7,8 +7,9 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 
 /**
- * An open tap (the kernel's Documentation/networking/tuntap.rst) whose frames have a virtio header. The descriptor leads to the device in
- * whatever network namespace its holder is. Owned by one thread. Path and {@code struct ifreq} lie in a confined arena for their calls.
+ * An open tap device (the kernel's Documentation/networking/tuntap.rst) whose frames have a virtio header. The
+ * descriptor works from any network namespace. Owned by one thread. The path and {@code struct ifreq} are in a confined
+ * arena during their calls.
  */
 public final class TapDevice implements AutoCloseable {
     private static final int O_RDWR = 2;
@@ -44,7 +45,8 @@ public final class TapDevice implements AutoCloseable {
             if (result == 0) {
                 result = libc.ioctl(fd, TUNGETIFF, request.address());
             }
-            // For root the kernel makes what is missing, and nobody would have guarded or routed that one.
+            // For root, the kernel creates a missing device. That device would have no firewall rules or routes, so
+            // reject it.
             if (result == 0 && existing && (request.get(JAVA_SHORT, IFNAMSIZ) & IFF_PERSIST) == 0) {
                 result = -Errno.ENODEV;
             }
@@ -56,15 +58,18 @@ public final class TapDevice implements AutoCloseable {
     }
 
     /**
-     * One that {@code ip tuntap add} has made.
+     * Opens a persistent tap created by {@code ip tuntap add}.
      *
-     * @throws ErrnoException if there is none, or somebody has it open
+     * @throws ErrnoException if it does not exist or is already open
      */
     public static TapDevice open(String name) throws ErrnoException {
         return new TapDevice(name, true);
     }
 
-    /** A new one, {@code vtidle} and a number, that is down and ends with its last descriptor. Needs CAP_NET_ADMIN. */
+    /**
+     * Creates a tap named {@code vtidleN} that is down and is deleted when its last descriptor closes. Needs
+     * CAP_NET_ADMIN.
+     */
     public static TapDevice unconnected() throws ErrnoException {
         return new TapDevice("vtidle%d", false);
     }

@@ -5,7 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/** What a process asks of the kernel for itself; both are wishes that may not be granted. */
+/** Best-effort changes to the resource limits and scheduling priority of the current process. */
 public final class ThisProcess {
     private static final int RLIMIT_NOFILE = 7;
     private static final int PRIO_PROCESS = 0;
@@ -13,9 +13,9 @@ public final class ThisProcess {
     private ThisProcess() {}
 
     /**
-     * Raises how many descriptors may be open, as far as this user may, setrlimit(2).
+     * Raises the limit on open files as far as permitted, setrlimit(2).
      *
-     * @return how many there may be now
+     * @return the resulting limit
      */
     public static long raiseOpenFiles(long wanted) {
         Libc libc = new Libc();
@@ -41,10 +41,9 @@ public final class ThisProcess {
     }
 
     /**
-     * Lets other threads go before the calling one, setpriority(2): on Linux a thread has a nice value of its own. For
-     * platform threads.
+     * Lowers the priority of the calling platform thread, setpriority(2). On Linux each thread has its own nice value.
      *
-     * @param nice 0 to 19, the last
+     * @param nice 0 to 19, where 19 is the lowest priority
      */
     public static void yieldCpuToOthers(int nice) {
         new Libc().setpriority(PRIO_PROCESS, 0, nice);

@@ -1,13 +1,13 @@
 /**
- * System calls of Linux that Java has no method for, or a dearer one. The package of module {@code native}, whose name is
- * no identifier.
+ * Linux system calls for which Java has no API, or only a slower one. This is the package of module {@code native},
+ * whose name is a Java keyword.
  *
- * <p>Calls that may fail in the ordinary course of things return what the kernel does: a result, or {@code -errno}
- * ({@link dev.vt.os.Errno}). The others throw {@link dev.vt.os.ErrnoException}.
+ * <p>Calls that fail in normal operation return a result or {@code -errno} ({@link dev.vt.os.Errno}), as the kernel
+ * does. The others throw {@link dev.vt.os.ErrnoException}.
  *
- * <p><b>Why these downcalls are safe.</b> Every pointer handed to the kernel lies in memory of an automatic arena that the
- * object making the call holds in a field, so it is not freed during the call; every length is checked against that
- * memory's size first; no call keeps a pointer after it returns. Calls that may block are made by platform threads only.
+ * <p><b>Why these downcalls are safe.</b> Every pointer passed to the kernel refers to an automatic arena that the
+ * calling object holds in a field, so it is not freed during the call. Every length is first checked against the size
+ * of that memory. No call retains a pointer after it returns. Only platform threads make calls that may block.
  *
  * <p><b>Architecture Invariant:</b> {@code java.lang.foreign} is used in no other module ({@code ModuleArrowsTest}).
  */

@@ -3,7 +3,7 @@ package dev.vt.edge.handoff;
 import java.nio.ByteBuffer;
 
 /**
- * The proxy has closed a connection; one message holds several of these.
+ * The proxy's report that it has closed a connection. One message holds several reports.
  *
  * @param received bytes from the client, on the wire
  * @param sent bytes to the client, on the wire

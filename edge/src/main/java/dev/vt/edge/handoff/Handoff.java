@@ -6,16 +6,16 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A message of an edge loop to the proxy. The token names a connection among those of that loop. */
+/** A message from an event loop of the edge to the HTTP proxy. The token identifies a connection within that loop. */
 public sealed interface Handoff {
-    /** Fits the header, a hello of the largest allowed size and the read that completed it. */
+    /** Large enough for the header, a ClientHello of the maximum size, and the read that completed it. */
     int MAX_BYTES = 1 << 16;
 
     /**
-     * Comes with the client's socket; the rest of the message is what the edge has already read from it.
+     * Passes a client's socket. The rest of the message is what the edge has already read from it.
      *
-     * @param client as the edge or a trusted proxy saw it
-     * @param serverName of the TLS hello, normalized; empty on the plain port
+     * @param client the client address that the edge or a trusted proxy saw
+     * @param serverName the normalized SNI name; empty on the plain HTTP port
      */
     record Open(long token, InetSocketAddress client, int port, String serverName) implements Handoff {
         public void write(ByteBuffer out) {
@@ -25,7 +25,7 @@ public sealed interface Handoff {
         }
     }
 
-    /** Ends a connection with a reset. */
+    /** Asks the proxy to reset a connection. */
     record Reset(long token) implements Handoff {
         public void write(ByteBuffer out) {
             out.putLong(token);

@@ -3,13 +3,13 @@ package dev.vt.edge.handoff;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first line that the proxy process reads.
+ * The options of the proxy process, sent as the first line of its input.
  *
- * @param socketName where it listens for the edge's loops
- * @param loops how many will connect
- * @param accessLog path of the request log; null: requests are not logged
- * @param cutAddresses whether that log holds only the network of a client
- * @param routeLimit whether the cluster's limit per route applies
+ * @param socketName the Unix socket on which it listens for the edge's loops
+ * @param loops the number of loops that will connect
+ * @param accessLog the path of the request log; null to log no requests
+ * @param cutAddresses whether that log records only the client's network prefix
+ * @param routeLimit whether the cluster's per-route limit applies
  */
 public record ProxyOptions(
         String edgeId,

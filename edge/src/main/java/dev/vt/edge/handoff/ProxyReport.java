@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The answer to a {@link ProxyUpdate}: the update is active and every loop of the proxy responds.
+ * The proxy's response to a {@link ProxyUpdate}. It confirms that the update is active and that every loop responds.
  *
  * @param connections open client connections
  * @param unusableCertificates hostnames whose newest certificate could not be loaded
- * @param routes by id; idle routes are left out
- * @param metrics in the text format of Prometheus
+ * @param routes the load by route id; idle routes are omitted
+ * @param metrics in the Prometheus text format
  */
 public record ProxyReport(
         int connections, List<String> unusableCertificates, Map<String, RouteLoad> routes, String metrics) {
@@ -21,6 +21,8 @@ public record ProxyReport(
     }
 
     /**
+     * The current load of one route.
+     *
      * @param open requests in flight
      * @param out backends that are ejected or unreachable
      */

@@ -5,10 +5,11 @@ import dev.vt.api.edge.EdgeTableChange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What changed since the previous update; sent at least once a second, and answered by one {@link ProxyReport}.
+ * The configuration changes since the previous update. Sent at least once a second, and answered by one
+ * {@link ProxyReport}.
  *
- * @param routes the change to the table of HTTP routes; null: unchanged
- * @param certificates null: unchanged
+ * @param routes the change to the table of HTTP routes; null if unchanged
+ * @param certificates null if unchanged
  * @param draining whether clients are asked to close their connections
  * @param probing whether backends are probed periodically
  */

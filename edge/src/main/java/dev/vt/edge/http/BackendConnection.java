@@ -59,7 +59,7 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         return channel.connect(backend.address());
     }
 
-    /** Knows which responses have no body, and refuses bytes that no request asked for. */
+    /** A response decoder that handles bodiless responses and rejects unsolicited bytes. */
     private final class Decoder extends HttpResponseDecoder {
         Decoder() {
             super(DECODER);
@@ -98,7 +98,10 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Returns it to the pool at the end of the current read, when it is known that nothing followed the response. */
+    /**
+     * Returns the connection to the pool at the end of the current read, once it is known that no bytes followed the
+     * response.
+     */
     void release() {
         detach();
         returning = true;
@@ -111,7 +114,7 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         channel.close();
     }
 
-    /** Delivers what has been written first, within a bounded time. */
+    /** Flushes pending writes, with a timeout, and closes the connection. */
     void flushAndClose() {
         detach();
         ChannelFuture flushed = channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
@@ -120,7 +123,7 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** After a 101 response the decoder passes bytes through by itself. */
+    /** After a 101 response the decoder passes bytes through automatically. */
     void switchProtocols() {
         channel.pipeline().remove(HttpRequestEncoder.class);
     }
@@ -163,7 +166,9 @@ final class BackendConnection extends ChannelInboundHandlerAdapter {
         ended();
     }
 
-    /** Also before {@link #channelInactive}, at which the decoder would take a reset for the end of a body. */
+    /**
+     * Ends the exchange before {@link #channelInactive}, where the decoder would mistake a reset for the end of a body.
+     */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         log.debug("backend connection failed backend={}", backend.instanceId(), cause);

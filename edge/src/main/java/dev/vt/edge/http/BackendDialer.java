@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** Finds a connection for one exchange: from the pool, or by trying the route's backends in turn. Runs on its loop. */
 final class BackendDialer {
     private static final Logger log = LoggerFactory.getLogger(BackendDialer.class);
-    /** After this long a connect makes its backend a suspect, which is probed. */
+    /** A connect that takes longer than this triggers a probe of the backend. */
     private static final long SLOW_CONNECT_MILLIS = 300;
 
     private final ProxyLoop loop;
@@ -51,7 +51,7 @@ final class BackendDialer {
         }
     }
 
-    /** After a backend closed its connection without a response: a new connection, to another backend if there is one. */
+    /** Opens a new connection after a backend closed one without responding. Prefers another backend. */
     void redial(Backend closed) {
         long now = System.nanoTime();
         startDeadline(now);
@@ -71,7 +71,7 @@ final class BackendDialer {
         try {
             connection = loop.pool().create(backend);
         } catch (ChannelException e) {
-            log.debug("no socket for a backend connection", e);
+            log.debug("cannot create a socket for a backend connection", e);
             exchange.fail(ProxyError.CONNECT_FAILED);
             return;
         }
@@ -132,7 +132,7 @@ final class BackendDialer {
         }
     }
 
-    /** Attempts that failed. */
+    /** Returns the number of failed attempts. */
     int retries() {
         return failed.size();
     }

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idle backend connections of one loop. They are only taken for a backend that the current table has chosen, so those of an
- * instance that has left it are never used again, and expire.
+ * The idle backend connections of one loop. A connection is reused only for a backend chosen from the current table, so
+ * connections to a removed instance are never used again, and expire.
  */
 final class BackendPool {
     /** Below the keep-alive timeout of Node.js, Apache and Uvicorn (5 s), counting the second until the next sweep. */
@@ -25,7 +25,7 @@ final class BackendPool {
     /** The most recently used connection is last. */
     private final Map<Key, ArrayDeque<BackendConnection>> idle = new HashMap<>();
 
-    /** With the instance, because a new one can get the address of an old one. */
+    /** The pool key. It includes the instance id, because a new instance can reuse the address of an old one. */
     private record Key(String instanceId, InetSocketAddress address) {
         Key(Backend backend) {
             this(backend.instanceId(), backend.address());

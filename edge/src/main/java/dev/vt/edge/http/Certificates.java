@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** TLS contexts and ACME answers by hostname. Immutable. Hostnames with the same certificate have the same context. */
+/**
+ * TLS contexts and ACME challenge responses by hostname. Immutable. Hostnames with the same certificate share a
+ * context.
+ */
 final class Certificates {
     static final Certificates NONE = new Certificates(Map.of(), Map.of(), List.of());
 

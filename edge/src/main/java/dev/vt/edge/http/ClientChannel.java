@@ -9,7 +9,10 @@ import java.io.IOException;
 
 /** The channel of a TCP socket that the edge has accepted. */
 final class ClientChannel extends AbstractEpollStreamChannel {
-    /** Netty's HTTP/2 handler takes a channel for a client's end unless its parent is a server channel. This one is never bound. */
+    /**
+     * Netty's HTTP/2 handler treats a channel as the client side unless its parent is a server channel. This parent is
+     * never bound.
+     */
     private static final Channel PARENT = new LocalServerChannel();
 
     private final EpollChannelConfig config = new EpollChannelConfig(this) {};

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One socket of a client, and the first handler of its pipeline: it sees the bytes on the wire. Runs on its loop. */
+/** One client socket. It is the first handler in its pipeline, so it sees the bytes on the wire. Runs on its loop. */
 final class ClientConnection extends ChannelDuplexHandler {
     private static final Logger log = LoggerFactory.getLogger(ClientConnection.class);
     /** The fatal alert {@code unrecognized_name}, for a hostname that has no certificate yet. */
@@ -155,7 +155,10 @@ final class ClientConnection extends ChannelDuplexHandler {
         }
     }
 
-    /** Without a TLS {@code close_notify}, so that the client cannot mistake a truncated response for a whole one. */
+    /**
+     * Closes without a TLS {@code close_notify}, so that the client cannot mistake a truncated response for a complete
+     * one.
+     */
     void reset() {
         if (channel.isOpen()) {
             try {

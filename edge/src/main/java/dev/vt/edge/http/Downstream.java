@@ -10,13 +10,13 @@ import io.netty.handler.codec.http.HttpResponse;
 interface Downstream {
     ClientConnection connection();
 
-    /** For flushing and for the state of its write buffer. */
+    /** Returns the channel, for flushing and for checking its write buffer. */
     Channel channel();
 
-    /** For the access log. */
+    /** Returns the protocol name for the access log. */
     String protocol();
 
-    /** A 1xx response that another one follows. */
+    /** Writes an interim (1xx) response. */
     void writeInterim(HttpResponse response);
 
     /** @param response without hop-by-hop headers; its body has the length in {@code Content-Length}, or an unknown one */

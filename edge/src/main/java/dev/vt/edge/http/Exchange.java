@@ -116,7 +116,7 @@ final class Exchange {
         }
     }
 
-    /** The client has nothing more to read for now. */
+    /** Called when no more input is available from the client for now. */
     void flushRequest() {
         if (unflushed && backend != null) {
             unflushed = false;
@@ -141,7 +141,7 @@ final class Exchange {
         }
     }
 
-    /** While the end of the response is being written, the result of that write decides. */
+    /** If the end of the response is being written, the result of that write determines the outcome. */
     void clientClosed() {
         if (phase == Phase.TUNNEL && backend != null) {
             backend.flushAndClose();
@@ -235,7 +235,7 @@ final class Exchange {
         clientWritabilityChanged();
     }
 
-    /** The backend has nothing more to read for now. */
+    /** Called when no more input is available from the backend for now. */
     void flushResponse() {
         client.channel().flush();
     }
@@ -258,7 +258,7 @@ final class Exchange {
 
     // ---- end
 
-    /** Answers with an error page; if a response has started, cuts it. */
+    /** Responds with an error page, or aborts the response if it has already started. */
     void fail(ProxyError error) {
         if (phase == Phase.DONE) {
             return;

@@ -10,7 +10,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/** Tells backends who the client of one connection is, and removes whatever the client claims about that itself. */
+/**
+ * Adds the headers that identify a connection's client to backends, and removes any such headers that the client sent.
+ */
 final class ForwardingHeaders {
     static final AsciiString REQUEST_ID = AsciiString.cached("X-Request-Id");
 

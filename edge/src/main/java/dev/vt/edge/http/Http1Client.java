@@ -48,12 +48,12 @@ final class Http1Client extends ChannelInboundHandlerAdapter implements Downstre
     private boolean closed;
     private boolean tunnel;
 
-    /** Since when the connection is idle, or its request head incomplete. */
+    /** When the connection became idle, or when its incomplete request head started. */
     private long waitingSince = System.nanoTime();
 
     private boolean headStarted;
 
-    // Of the current request.
+    // State of the current request.
     private boolean http10;
     private boolean headMethod;
     private boolean keepAlive;

@@ -23,7 +23,7 @@ final class Http2Client extends ChannelInboundHandlerAdapter implements ClientCo
     private static final Logger log = LoggerFactory.getLogger(Http2Client.class);
     private static final int MAX_STREAMS = 128;
     private static final int STREAM_WINDOW = 256 << 10;
-    /** Larger than a stream's, so that one stalled upload does not block the others. */
+    /** Larger than the stream window, so that one stalled upload does not block the others. */
     private static final int CONNECTION_WINDOW = 1 << 20;
     /** A browser resets all its streams at once when the user leaves a page. */
     private static final int MAX_RESETS = 400;
@@ -95,13 +95,13 @@ final class Http2Client extends ChannelInboundHandlerAdapter implements ClientCo
         }
     }
 
-    /** Settings, pings and the like, which the codec has already handled. */
+    /** Discards settings, pings and other frames that the codec has already handled. */
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object frame) {
         ReferenceCountUtil.release(frame);
     }
 
-    /** The codec answers violations of the protocol itself, with GOAWAY. */
+    /** The codec itself responds to protocol violations with GOAWAY. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         log.debug("HTTP/2 connection failed", cause);

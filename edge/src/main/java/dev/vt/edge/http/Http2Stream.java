@@ -69,7 +69,9 @@ final class Http2Stream extends ChannelInboundHandlerAdapter implements Downstre
         }
     }
 
-    /** The conversion validates method, names and values; the codec holds the body to its {@code content-length}. */
+    /**
+     * The conversion validates the method and the header names and values; the codec enforces {@code content-length}.
+     */
     private HttpRequest toRequest(Http2HeadersFrame frame) {
         try {
             HttpRequest request =
@@ -155,7 +157,7 @@ final class Http2Stream extends ChannelInboundHandlerAdapter implements Downstre
         channel.write(new DefaultHttp2HeadersFrame(headers));
     }
 
-    /** The HTTP/1.1 decoder has validated them. */
+    /** Skips validation, which the HTTP/1.1 decoder has already done. */
     private static Http2Headers convert(HttpHeaders from) {
         Http2Headers headers = new DefaultHttp2Headers(false);
         for (Iterator<Map.Entry<CharSequence, CharSequence>> all = from.iteratorCharSequence(); all.hasNext(); ) {

@@ -27,7 +27,9 @@ import java.util.concurrent.BlockingQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The wiring of the proxy process. The main thread applies updates; the loops read the state. */
+/**
+ * Creates and connects the components of the proxy process. The main thread applies updates; the loops read the state.
+ */
 final class HttpProxy implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpProxy.class);
     private static final int MAX_SUSPECTS = 256;

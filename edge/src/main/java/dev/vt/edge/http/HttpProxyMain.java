@@ -12,7 +12,10 @@ import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import org.slf4j.LoggerFactory;
 
-/** Entry of the HTTP proxy process. It exits when the edge closes its standard input, also by dying. */
+/**
+ * The entry point of the HTTP proxy process. It exits when its standard input closes, which also happens if the edge
+ * dies.
+ */
 public final class HttpProxyMain {
     private HttpProxyMain() {}
 
@@ -20,14 +23,15 @@ public final class HttpProxyMain {
     public static void main(String[] args) {
         PrintStream reports = System.out;
         System.setOut(System.err);
-        // A signal to the whole process group must not cut requests: the edge drains first, and then ends this process.
+        // A signal to the whole process group must not abort requests: the edge drains first, and then stops this
+        // process.
         Runtime.getRuntime().addShutdownHook(new Thread(new Semaphore(0)::acquireUninterruptibly, "await-edge"));
         int exitCode = 1;
         try {
             serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), reports);
             exitCode = 0;
         } catch (Throwable e) {
-            LoggerFactory.getLogger(HttpProxyMain.class).error("HTTP proxy exits reason={}", e.toString(), e);
+            LoggerFactory.getLogger(HttpProxyMain.class).error("HTTP proxy is exiting reason={}", e.toString(), e);
         } finally {
             Runtime.getRuntime().halt(exitCode);
         }

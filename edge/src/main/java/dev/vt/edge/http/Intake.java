@@ -37,7 +37,7 @@ final class Intake implements EpollIoHandle {
         this.socket = new FileDescriptor(fd);
     }
 
-    /** May be called by any thread but the loop's. */
+    /** May be called by any thread except the loop's. */
     void start() {
         loop.executor().register(this).syncUninterruptibly().getNow().submit(EpollIoOps.EPOLLIN);
     }
@@ -74,7 +74,7 @@ final class Intake implements EpollIoHandle {
 
     private void open(Handoff.Open open, int fd, ByteBuffer firstBytes) {
         if (fd == MessageSockets.NO_DESCRIPTOR) {
-            log.debug("client socket was dropped: no descriptor is free");
+            log.debug("client socket dropped: no free file descriptor");
             report(new ClosedConnection(open.token(), 0, 0));
             return;
         }
@@ -113,7 +113,7 @@ final class Intake implements EpollIoHandle {
         }
     }
 
-    /** The edge's loop is gone, and has stopped counting these connections. */
+    /** Resets all connections, because the edge's loop has disconnected and no longer counts them. */
     @Override
     public void close() {
         if (!closed) {

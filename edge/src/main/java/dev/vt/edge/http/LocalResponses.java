@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;
 
-/** The responses that the proxy creates itself. Pages hold nothing that a client has sent. */
+/** The responses that the proxy generates itself. They never include client input. */
 final class LocalResponses {
     private static final int RETRY_AFTER_SECONDS = 5;
 

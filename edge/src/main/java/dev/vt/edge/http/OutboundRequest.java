@@ -22,8 +22,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request as backends get it. It buffers the body until there is a connection, and retains a small body of an idempotent request so
- * that it can be sent again. Request trailers are dropped, because they could carry forwarding headers. Runs on its loop.
+ * A request as it is sent to backends. It buffers the body until there is a connection, and retains a small body of an
+ * idempotent request for retries. Request trailers are dropped, because they could carry forwarding headers. Runs on
+ * its loop.
  */
 final class OutboundRequest {
     private static final Set<HttpMethod> IDEMPOTENT =
@@ -93,7 +94,7 @@ final class OutboundRequest {
         }
     }
 
-    /** The connection is gone; the body is buffered again. */
+    /** Resumes buffering the body after the backend connection has closed. */
     void detach() {
         backend = null;
     }
@@ -112,7 +113,7 @@ final class OutboundRequest {
         }
     }
 
-    /** It will not be sent again. */
+    /** Releases the retained body; the request can no longer be retried. */
     void forget() {
         retryable = false;
         retained.forEach(ByteBuf::release);

@@ -3,7 +3,9 @@ package dev.vt.edge.http;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.util.Locale;
 
-/** Why the proxy answered a request with an error page, or cut its response. The name is the reason in the access log. */
+/**
+ * The reason why the proxy returned an error page or aborted a response. The lower-case name appears in the access log.
+ */
 enum ProxyError {
     BAD_REQUEST(400, "The request is malformed or ambiguous."),
     NO_ROUTE(404, "No application is configured for this address."),

@@ -52,13 +52,13 @@ final class ProxyLoop {
         return connections.size();
     }
 
-    /** 32 hexadecimal digits; they identify a request and are no secret. */
+    /** Returns 32 hexadecimal digits. Request ids are not secret. */
     String nextRequestId() {
         HexFormat hex = HexFormat.of();
         return hex.toHexDigits(random.nextLong()) + hex.toHexDigits(random.nextLong());
     }
 
-    /** A connect to this backend is slow, so it is probed. */
+    /** Requests a probe of a backend that is slow to accept connections. */
     void suspect(InetSocketAddress backend) {
         suspects.offer(backend);
     }
@@ -79,7 +79,7 @@ final class ProxyLoop {
         return pool;
     }
 
-    /** By the edge's token. */
+    /** Returns the client connections, keyed by the edge's token. */
     Map<Long, ClientConnection> connections() {
         return connections;
     }

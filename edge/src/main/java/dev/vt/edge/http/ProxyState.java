@@ -4,7 +4,7 @@ import dev.vt.edge.relay.RelaySettings;
 import dev.vt.edge.table.RoutingTable;
 
 /**
- * All that the edge has configured, replaced as a whole.
+ * The configuration received from the edge. Immutable; each update replaces it.
  *
  * @param settings the cluster's timeouts and limits for backends
  * @param draining whether clients are asked to close their connections

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The access log and the metrics of requests. Safe for use by all loops. */
 final class RequestLog implements AutoCloseable {
-    /** Routes with a series of their own. */
+    /** Only this many routes, the busiest, get their own metric series. */
     private static final int BUSIEST = 1000;
 
     private static final int STATUS_CLASSES = 5;

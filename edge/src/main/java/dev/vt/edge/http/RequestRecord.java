@@ -5,7 +5,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** What is logged and counted of one request. Its exchange fills it in, and does not change it once it has finished. */
+/** The log and metrics data of one request. Its exchange fills it in and does not change it after it finishes. */
 final class RequestRecord {
     /** The status of a request whose client left before there was a response, as nginx logs it. */
     private static final int CLIENT_CLOSED = 499;
@@ -45,7 +45,7 @@ final class RequestRecord {
         this.started = started;
     }
 
-    /** Without the query and headers, which may hold secrets. */
+    /** Omits the query and the headers, which may contain secrets. */
     static void format(JsonLines out, RequestRecord r) {
         out.text("request_id", r.id)
                 .number("listen_port", r.port)

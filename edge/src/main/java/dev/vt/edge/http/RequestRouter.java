@@ -33,7 +33,7 @@ final class RequestRouter {
 
     record Refuse(@Nullable RequestTarget target, ProxyError error) implements Decision {}
 
-    /** @param serverName of the TLS hello; empty on the plain port */
+    /** @param serverName the SNI name; empty on the plain HTTP port */
     static Decision decide(HttpRequest request, int port, String serverName, ProxyState state) {
         ProxyError malformed = validate(request);
         if (malformed != null) {

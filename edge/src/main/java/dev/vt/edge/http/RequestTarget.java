@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a request goes. The backend gets the same path that selected its route, so dot segments are resolved here.
+ * The parsed target of a request. Dot segments are resolved here, so that the backend receives the same path that
+ * selected its route.
  *
  * @param authority the host and port as the client wrote them
  * @param hostname normalized; empty for an IP literal or another name that no route can have
@@ -19,7 +20,7 @@ record RequestTarget(String authority, String hostname, String path, String quer
     private static final Pattern ABSOLUTE = Pattern.compile("(?i)https?://([^/?#]*)(.*)", Pattern.DOTALL);
     private static final Pattern DOT = Pattern.compile("(?i)\\.|%2e");
     private static final Pattern TWO_DOTS = Pattern.compile("(?i)(?:\\.|%2e){2}");
-    /** Two dots that some servers take for a segment: next to a backslash, an encoded slash or a path parameter. */
+    /** Two dots that some servers treat as a segment: next to a backslash, an encoded slash or a path parameter. */
     private static final Pattern HIDDEN_PARENT = Pattern.compile("[/\\\\]\\.\\.(?:[/\\\\;]|$)");
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -142,7 +143,7 @@ record RequestTarget(String authority, String hostname, String path, String quer
         return escape ? HexFormat.fromHexDigits(path, at + 1, at + 3) : -1;
     }
 
-    /** In origin form. */
+    /** Returns the target in origin form. */
     String uri() {
         return query.isEmpty() ? path : path + query;
     }

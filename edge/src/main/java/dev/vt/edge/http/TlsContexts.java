@@ -33,7 +33,7 @@ final class TlsContexts {
     /** In memory only; unlike PKCS12 it derives no keys, which would take milliseconds per certificate. */
     private static final String KEY_STORE = "JKS";
 
-    /** For TLS 1.2: AEAD with forward secrecy. BoringSSL fixes those of TLS 1.3. */
+    /** For TLS 1.2, only AEAD ciphers with forward secrecy. The TLS 1.3 ciphers of BoringSSL are not configurable. */
     private static final List<String> CIPHERS = List.of(
             "TLS_AES_128_GCM_SHA256",
             "TLS_AES_256_GCM_SHA384",
@@ -54,7 +54,7 @@ final class TlsContexts {
 
     private TlsContexts() {}
 
-    /** The caller must release it. */
+    /** The caller must release the context. */
     static SslContext create(String chainPem, String keyPem) throws GeneralSecurityException, IOException {
         X509Certificate[] chain = CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(chainPem.getBytes(StandardCharsets.US_ASCII)))

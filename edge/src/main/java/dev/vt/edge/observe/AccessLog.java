@@ -7,7 +7,7 @@ import dev.vt.edge.relay.HelloKind;
 import java.nio.file.Path;
 import java.util.HexFormat;
 
-/** One JSON line per connection, at its end. Called by all loops. */
+/** Writes one JSON line per connection when it closes. Called by all loops. */
 public final class AccessLog implements ConnectionObserver, AutoCloseable {
     private static final HexFormat HEX = HexFormat.of();
 
@@ -15,8 +15,8 @@ public final class AccessLog implements ConnectionObserver, AutoCloseable {
     private final ConnectionObserver next;
 
     /**
-     * @param cutAddresses whether only the network of a client is written
-     * @param next is told everything as well
+     * @param cutAddresses whether only the client's network prefix is written
+     * @param next an observer that also receives every event
      */
     public AccessLog(Path file, String edgeId, boolean cutAddresses, ConnectionObserver next) {
         this.file = new JsonLogFile<>(file, edgeId, cutAddresses, AccessLog::format);

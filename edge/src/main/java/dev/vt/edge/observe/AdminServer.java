@@ -10,15 +10,18 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** {@code /healthz}, {@code /readyz}, {@code /metrics} and {@code /status} on a port that tenants do not see. */
+/**
+ * Serves {@code /healthz}, {@code /readyz}, {@code /metrics} and {@code /status} on a port that is not exposed to
+ * tenants.
+ */
 public final class AdminServer implements AutoCloseable {
     private final HttpServer server;
 
-    /** What is asked, on the server's virtual threads. */
+    /** Supplies the content of the endpoints. Called on the server's virtual threads. */
     public interface Sources {
         boolean isHealthy();
 
-        /** Empty when the edge may take connections. */
+        /** Returns an empty list if the edge is ready to accept connections. */
         List<String> reasonsNotReady();
 
         String metrics();
@@ -29,7 +32,7 @@ public final class AdminServer implements AutoCloseable {
     public AdminServer(InetSocketAddress listen, Sources sources) throws IOException {
         server = HttpServer.create(listen, 16);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        route("/healthz", () -> sources.isHealthy() ? answer(200, "ok\n") : answer(503, "loops do not tick\n"));
+        route("/healthz", () -> sources.isHealthy() ? answer(200, "ok\n") : answer(503, "event loops are stalled\n"));
         route("/readyz", () -> {
             List<String> reasons = sources.reasonsNotReady();
             return reasons.isEmpty() ? answer(200, "ok\n") : answer(503, String.join("\n", reasons) + "\n");

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts what happens to connections and renders it for Prometheus. Safe for use by many threads. */
+/** Collects connection metrics and renders them for Prometheus. Thread-safe. */
 public final class EdgeMetrics implements ConnectionObserver {
-    /** Routes with series of their own. */
+    /** Only this many routes, the busiest, get their own metric series. */
     private static final int BUSIEST = 1000;
 
     private final Map<Integer, Port> ports = new ConcurrentHashMap<>();
@@ -95,7 +95,7 @@ public final class EdgeMetrics implements ConnectionObserver {
         sentBytes.add(connection.sent());
     }
 
-    /** A table has been put in force, or refused. */
+    /** Records that a table was applied or rejected. */
     public void tableApplied(boolean inForce, long nanos) {
         (inForce ? applied : refused).record(nanos);
         if (inForce) {
@@ -108,7 +108,7 @@ public final class EdgeMetrics implements ConnectionObserver {
         return known == null ? ports.computeIfAbsent(number, key -> new Port()) : known;
     }
 
-    /** The text exposition format of Prometheus. */
+    /** Renders the metrics in the Prometheus text format. */
     public String render(Relay relay) {
         StringBuilder out = new StringBuilder(4096);
         TreeMap<Integer, Port> sorted = new TreeMap<>(ports);

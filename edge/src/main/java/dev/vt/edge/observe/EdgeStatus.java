@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
 
 /**
- * What {@code vt edge status} shows (C7).
+ * The output of {@code vt edge status}.
  *
- * @param server the one that is followed, empty if none is
- * @param appliedRevision in force
- * @param offeredRevision newest that a server sent
- * @param rejection why the newest table is not in force, empty if it is
- * @param differences of the refused table, sorted by route: {@code + id}, {@code - id}, {@code ~ id field…}
+ * @param server the connected server; empty if there is none
+ * @param appliedRevision the revision of the active table
+ * @param offeredRevision the newest revision that a server sent
+ * @param rejection why the newest table was rejected; empty if it is active
+ * @param differences how the rejected table differs, sorted by route: {@code + id}, {@code - id}, {@code ~ id field…}
  * @param routes sorted by id
  */
 @JsonNaming(SnakeCaseStrategy.class)
@@ -38,8 +38,10 @@ public record EdgeStatus(
     }
 
     /**
-     * @param out backends that are left out for now: ejected, or not reached by probes
-     * @param open connections; of an HTTP route, requests in flight
+     * The status of one route on this edge.
+     *
+     * @param out backends that are currently ejected or unreachable
+     * @param open open connections; for an HTTP route, requests in flight
      * @param state {@code bound}, {@code starting}, {@code failed}, or {@code no_ready_backend}
      */
     @JsonNaming(SnakeCaseStrategy.class)
@@ -55,10 +57,12 @@ public record EdgeStatus(
             String state) {}
 
     /**
+     * The status of the HTTP proxy process.
+     *
      * @param state {@code stopped} (no HTTP route), {@code starting}, {@code running} or {@code down}
      * @param pid 0 if there is no process
      * @param upToDate whether it serves the routes and backends of the applied table
-     * @param certificatesRevision of the certificates and challenges that are served; 0 if there are none
+     * @param certificatesRevision the revision of the served certificates and challenges; 0 if there are none
      * @param unusableCertificates hostnames whose newest certificate could not be loaded
      */
     @JsonNaming(SnakeCaseStrategy.class)

@@ -2,7 +2,7 @@ package dev.vt.edge.observe;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts durations in fixed buckets. Safe for use by many threads. */
+/** A histogram of durations with fixed buckets. Thread-safe. */
 public final class Histogram {
     private static final double[] BOUNDS = {0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2, 5};
 

@@ -24,7 +24,7 @@ public final class JsonLines {
         this.cutAddresses = cutAddresses;
     }
 
-    /** Lines of one second share the text of their time. */
+    /** Starts a line. The formatted time is cached for one second. */
     void begin() {
         long millis = System.currentTimeMillis();
         long second = millis / 1000;
@@ -54,7 +54,7 @@ public final class JsonLines {
         return this;
     }
 
-    /** A negative time is left out. */
+    /** Adds a duration in milliseconds, unless it is negative. */
     public JsonLines millis(String name, long nanos) {
         if (nanos >= 0) {
             long micros = TimeUnit.NANOSECONDS.toMicros(nanos);
@@ -64,7 +64,7 @@ public final class JsonLines {
         return this;
     }
 
-    /** An empty value is left out. Values come from clients: everything but plain characters is escaped. */
+    /** Adds a string, unless it is empty. Values come from clients, so everything except printable ASCII is escaped. */
     public JsonLines text(String name, CharSequence value) {
         if (value.isEmpty()) {
             return this;
@@ -97,7 +97,10 @@ public final class JsonLines {
                 .append((char) ('0' + rest % 10));
     }
 
-    /** Whole, or cut to /48 and /24, which identify a site rather than a person. */
+    /**
+     * Returns the address, truncated to /48 or /24 if so configured. Such a prefix identifies a site rather than a
+     * person.
+     */
     private InetAddress address(InetAddress client) {
         if (!cutAddresses) {
             return client;
@@ -107,7 +110,7 @@ public final class JsonLines {
         try {
             return InetAddress.getByAddress(bytes);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address of " + bytes.length + " bytes", e);
+            throw new IllegalStateException("invalid address length: " + bytes.length + " bytes", e);
         }
     }
 }

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A log of one JSON line per record. Event loops add records to a bounded queue and never wait; what does not fit is counted and
- * dropped. One thread formats and writes. Five files of 64 MiB are kept.
+ * A rotating log file with one JSON line per record. Event loops add records to a bounded queue and never block;
+ * records that do not fit are counted and dropped. One thread formats and writes. Five files of 64 MiB are retained.
  */
 public final class JsonLogFile<T> implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(JsonLogFile.class);
@@ -35,7 +35,7 @@ public final class JsonLogFile<T> implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param cutAddresses whether only the network of a client is written
+     * @param cutAddresses whether only the client's network prefix is written
      * @param format adds the fields that follow the time and the edge's id
      */
     public JsonLogFile(Path file, String edgeId, boolean cutAddresses, BiConsumer<JsonLines, T> format) {

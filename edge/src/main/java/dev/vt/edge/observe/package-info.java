@@ -1,4 +1,7 @@
-/** Metrics, access log, health and status of an edge (ingress.md §7), served on a loopback port of its own. */
+/**
+ * The metrics, access log, health checks and status of an edge. The endpoints are served on a separate port, by default
+ * on loopback.
+ */
 @NullMarked
 package dev.vt.edge.observe;
 

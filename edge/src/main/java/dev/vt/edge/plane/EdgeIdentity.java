@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who this edge is. In the data directory: {@code key.pem} (0600), {@code ca.pem}, {@code edge.json} and, written last,
- * {@code certificate.pem}.
+ * The identity of this edge. It is stored in the data directory as {@code key.pem} (0600), {@code ca.pem},
+ * {@code edge.json} and, written last, {@code certificate.pem}.
  *
  * @param edgeId {@code edge_…}, also the certificate's common name
  */
 @JsonNaming(SnakeCaseStrategy.class)
 public record EdgeIdentity(String edgeId, String clusterId) {
-    /** Key and certificate, which are renewed. */
+    /** Returns the key and certificate files, which renewal replaces. */
     public static MemberFiles files(Path dataDir) {
         return new MemberFiles(dataDir);
     }

@@ -6,7 +6,7 @@ import dev.vt.edge.table.Route;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Whether this edge serves a route, and if not, why. */
+/** The serving state of a route on this edge, with the reason for a failure. */
 public enum RouteCondition {
     BOUND("bound", ""),
     /** The HTTP proxy has not confirmed the route yet; servers get no report until it has. */
@@ -53,7 +53,7 @@ public enum RouteCondition {
         return status;
     }
 
-    /** Empty unless it failed. */
+    /** Empty unless the route has failed. */
     String reasonCode() {
         return reasonCode;
     }

@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What this edge reports on one stream: each route's status at first and whenever it changes. Used by the follower's thread. */
+/**
+ * Sends this edge's reports on one stream, including each route's status initially and on every change. Used by the
+ * follower's thread.
+ */
 final class ServerReports {
     private final StreamObserver<FromEdge> out;
     private final Relay relay;
@@ -29,12 +32,12 @@ final class ServerReports {
     private final MemberCredentials credentials;
     private final Map<String, RouteCondition> reported = new HashMap<>();
     private @Nullable Inputs reportedFor;
-    /** The revision of certificates that was acknowledged last. */
+    /** The last certificate revision that was acknowledged. */
     private long acknowledged = -1;
 
     private boolean awaitsAcknowledgement;
 
-    /** All that the status of routes depends on. */
+    /** The inputs that determine the status of all routes. */
     private record Inputs(RoutingTable table, RouteCondition.Facts facts) {}
 
     ServerReports(StreamObserver<FromEdge> out, Relay relay, HttpSupervisor http, MemberCredentials credentials) {
@@ -52,12 +55,12 @@ final class ServerReports {
                 .build());
     }
 
-    /** The server has sent certificates on this stream. */
+    /** Records that the server has sent certificates on this stream. */
     void certificatesReceived() {
         awaitsAcknowledgement = true;
     }
 
-    /** Acknowledges certificates that have become served. */
+    /** Acknowledges certificates once the proxy serves them. */
     void certificates() {
         if (!awaitsAcknowledgement) {
             return;

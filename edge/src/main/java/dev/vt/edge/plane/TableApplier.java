@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks tables, puts them in force and keeps them. Used by one thread at a time. */
+/** Validates, stores and activates routing tables. Used by one thread at a time. */
 public final class TableApplier {
     private static final Logger log = LoggerFactory.getLogger(TableApplier.class);
 
@@ -25,16 +25,16 @@ public final class TableApplier {
     private final TableCompiler compiler;
     private final TableStore store;
     private final Observer observer;
-    /** What a server said last, as far as it could be read; it is what the next change is made to. */
+    /** The last readable table from a server, even if it was rejected. The next change applies to it. */
     private @Nullable EdgeTable said;
 
     private volatile @Nullable EdgeTable inForce;
     private volatile @Nullable EdgeTable refused;
 
-    /** Told of each table once it is decided. */
+    /** Notified when a table is applied or rejected. */
     @FunctionalInterface
     public interface Observer {
-        /** @param nanos that it took, of a refused one to be refused */
+        /** @param nanos the time taken to apply or reject the table */
         void applied(boolean inForce, long nanos);
     }
 
@@ -46,20 +46,24 @@ public final class TableApplier {
     }
 
     /**
-     * What became of a table.
+     * The result of applying a table.
      *
-     * @param rejection why it was refused; the old one stays in force (C2)
+     * @param rejection why the table was rejected, in which case the previous one stays active
      */
     public record Outcome(long revision, Optional<String> rejection) {}
 
-    /** Puts the newest good table of earlier runs in force. @return its revision, 0 if there is none */
+    /**
+     * Activates the newest valid saved table.
+     *
+     * @return its revision, or 0 if there is none
+     */
     public long restore() throws IOException {
         boolean found = store.offer(table -> {
             long start = System.nanoTime();
             putInForce(compiler.compile(table), table);
             observer.applied(true, System.nanoTime() - start);
             log.info(
-                    "saved table in force revision={} routes={}",
+                    "saved table applied revision={} routes={}",
                     table.revision(),
                     table.routes().size());
         });
@@ -67,8 +71,8 @@ public final class TableApplier {
     }
 
     /**
-     * Applies a whole table from a server. An older one than that in force changes nothing; one of the same revision may say more,
-     * because a server reads the revision before the routes.
+     * Applies a full table from a server. A table older than the active one is ignored. One with the same revision is
+     * applied: it may be more recent, because a server reads the revision before the routes.
      */
     public Outcome apply(InputStream json) {
         long start = System.nanoTime();
@@ -83,28 +87,29 @@ public final class TableApplier {
         return apply(said, start);
     }
 
-    /** The same table, in which what stays is not there a second time. */
+    /** Returns an equal table that shares its unchanged routes with the active one, to save memory. */
     private EdgeTable sharing(EdgeTable table) {
         EdgeTable before = inForce;
         if (before == null || !before.clusterId().equals(table.clusterId())) {
             return table;
         }
         EdgeTable same = EdgeTableChange.between(before, table).applyTo(before);
-        // Unless a route is there twice, which is to be refused.
+        // The sizes differ if a route is duplicated. Keep the duplicate, so that the table is rejected.
         return same.routes().size() == table.routes().size() ? same : table;
     }
 
     /**
-     * Applies what changed since the last table, or change, that the server sent.
+     * Applies an incremental change to the last table that the server sent.
      *
-     * @throws InvalidTableException if it cannot be read, or is of a table that is not there: only a whole one helps then
+     * @throws InvalidTableException if the change is unreadable or its base table is missing; a full table is then
+     *     required
      */
     public Outcome applyChange(InputStream json) {
         long start = System.nanoTime();
         EdgeTableChange change = TableReader.change(json);
         EdgeTable before = said;
         if (before == null || before.revision() != change.since()) {
-            throw new InvalidTableException("a change since revision " + change.since() + ", which is not there");
+            throw new InvalidTableException("table change is based on revision " + change.since() + ", which this edge does not have");
         }
         said = change.applyTo(before);
         return apply(said, start);
@@ -122,7 +127,7 @@ public final class TableApplier {
             return refuse(e, start);
         }
         try {
-            // First: whoever has been served by a table is served by it after a crash as well.
+            // Save before activating, so that a table that has served clients survives a crash.
             EdgeTable before = inForce;
             if (before == null) {
                 store.save(table);
@@ -130,12 +135,12 @@ public final class TableApplier {
                 store.save(table, EdgeTableChange.between(before, table));
             }
         } catch (IOException e) {
-            log.error("table could not be saved, it is put in force all the same revision={}", table.revision(), e);
+            log.error("table could not be saved, applying it anyway revision={}", table.revision(), e);
         }
         putInForce(compiled, table);
         observer.applied(true, System.nanoTime() - start);
         log.info(
-                "table in force revision={} routes={} took_ms={}",
+                "table applied revision={} routes={} took_ms={}",
                 table.revision(),
                 table.routes().size(),
                 Duration.ofNanos(System.nanoTime() - start).toMillis());
@@ -144,16 +149,19 @@ public final class TableApplier {
 
     private Outcome refuse(InvalidTableException reason, long start) {
         observer.applied(false, System.nanoTime() - start);
-        log.error("table refused, the old one stays reason={}", reason.getMessage());
+        log.error("table rejected, the previous table stays active reason={}", reason.getMessage());
         return new Outcome(relay.table().revision(), Optional.of(String.valueOf(reason.getMessage())));
     }
 
-    /** The table that is active, as a server sent it. May be called by any thread. */
+    /** Returns the active table as a server sent it. May be called by any thread. */
     public Optional<EdgeTable> inForce() {
         return Optional.ofNullable(inForce);
     }
 
-    /** What is desired and not in force, because it was refused; empty if the newest table is in force. May be called by any thread. */
+    /**
+     * Returns how the rejected table differs from the active one; empty if the newest table is active. May be called by
+     * any thread.
+     */
     public List<String> differences() {
         EdgeTable desired = refused;
         EdgeTable applied = inForce;

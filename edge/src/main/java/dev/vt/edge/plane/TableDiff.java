@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** How a table that was refused differs from the one in force, route by route (C7). Pure. */
+/** Compares a rejected table with the active one, route by route. Pure. */
 final class TableDiff {
     private TableDiff() {}
 

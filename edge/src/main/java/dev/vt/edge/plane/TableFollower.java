@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows one server at a time and applies what it sends. One platform thread connects, applies and reports; gRPC threads
- * only leave the newest table for it.
+ * Streams routing tables from one server at a time and applies them. One platform thread connects, applies and reports;
+ * gRPC threads only pass messages to it.
  */
 public final class TableFollower implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TableFollower.class);
@@ -60,9 +60,9 @@ public final class TableFollower implements AutoCloseable {
     private volatile long lostAt = System.nanoTime();
 
     /**
-     * @param authorities of the cluster, by which servers must be signed
-     * @param certificate by which servers know this edge
-     * @param credentials what servers hear of the certificate, and say
+     * @param authorities the cluster CAs, one of which must have signed the server's certificate
+     * @param certificate the client certificate of this edge
+     * @param credentials reports the certificate's state to servers and receives their CA updates
      */
     public TableFollower(
             EdgeIdentity identity,
@@ -98,28 +98,28 @@ public final class TableFollower implements AutoCloseable {
         }
     }
 
-    /** The server that is followed now; empty between streams. */
+    /** Returns the connected server; empty between streams. */
     public String connectedTo() {
         return connectedTo;
     }
 
-    /** Whether no server has been followed for so long that what it last said may be wrong by now (B5). */
+    /** Returns whether the edge has been disconnected for so long that its table may be outdated. */
     public boolean isStale(Duration after) {
         return connectedTo.isEmpty() && System.nanoTime() - lostAt > after.toNanos();
     }
 
-    /** Why the newest table was refused; empty if it was not. */
+    /** Returns why the newest table was rejected; empty if it was applied. */
     public String lastRejection() {
         return lastRejection;
     }
 
-    /** Revision of the newest table that a server has sent, in force or not. */
+    /** Returns the revision of the newest table that a server has sent, whether or not it is active. */
     public long offeredRevision() {
         return offeredRevision;
     }
 
     private void follow() {
-        // Connections first: a large table takes long enough to be noticed by those on the same core.
+        // Lower this thread's priority: applying a large table would otherwise delay connections on the same core.
         ThisProcess.yieldCpuToOthers(NICE);
         Duration pause = MIN_PAUSE;
         int turn = 0;
@@ -129,11 +129,11 @@ public final class TableFollower implements AutoCloseable {
                 pause = switch (followOnce(server)) {
                     case NO_TABLE -> pause;
                     case SERVED -> MIN_PAUSE;
-                    // By a successor, which is not to be replaced in turn.
+                    // A successor process has taken over the stream. Reconnecting soon would displace it.
                     case REPLACED -> MAX_PAUSE;
                 };
             } catch (IOException | RuntimeException e) {
-                log.warn("server cannot be followed server={}", server, e);
+                log.warn("cannot stream tables from server server={}", server, e);
             } catch (InterruptedException e) {
                 return;
             }
@@ -148,13 +148,17 @@ public final class TableFollower implements AutoCloseable {
         }
     }
 
-    /** By half, so that a server is found again within a third of the time it was away. */
+    /** Increases the backoff by half, so that the edge reconnects within a third of the outage's duration. */
     private static Duration longer(Duration pause) {
         Duration next = pause.multipliedBy(3).dividedBy(2);
         return next.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : next;
     }
 
-    /** Waits with a fifth of jitter, trying refused ports meanwhile. @return false if this follower was closed */
+    /**
+     * Retries failed port binds, then sleeps with 20% jitter.
+     *
+     * @return false if this follower was closed
+     */
     private boolean rest(Duration pause) {
         relay.retryBinds();
         long millis = pause.toMillis() * ThreadLocalRandom.current().nextInt(80, 121) / 100;
@@ -166,7 +170,7 @@ public final class TableFollower implements AutoCloseable {
         }
     }
 
-    /** How a stream ended. */
+    /** The way a stream ended. */
     private enum Ending {
         NO_TABLE,
         SERVED,
@@ -201,7 +205,7 @@ public final class TableFollower implements AutoCloseable {
             if (stream.hasEnded()) {
                 Throwable failure = stream.failure();
                 log.warn(
-                        "stream of tables ended server={} reason={}",
+                        "table stream ended server={} reason={}",
                         server,
                         failure == null ? "closed by the server" : failure.getMessage());
                 if (failure != null && Status.fromThrowable(failure).getCode() == Status.Code.ABORTED) {
@@ -241,7 +245,9 @@ public final class TableFollower implements AutoCloseable {
         thread.interrupt();
     }
 
-    /** What the server sends: one table, or change of it, until that is taken, and then the next; and whether it is over. */
+    /**
+     * The receiving side of the stream. It holds one message at a time, and requests the next when that one is taken.
+     */
     private static final class Stream implements ClientResponseObserver<FromEdge, ToEdge> {
         private final ReentrantLock lock = new ReentrantLock();
         private final Condition changed = lock.newCondition();
@@ -258,7 +264,7 @@ public final class TableFollower implements AutoCloseable {
 
         @Override
         public void beforeStart(ClientCallStreamObserver<FromEdge> request) {
-            // A server that cannot send puts together what changes meanwhile.
+            // Apply backpressure: while the server cannot send, it merges the pending changes.
             request.disableAutoRequestWithInitial(1);
             call = request;
         }
@@ -312,7 +318,7 @@ public final class TableFollower implements AutoCloseable {
             }
         }
 
-        /** The message that was not taken yet; null if none came in time, or after {@link #wake}. */
+        /** Takes the pending message. Returns null on timeout or after {@link #wake}. */
         @Nullable
         ToEdge next(Duration patience) throws InterruptedException {
             lock.lock();

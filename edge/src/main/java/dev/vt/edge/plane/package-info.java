@@ -1,8 +1,8 @@
 /**
- * The edge's side of the control plane: enrolment, the stream of tables, reports about them.
+ * The edge's client of the control plane: its identity, the stream of routing tables, and status reports.
  *
- * <p>Tables arrive on gRPC threads and are applied by one thread, newest only. A stream that ends changes nothing; the next
- * one begins after 1 to 30 seconds (C4).
+ * <p>Tables arrive on gRPC threads and are applied by one thread. When a stream ends, the active table stays in place
+ * and the edge reconnects after a backoff of 1 to 30 seconds.
  */
 @NullMarked
 package dev.vt.edge.plane;

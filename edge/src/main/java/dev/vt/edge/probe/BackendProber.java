@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One virtual thread that begins a round of probes each period; a round ends before the next begins. */
+/** Probes all backends periodically, on one virtual thread. Rounds do not overlap. */
 public final class BackendProber implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(BackendProber.class);
-    /** So many probes in a row fail before a backend is left out (B5). */
+    /** The number of consecutive failed probes that mark a backend unreachable. */
     private static final int FALL = 3;
 
     private final Supplier<RoutingTable> tables;
@@ -23,9 +23,9 @@ public final class BackendProber implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param wanted whether backends are to be probed now; once they are not, what probes have found is forgotten
-     * @param period from round to round, 5 s by B5
-     * @param timeout of one connect, 1 s by B5
+     * @param wanted whether backends should be probed now; when it turns false, the probe results are discarded
+     * @param period the interval between rounds
+     * @param timeout the timeout of one connect
      */
     public BackendProber(Supplier<RoutingTable> tables, BooleanSupplier wanted, Duration period, Duration timeout) {
         this.tables = tables;
@@ -42,14 +42,14 @@ public final class BackendProber implements AutoCloseable {
                 long began = System.nanoTime();
                 if (wanted.getAsBoolean()) {
                     if (!probing) {
-                        log.info("backends are probed");
+                        log.info("started probing backends");
                     }
                     probing = true;
                     probes.round(
                             Probes.targets(tables.get()), (backend, target, reached) -> backend.probed(reached, FALL));
                 } else if (probing) {
                     probing = false;
-                    log.info("backends are not probed any more");
+                    log.info("stopped probing backends");
                     Probes.targets(tables.get()).keySet().forEach(BackendState::forgetProbes);
                 }
                 TimeUnit.NANOSECONDS.sleep(period.toNanos() - (System.nanoTime() - began));

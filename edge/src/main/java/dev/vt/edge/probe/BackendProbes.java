@@ -7,7 +7,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Both kinds of probes with their standard periods, as the edge and the HTTP proxy run them. */
+/** Runs periodic and on-demand probes with their default intervals, for the edge and the HTTP proxy. */
 public final class BackendProbes implements AutoCloseable {
     private static final Duration PROBE_PERIOD = Duration.ofSeconds(5);
     private static final Duration SUSPECT_PERIOD = Duration.ofSeconds(1);
@@ -17,8 +17,8 @@ public final class BackendProbes implements AutoCloseable {
     private final SuspectWatch watch;
 
     /**
-     * @param periodic whether all backends are probed now
-     * @param suspects backends that clients wait for
+     * @param periodic whether all backends should be probed now
+     * @param suspects backends that are slow to accept client connections
      */
     public BackendProbes(
             Supplier<RoutingTable> tables, BooleanSupplier periodic, BlockingQueue<InetSocketAddress> suspects) {

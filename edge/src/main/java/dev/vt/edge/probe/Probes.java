@@ -15,7 +15,9 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Probes of many backends, {@link #AT_ONCE} at a time, each on a virtual thread of its own. Used by one thread. */
+/**
+ * Probes backends concurrently, up to {@link #AT_ONCE} at a time, each on its own virtual thread. Used by one thread.
+ */
 final class Probes {
     private static final Logger log = LoggerFactory.getLogger(Probes.class);
     private static final int AT_ONCE = 256;
@@ -23,15 +25,19 @@ final class Probes {
     private final Duration timeout;
     private final Semaphore permits = new Semaphore(AT_ONCE);
 
-    /** @param timeout of one connect */
+    /** @param timeout the timeout of one connect */
     Probes(Duration timeout) {
         this.timeout = timeout;
     }
 
-    /** @param proxied whether a header is expected first; the LOCAL one keeps the probe out of logs of clients */
+    /**
+     * An address to probe.
+     *
+     * @param proxied whether the backend expects a PROXY header; a LOCAL header keeps the probe out of its client logs
+     */
     record Target(InetSocketAddress address, boolean proxied) {}
 
-    /** Told what a probe found, by the probe's thread. */
+    /** Receives the result of a probe, on the probe's thread. */
     @FunctionalInterface
     interface Result {
         void probed(BackendState backend, Target target, boolean reached);
@@ -51,7 +57,7 @@ final class Probes {
         return new Target(backend.address(), route.proxyV2());
     }
 
-    /** Returns when all have answered or have not. */
+    /** Probes all targets, and returns when every probe has finished. */
     void round(Map<BackendState, Target> targets, Result result) throws InterruptedException {
         for (Map.Entry<BackendState, Target> each : targets.entrySet()) {
             permits.acquire();
@@ -75,7 +81,7 @@ final class Probes {
             }
             return true;
         } catch (IOException e) {
-            log.debug("backend does not answer address={}", target.address(), e);
+            log.debug("backend probe failed address={}", target.address(), e);
             return false;
         }
     }

@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes a backend at once when a client waits for it, and everything on the same node with it. What does not answer is left out
- * from then on, and probed until it answers again. So a node that died, or that only this edge does not reach, costs a few
- * clients one wait, and not some of each route ({@code docs/adr/0130}). One virtual thread.
+ * Probes a backend immediately when a client's connect to it is slow, together with all backends on the same node. A
+ * backend that fails is excluded and probed until it responds again. A dead or partitioned node therefore delays a few
+ * clients once, rather than some clients of every route ({@code docs/adr/0130}). Runs on one virtual thread.
  */
 public final class SuspectWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SuspectWatch.class);
-    /** Between rounds, so that a backend that is only slow is not flooded. */
+    /** The pause between rounds, so that a slow backend is not flooded with probes. */
     private static final Duration PAUSE = Duration.ofMillis(250);
-    /** A node's addresses have these first bytes in common (network.md A2). */
+    /** The length of the address prefix that all VMs on one node share. */
     private static final int BLOCK_BYTES = 10;
 
     private final BlockingQueue<InetSocketAddress> suspects;
@@ -40,9 +40,9 @@ public final class SuspectWatch implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param suspects backends that clients wait for
-     * @param period between probes of what is out
-     * @param timeout of one connect
+     * @param suspects backends that are slow to accept client connections
+     * @param period the interval between probes of unreachable backends
+     * @param timeout the timeout of one connect
      */
     public SuspectWatch(
             BlockingQueue<InetSocketAddress> suspects,
@@ -74,7 +74,7 @@ public final class SuspectWatch implements AutoCloseable {
         }
     }
 
-    /** What is out already, and what shares a node with a suspect. */
+    /** Returns the backends that are already unreachable or share a node with a suspect. */
     private Map<BackendState, Target> due(List<InetSocketAddress> waitedFor) {
         Set<ByteBuffer> blocks = new HashSet<>();
         waitedFor.forEach(address -> blocks.add(block(address)));
@@ -93,7 +93,7 @@ public final class SuspectWatch implements AutoCloseable {
 
     private void probed(BackendState backend, Target target, boolean reached) {
         if (backend.probed(reached, 1)) {
-            log.info("backend is {} address={}", reached ? "reached again" : "not reached", target.address());
+            log.info("backend is {} address={}", reached ? "reachable again" : "unreachable", target.address());
         }
         if (backend.isUnreachable()) {
             out.add(backend);

@@ -1,10 +1,10 @@
 /**
- * Connects to backends, to leave out those that do not answer (ingress.md B5): now and then if wanted and while no server tells
- * which are ready ({@link dev.vt.edge.probe.BackendProber}), and at once when a client waits for one
- * ({@link dev.vt.edge.probe.SuspectWatch}).
+ * TCP probes that exclude unreachable backends. {@link dev.vt.edge.probe.BackendProber} probes periodically, if enabled
+ * or while no server reports readiness. {@link dev.vt.edge.probe.SuspectWatch} probes immediately when a client's
+ * connect is slow.
  *
- * <p><b>Architecture Invariant:</b> a probe only removes. What no server has named is never a backend, and if no backend answers,
- * all are tried.
+ * <p><b>Architecture Invariant:</b> a probe can only exclude backends. Only a server adds them, and if all fail their
+ * probes, all are tried.
  */
 @NullMarked
 package dev.vt.edge.probe;

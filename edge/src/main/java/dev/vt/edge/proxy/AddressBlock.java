@@ -4,21 +4,21 @@ import java.net.InetAddress;
 import java.util.Arrays;
 
 /**
- * Addresses with a common beginning (RFC 4632, RFC 4291 §2.3).
+ * A CIDR block (RFC 4632, RFC 4291 §2.3).
  *
  * @param network its first address
- * @param prefix bits in common
+ * @param prefix the prefix length in bits
  */
 public record AddressBlock(InetAddress network, int prefix) {
     public AddressBlock {
         if (prefix < 0 || prefix > 8 * network.getAddress().length) {
-            throw new IllegalArgumentException("no prefix of " + network.getHostAddress() + ": " + prefix);
+            throw new IllegalArgumentException("invalid prefix length for " + network.getHostAddress() + ": " + prefix);
         }
     }
 
     /**
-     * @param text an address, or one with {@code /} and the length of its prefix
-     * @throws IllegalArgumentException if it is neither
+     * @param text an address, optionally followed by {@code /} and a prefix length
+     * @throws IllegalArgumentException if the text is malformed
      */
     public static AddressBlock parse(String text) {
         int slash = text.indexOf('/');

@@ -2,23 +2,27 @@ package dev.vt.edge.proxy;
 
 import java.net.InetSocketAddress;
 
-/** What the first bytes of a connection from a trusted proxy have turned out to be (X2). */
+/** The result of parsing the PROXY header at the start of a connection from a trusted proxy. */
 public sealed interface Preamble {
     Preamble MORE = new More();
 
-    /** Not decided yet. */
+    /** More bytes are needed. */
     record More() implements Preamble {}
 
     /**
-     * Somebody's connection.
+     * A connection made on behalf of a client.
      *
-     * @param length of the header in bytes; what follows is the client's
+     * @param length the header's length in bytes; the client's data follows it
      */
     record Proxied(InetSocketAddress source, InetSocketAddress destination, int length) implements Preamble {}
 
-    /** The proxy's own connection, such as a check, or one whose addresses mean nothing here. */
+    /** The proxy's own connection, such as a health check, or one whose addresses are not IP addresses. */
     record Local(int length) implements Preamble {}
 
-    /** @param why for people, never sent */
+    /**
+     * An invalid header.
+     *
+     * @param why a diagnostic that is never sent to the peer
+     */
     record Bad(String why) implements Preamble {}
 }

@@ -12,12 +12,11 @@ import java.util.zip.CRC32C;
 /**
  * One PROXY v2 header (the HAProxy document "The PROXY protocol", section 2.2).
  *
- * @param source as the edge saw it; IPv4-mapped addresses count as IPv4 (X1)
- * @param destination where the client connected to
- * @param tlvs which of the following are written
- * @param authority normalised server name; left out when empty
+ * @param source the client address that the edge saw; IPv4-mapped addresses count as IPv4
+ * @param destination the address that the client connected to
+ * @param tlvs which of the following fields are written
+ * @param authority the normalized server name; omitted if empty
  * @param uniqueId 16 bytes
- * @param routeId of the route
  */
 public record ProxyHeader(
         InetSocketAddress source,
@@ -37,7 +36,7 @@ public record ProxyHeader(
     private static final byte TYPE_UNIQUE_ID = 0x05;
     private static final byte TYPE_ROUTE_ID = (byte) 0xe0;
 
-    /** The header of a connection that the edge itself makes, such as a probe. */
+    /** Returns the header for a connection that the edge itself originates, such as a probe. */
     public static byte[] local() {
         byte[] header = new byte[FIXED];
         System.arraycopy(SIGNATURE, 0, header, 0, SIGNATURE.length);
@@ -88,7 +87,10 @@ public record ProxyHeader(
         out.put(type).putShort((short) value.length).put(value);
     }
 
-    /** An IPv4 address beside an IPv6 one is written in its mapped form. */
+    /**
+     * Returns the address as IPv6. An IPv4 address is mapped, since both addresses of a header must have the same
+     * family.
+     */
     private static byte[] ipv6(InetAddress address) {
         if (address instanceof Inet6Address) {
             return address.getAddress();

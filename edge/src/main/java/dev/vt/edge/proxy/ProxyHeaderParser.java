@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Reads a PROXY v2 header (the HAProxy document "The PROXY protocol", section 2.2). TLVs are checked and passed over; a
- * checksum must be right. Version 1 is not taken. Pure.
+ * Parses a PROXY v2 header (the HAProxy document "The PROXY protocol", section 2.2). TLVs are validated and skipped,
+ * and a checksum is verified. Version 1 is not supported. Pure.
  */
 public final class ProxyHeaderParser {
-    /** A header that is longer is refused: senders are told to keep within 536 bytes, and 2 KiB leave room for certificates' names. */
+    /** The maximum header length. Senders should stay within 536 bytes; 2 KiB allows for certificate names. */
     public static final int LONGEST = 2048;
 
     private static final int FIXED = 16;
@@ -26,7 +26,7 @@ public final class ProxyHeaderParser {
 
     private ProxyHeaderParser() {}
 
-    /** @param bytes all that has come so far, from position to limit; not changed */
+    /** @param bytes all bytes received so far, from position to limit; not modified */
     public static Preamble parse(ByteBuffer bytes) {
         ByteBuffer in = bytes.slice();
         int known = Math.min(in.limit(), ProxyHeader.SIGNATURE.length);
@@ -83,7 +83,7 @@ public final class ProxyHeaderParser {
                 in.limit());
     }
 
-    /** @return what is wrong, empty if nothing is */
+    /** @return the problem, or an empty string if the TLVs are valid */
     private static String checkTlvs(ByteBuffer in, int start) {
         int at = start;
         while (at < in.limit()) {
@@ -102,7 +102,7 @@ public final class ProxyHeaderParser {
         return "";
     }
 
-    /** Over the whole header with the checksum's own bytes as zeros. */
+    /** Computes the checksum of the whole header, with the checksum field as zeros. */
     private static int checksum(ByteBuffer in, int at) {
         CRC32C sum = new CRC32C();
         sum.update(in.slice(0, at));
@@ -117,7 +117,7 @@ public final class ProxyHeaderParser {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(bytes), port & 0xffff);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("an address of " + length + " bytes", e);
+            throw new IllegalStateException("invalid address length: " + length + " bytes", e);
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.vt.edge.proxy;
 
 import java.util.Optional;
 
-/** What a PROXY header may say beyond addresses, in the order in which it is written. */
+/** The optional fields (TLVs) of a PROXY header, in the order in which they are written. */
 public enum ProxyTlv {
     AUTHORITY("authority"),
     UNIQUE_ID("unique_id"),

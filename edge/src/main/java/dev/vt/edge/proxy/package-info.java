@@ -1,4 +1,4 @@
-/** Writes and reads PROXY protocol version 2 headers (ingress.md §4). Bytes in, bytes out: no sockets here. */
+/** Encodes and parses PROXY protocol version 2 headers. This package does no I/O. */
 @NullMarked
 package dev.vt.edge.proxy;
 

@@ -2,7 +2,7 @@ package dev.vt.edge.relay;
 
 import dev.vt.os.NativeBuffer;
 
-/** Buffers for peers that do not keep up; a bounded number is kept for reuse. Used by one loop. */
+/** A bounded pool of buffers that hold data for slow receivers. Used by one loop. */
 final class Buffers {
     private static final int KEPT = 64;
 
@@ -10,7 +10,7 @@ final class Buffers {
     private final NativeBuffer[] kept = new NativeBuffer[KEPT];
     private int count;
 
-    /** @param size of each, in bytes */
+    /** @param size the size of each buffer in bytes */
     Buffers(int size) {
         this.size = size;
     }

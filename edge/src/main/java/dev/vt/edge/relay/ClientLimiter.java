@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds what one client may hold and open (F5); a client is an IPv6 /64 or an IPv4 address. Shared by all loops.
- * Clients without connections are forgotten by {@link #sweep}.
+ * Limits the open connections and the connection rate of each client. A client is an IPv6 /64 or an IPv4 address.
+ * Shared by all loops. {@link #sweep} removes clients that have no connections.
  */
 final class ClientLimiter {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -22,13 +22,13 @@ final class ClientLimiter {
         this.maxNewPerSecond = maxNewPerSecond;
     }
 
-    /** Other bounds, from the next connection on; a limiter that limits nobody goes on so. */
+    /** Changes the limits, starting with the next connection. */
     void limit(int open, int newPerSecond) {
         maxOpen = open;
         maxNewPerSecond = newPerSecond;
     }
 
-    /** One client's connections. */
+    /** The connection counters of one client. */
     private static final class Client {
         private int open;
         private long windowStart;
@@ -40,7 +40,7 @@ final class ClientLimiter {
         return maxOpen == Integer.MAX_VALUE && maxNewPerSecond == Integer.MAX_VALUE;
     }
 
-    /** @return false if the client has too much already; then {@link #closed} must not be called */
+    /** @return false if the client has reached a limit, in which case {@link #closed} must not be called */
     boolean tryOpen(InetAddress address, long now) {
         if (isUnlimited()) {
             return true;
@@ -89,7 +89,7 @@ final class ClientLimiter {
         return clients.size();
     }
 
-    /** IPv4 addresses lie below 2^32, where no global /64 is. */
+    /** IPv4 keys are below 2^32, so they cannot collide with a global IPv6 /64. */
     private static long key(InetAddress address) {
         ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());
         return address instanceof Inet6Address ? bytes.getLong() : bytes.getInt() & 0xffff_ffffL;

@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One client and, once a route is found, one backend. Everything happens on its loop's thread. */
+/** A client connection and, once it is routed, its backend connection. Runs on its loop's thread. */
 final class Connection {
     private static final Logger log = LoggerFactory.getLogger(Connection.class);
     private static final long KEEPALIVE_AFTER = 30_000_000_000L;
-    /** Fatal alert {@code unrecognized_name} (T9). */
+    /** The fatal TLS alert {@code unrecognized_name}. */
     private static final byte[] ALERT_NAME = {0x15, 3, 1, 0, 2, 2, 0x70};
-    /** Fatal alert {@code internal_error} (B6). */
+    /** The fatal TLS alert {@code internal_error}, sent when no backend is available. */
     private static final byte[] ALERT_INTERNAL = {0x15, 3, 1, 0, 2, 2, 0x50};
 
-    /** Stands for all attempts to connect where one is named. */
+    /** The attempt number that matches every connect attempt. */
     static final int ALL_CONNECTS = 0;
 
     private enum Phase {
@@ -71,7 +71,7 @@ final class Connection {
     private boolean queued;
     private boolean firstToFinishWasClient;
 
-    /** @param proxied whether a trusted proxy made it, and a PROXY header comes first */
+    /** @param proxied whether the peer is a trusted proxy, which sends a PROXY header first */
     Connection(
             EventLoop loop,
             int fd,
@@ -92,7 +92,10 @@ final class Connection {
         this.lastActivity = started;
     }
 
-    /** Begins: raw ports connect at once (T12), others wait for a hello. */
+    /**
+     * Starts the connection. Raw TCP routes connect immediately, because the backend may send first; TLS routes wait
+     * for the ClientHello.
+     */
     void start() {
         try {
             client.watch(loop, false);
@@ -106,7 +109,7 @@ final class Connection {
         }
     }
 
-    /** From here on every byte is the client's. */
+    /** Starts routing. Any PROXY header has been consumed, so all further bytes come from the client. */
     void begin() throws ErrnoException {
         switch (table) {
             case PortTable.Tcp tcp -> routed(tcp.route(), 0);
@@ -118,7 +121,7 @@ final class Connection {
         }
     }
 
-    /** Called by the loop, after the side has noted the events. */
+    /** Handles poller events. The loop calls it after the side has recorded them. */
     void ready(Side side, int events) {
         try {
             switch (phase) {
@@ -141,7 +144,7 @@ final class Connection {
                     if ((events & Poller.ERROR) != 0 && from != null && from.hasInputEnded()) {
                         reset(failureOf(side));
                     } else {
-                        // What came before a reset is passed on before it.
+                        // Forward the data that arrived before a reset first.
                         relay();
                     }
                 }
@@ -157,7 +160,7 @@ final class Connection {
         }
     }
 
-    /** This connection's turn has come again. */
+    /** Resumes relaying after the connection yielded to others. */
     void goOn() {
         queued = false;
         try {
@@ -184,12 +187,12 @@ final class Connection {
                 : attempt == number && (phase == Phase.GREETING || phase == Phase.CONNECTING);
     }
 
-    /** The client has waited long enough for any backend. */
+    /** Called when the deadline for all connect attempts expires. */
     void connectsEnded() {
         dialling().giveUp();
     }
 
-    /** The hello, or a backend, has taken too long. */
+    /** Called when the ClientHello or one connect attempt times out. */
     void patienceEnded() {
         if (phase == Phase.GREETING) {
             greeting.timedOut();
@@ -202,7 +205,7 @@ final class Connection {
         }
     }
 
-    /** A backend has not answered for a while; the client waits for it. */
+    /** Requests a probe of the backend, because the connect to it is slow. */
     void suspectBackend() {
         if (phase == Phase.CONNECTING) {
             loop.suspect(dialling().current().address());
@@ -215,7 +218,11 @@ final class Connection {
         return phase == Phase.GREETING;
     }
 
-    /** The client is who a trusted proxy says. @return whether it may have one more connection (F5) */
+    /**
+     * Adopts the client address from a trusted proxy's header.
+     *
+     * @return whether that client is within its connection limits
+     */
     boolean isProxied(InetSocketAddress source, InetSocketAddress destination) {
         clientAddress = source;
         proxiedTo = destination;
@@ -223,7 +230,7 @@ final class Connection {
         return limited;
     }
 
-    /** @param fresh the client's bytes in the loop's buffer, if they are not kept */
+    /** @param fresh the number of client bytes in the loop's buffer that have not been copied to {@link FirstBytes} */
     void sniffed(String name, @Nullable Route found, int fresh) throws ErrnoException {
         serverName = name;
         sniffed = loop.now() - started;
@@ -292,10 +299,10 @@ final class Connection {
     }
 
     private Dial dialling() {
-        return Objects.requireNonNull(dial, "a connection that dials has a route");
+        return Objects.requireNonNull(dial, "connecting without a route");
     }
 
-    /** The number of what the client waits for; what was to end an earlier wait does nothing. */
+    /** Returns the number of the current wait. Deadlines of earlier waits are ignored. */
     int attempt() {
         return attempt;
     }
@@ -317,11 +324,11 @@ final class Connection {
     }
 
     /**
-     * A backend has taken the first bytes.
+     * Starts relaying after a backend has accepted the first write.
      *
-     * @param begun when the first one was tried
-     * @param fromClient bytes that it was given, or is to get next
-     * @param left of them, in the loop's buffer from {@code at} on
+     * @param begun when the first connect attempt started
+     * @param fromClient the number of client bytes that were written or are pending
+     * @param left the number of pending bytes, in the loop's buffer starting at {@code at}
      */
     void established(Side side, long begun, int fromClient, int at, int left) throws ErrnoException {
         long now = System.nanoTime();
@@ -387,7 +394,7 @@ final class Connection {
                 if (opposite.isDone()) {
                     end(firstToFinishWasClient ? EndReason.CLIENT_FIN : EndReason.BACKEND_FIN);
                 } else {
-                    // The end of one direction is passed on; the other goes on (F2).
+                    // Propagate the half-close; the other direction stays open.
                     firstToFinishWasClient = from.isClient();
                     loop.sockets().finish(to.fd());
                 }
@@ -399,7 +406,10 @@ final class Connection {
 
     // ---- end
 
-    /** Called about once a second: ends idle connections (F4), turns on keepalive for backends of those that last. */
+    /**
+     * Closes the connection if it is idle, and enables backend keepalive if it is long-lived. Called about once a
+     * second.
+     */
     void sweep(long now) {
         Side second = backend();
         Flow toBackend = up;
@@ -416,7 +426,7 @@ final class Connection {
         if (overHalf || overTls) {
             reset(EndReason.IDLE);
         } else if (!keptAlive && now - started > KEEPALIVE_AFTER) {
-            // The first probe would come after a minute anyway; most connections are spared the calls.
+            // The first probe is due only after a minute, so deferring this saves most connections the system calls.
             keptAlive = true;
             try {
                 KeepAlive.of(loop.sockets(), second.fd());
@@ -441,7 +451,7 @@ final class Connection {
         close(reason, false);
     }
 
-    /** Both peers see a reset. */
+    /** Resets both sockets if the route was deleted and terminates its connections. */
     void resetIfRouteEnded() {
         Route on = route;
         if (on != null && on.state().hasEnded()) {

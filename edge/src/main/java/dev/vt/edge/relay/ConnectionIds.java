@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.SplittableRandom;
 
-/** 128-bit connection ids in the form of a UUIDv7 (RFC 9562). They name, they do not protect. Used by one loop. */
+/** Generates 128-bit connection ids in UUIDv7 format (RFC 9562). They are not secret. Used by one loop. */
 final class ConnectionIds {
     private final SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
 

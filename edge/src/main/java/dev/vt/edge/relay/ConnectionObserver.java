@@ -1,13 +1,13 @@
 package dev.vt.edge.relay;
 
-/** Told by event loops what happens; calls must be quick and never block. */
+/** Receives connection events from the event loops. Implementations must be fast and must not block. */
 public interface ConnectionObserver {
     void accepted(int port);
 
-    /** A connection that was refused before it cost anything; it gets no record. */
+    /** Called for a connection that is refused on accept. It gets no {@link ConnectionRecord}. */
     void refused(int port, EndReason reason);
 
-    /** What a hello was, once for each connection to a {@code tls} listener that sent anything or ran out of time. */
+    /** Called once for each connection to a {@code tls} listener that sent data or timed out. */
     void sniffed(HelloKind hello);
 
     /** @param nanos from the connect call to the established connection */
@@ -17,7 +17,7 @@ public interface ConnectionObserver {
 
     void ended(ConnectionRecord connection);
 
-    /** Watches nothing. */
+    /** Returns an observer that ignores all events. */
     static ConnectionObserver none() {
         return new ConnectionObserver() {
             @Override

@@ -3,7 +3,7 @@ package dev.vt.edge.relay;
 import java.net.InetSocketAddress;
 
 /**
- * What is written about a connection when it has ended. Times in nanoseconds, −1 if that point was not reached.
+ * The access log entry of a closed connection. Times are in nanoseconds, or −1 if that stage was not reached.
  *
  * @param idHigh upper half of the connection id
  * @param idLow lower half of the connection id

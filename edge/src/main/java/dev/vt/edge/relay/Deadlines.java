@@ -5,19 +5,22 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Connections in the order in which one kind of patience with them ends. All wait equally long, so the first in is the
- * first due and nothing is ever sorted; where patience was shortened meanwhile, who comes after has that of those before.
- * Used by one loop.
+ * A queue of connections that wait with the same timeout. Insertion order is expiry order, so nothing is sorted. If the
+ * timeout is shortened, new entries do not expire before the older ones. Used by one loop.
  */
 final class Deadlines {
     private final LongSupplier patience;
     private final Consumer<Connection> over;
     private final ArrayDeque<Entry> queue = new ArrayDeque<>();
 
-    /** @param attempt of the connection that is waited for; a later one is not this entry's business */
+    /**
+     * One deadline.
+     *
+     * @param attempt the wait that it applies to; it is ignored once the connection has moved on
+     */
     private record Entry(Connection connection, int attempt, long due) {}
 
-    /** @param over told of each connection that is still waited for when its time has come */
+    /** @param over called for each connection that is still waiting at its deadline */
     Deadlines(LongSupplier patienceNanos, Consumer<Connection> over) {
         this.patience = patienceNanos;
         this.over = over;
@@ -27,7 +30,7 @@ final class Deadlines {
         queue.add(new Entry(connection, attempt, now + patience.getAsLong()));
     }
 
-    /** Tells what is due, and forgets what is no longer waited for. */
+    /** Fires the expired deadlines and removes obsolete entries from the head of the queue. */
     void expire(long now) {
         for (Entry head = queue.peek(); head != null; head = queue.peek()) {
             boolean waiting = head.connection().isAtAttempt(head.attempt());
@@ -41,12 +44,12 @@ final class Deadlines {
         }
     }
 
-    /** Forgets connections that are no longer waited for; one slow connection would retain all that came after it. */
+    /** Removes all obsolete entries. Without this, one slow connection would retain every entry behind it. */
     void purge() {
         queue.removeIf(entry -> !entry.connection().isAtAttempt(entry.attempt()));
     }
 
-    /** Nanoseconds to the next one; {@code otherwise} if there is none. */
+    /** Returns the nanoseconds until the next deadline, at most {@code otherwise}. */
     long untilNext(long now, long otherwise) {
         Entry head = queue.peek();
         return head == null ? otherwise : Math.clamp(head.due() - now, 0, otherwise);

@@ -9,9 +9,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tries a route's backends one after the other, until one takes what the client has said so far (B3). Used by its connection's loop.
- */
+/** Tries a route's backends in turn until one accepts the client's first bytes. Used by its connection's loop. */
 final class Dial {
     private final Connection connection;
     private final EventLoop loop;
@@ -23,7 +21,7 @@ final class Dial {
     private long begun;
     private boolean hasWaited;
 
-    /** @param kept the client's first bytes, unless they are fresh in the loop's buffer */
+    /** @param kept the client's first bytes, unless they are still in the loop's buffer */
     Dial(Connection connection, EventLoop loop, Route route, FirstBytes kept) {
         this.connection = connection;
         this.loop = loop;
@@ -32,23 +30,27 @@ final class Dial {
         this.candidates = route.candidates(loop.now(), loop.settings().connectAttempts());
     }
 
-    /** The backend that is tried, or was taken. */
+    /** Returns the backend that is being tried or is connected. */
     Backend current() {
         return candidates.get(candidate);
     }
 
-    /** The socket to it; null between two, and if none was taken. */
+    /** Returns the backend socket; null between attempts and after all have failed. */
     @Nullable
     Side side() {
         return side;
     }
 
-    /** Backends that were tried in vain. */
+    /** Returns the number of failed attempts. */
     int retries() {
         return Math.max(0, candidate);
     }
 
-    /** @param fresh the client's bytes in the loop's buffer, if they are not kept */
+    /**
+     * Connects to the next backend.
+     *
+     * @param fresh the number of client bytes in the loop's buffer that have not been copied to {@link FirstBytes}
+     */
     void next(int fresh) throws ErrnoException {
         while (true) {
             long now = System.nanoTime();
@@ -70,7 +72,7 @@ final class Dial {
             Side opened = new Side(connection, false, fd);
             side = opened;
             if (fresh > 0 || !kept.isEmpty()) {
-                // The last packet of the handshake can carry the hello.
+                // Delay the ACK, so that the last packet of the TCP handshake can carry the ClientHello.
                 loop.sockets().acknowledgeAtOnce(fd, false);
             }
             int result = loop.sockets().connect(fd, address);
@@ -85,8 +87,9 @@ final class Dial {
     }
 
     /**
-     * Header and hello go out in one write. It is tried right after the connect, because the handshake with a backend nearby is
-     * over by then. While it cannot go out nothing has been delivered, and the next backend may be tried (B3).
+     * Sends the PROXY header and the ClientHello in one write. The write is attempted right after the connect, because
+     * the handshake with a nearby backend has finished by then. Until it succeeds nothing has been delivered, so the
+     * next backend can safely be tried.
      */
     void deliver(Side to, int fresh) throws ErrnoException {
         NativeBuffer scratch = loop.scratch();
@@ -120,13 +123,13 @@ final class Dial {
         }
     }
 
-    /** Nothing was heard of the last backend. */
+    /** Tries the next backend after a connect timeout. */
     void timedOut() throws ErrnoException {
         noteFailure(true);
         next(0);
     }
 
-    /** The client has waited long enough for any backend, however short a time the last one had (B3). */
+    /** Fails the connection at the overall connect deadline, even if the current attempt has only just started. */
     void giveUp() {
         noteFailure(true);
         connection.noBackend(EndReason.CONNECT_FAILED);

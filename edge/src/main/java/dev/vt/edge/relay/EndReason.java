@@ -2,7 +2,7 @@ package dev.vt.edge.relay;
 
 import java.util.Locale;
 
-/** Why a connection ended; the word in the access log and in metrics. */
+/** The reason why a connection ended, as it appears in the access log and in metrics. */
 public enum EndReason {
     CLIENT_FIN,
     BACKEND_FIN,
@@ -13,7 +13,7 @@ public enum EndReason {
     LIMIT_ROUTE,
     LIMIT_CLIENT,
     DRAIN,
-    /** And it says that its connections end with it (C5). */
+    /** The route was deleted and is configured to terminate its connections. */
     ROUTE_DELETED,
     NO_BACKEND,
     CONNECT_FAILED,
@@ -27,7 +27,7 @@ public enum EndReason {
     NO_ROUTE,
     /** The HTTP proxy served it and closed it. */
     HTTP_CLOSED,
-    /** The HTTP proxy did not take it in time, or exited while it was open. */
+    /** The HTTP proxy did not accept it in time, or exited while it was open. */
     HTTP_PROXY_DOWN,
     INTERNAL;
 

@@ -22,19 +22,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One poller, its listeners and its connections, all used by one platform thread. Others hand it tasks with
- * {@link #execute}.
+ * An event loop: one poller with its listeners and connections, run by one platform thread. Other threads submit tasks
+ * with {@link #execute}.
  */
 final class EventLoop implements Runnable {
     private static final Logger log = LoggerFactory.getLogger(EventLoop.class);
     private static final int EVENTS = 256;
-    /** Connections are looked at once a second, a slice of them at a time, so that many of them delay nobody. */
+    /** Connections are swept once a second, in this many slices, so that sweeping many of them adds no latency. */
     private static final int SLICES = 16;
 
-    /** Several handshakes with the farthest node; the first SYN that is lost is sent again after a second. */
+    /** Several round trips to the farthest node, but less than the second after which a lost SYN is retransmitted. */
     private static final long SLOW_CONNECT = TimeUnit.MILLISECONDS.toNanos(300);
 
-    /** The least time for a hello on a port with HTTP routes: a browser must survive the loss of a packet. */
+    /** The minimum ClientHello timeout on a port with HTTP routes: a browser must survive the loss of a packet. */
     private static final long HTTP_HELLO = TimeUnit.SECONDS.toNanos(10);
 
     private static final long SLICE_PERIOD = TimeUnit.SECONDS.toNanos(1) / SLICES;
@@ -57,10 +57,10 @@ final class EventLoop implements Runnable {
     private final Deadlines hellos;
     private final Deadlines httpHellos;
     private final Deadlines connects;
-    /** Of all connects that one client has waited for. */
+    /** Deadlines for all connect attempts of a connection together. */
     private final Deadlines allConnects;
 
-    /** Of the same connects, long before they are given up. */
+    /** Early deadlines for single connects, which trigger a probe of the backend. */
     private final Deadlines slowConnects;
 
     private final Queue<InetSocketAddress> suspects;
@@ -98,7 +98,7 @@ final class EventLoop implements Runnable {
         this.slowConnects = new Deadlines(() -> SLOW_CONNECT, Connection::suspectBackend);
     }
 
-    /** Runs a task on this loop, soon. */
+    /** Queues a task to run on this loop. */
     void execute(Runnable task) {
         tasks.add(task);
         poller.wakeup();
@@ -109,7 +109,7 @@ final class EventLoop implements Runnable {
         poller.wakeup();
     }
 
-    /** When the loop last came round; it does many times a second. */
+    /** Returns when the last iteration started. A healthy loop iterates many times a second. */
     long lastTick() {
         return lastTick;
     }
@@ -186,7 +186,7 @@ final class EventLoop implements Runnable {
                 default -> log.trace("event for a closed socket");
             }
         } catch (RuntimeException e) {
-            log.error("event failed", e);
+            log.error("event handler failed", e);
         }
     }
 
@@ -212,7 +212,7 @@ final class EventLoop implements Runnable {
         }
     }
 
-    // ---- listeners, by task
+    // ---- listeners; called through execute()
 
     void listen(Door door, int fd) {
         Listener listener = new Listener(this, door, fd);
@@ -263,7 +263,7 @@ final class EventLoop implements Runnable {
         return http;
     }
 
-    /** Ends the connections of routes that were deleted (C5). */
+    /** Resets the connections of deleted routes that terminate their connections. */
     void resetEnded() {
         slots.forEach(0, 1, owner -> {
             if (owner instanceof Side side && side.isClient()) {
@@ -274,7 +274,7 @@ final class EventLoop implements Runnable {
 
     // ---- for connections and listeners of this loop
 
-    /** @return the slot that events of this descriptor name */
+    /** @return the slot number that identifies this descriptor's events */
     int watch(Object owner, int fd, int interest) throws ErrnoException {
         int slot = slots.take(owner);
         try {
@@ -295,7 +295,10 @@ final class EventLoop implements Runnable {
         descriptorsShared = shared;
     }
 
-    /** Call before closing the descriptor, which ends its events; those of this round are passed over. */
+    /**
+     * Unregisters a descriptor. Call it before closing the descriptor; its remaining events in this iteration are
+     * skipped.
+     */
     void forget(int slot, int fd) {
         if (descriptorsShared) {
             forgetShared(slot, fd);
@@ -304,7 +307,7 @@ final class EventLoop implements Runnable {
         }
     }
 
-    /** For a descriptor that another process has too: closing it would not end its events. */
+    /** Unregisters a descriptor that another process also holds, for which closing alone would not stop the events. */
     void forgetShared(int slot, int fd) {
         slots.free(slot);
         try {
@@ -314,7 +317,7 @@ final class EventLoop implements Runnable {
         }
     }
 
-    /** The connection is asked to go on after the others have had their turn. */
+    /** Resumes the connection after the other ready connections have been served. */
     void later(Connection connection) {
         again.add(connection);
     }
@@ -323,7 +326,7 @@ final class EventLoop implements Runnable {
         openOnEdge.incrementAndGet();
     }
 
-    /** @param limited whose share it was part of, null if nobody's */
+    /** @param limited the client whose limit the connection counted against, or null */
     void removed(@Nullable InetAddress limited) {
         openOnEdge.decrementAndGet();
         if (limited != null) {
@@ -339,7 +342,7 @@ final class EventLoop implements Runnable {
         (httpPort ? httpHellos : hellos).add(connection, attempt, now);
     }
 
-    /** @param first whether the client has not waited for another backend before */
+    /** @param first whether this is the connection's first wait for a backend */
     void awaitConnect(Connection connection, int attempt, boolean first) {
         connects.add(connection, attempt, now);
         if (first) {
@@ -348,7 +351,10 @@ final class EventLoop implements Runnable {
         slowConnects.add(connection, attempt, now);
     }
 
-    /** A client waits for it; if too many are suspected already, this one is when the next client waits. */
+    /**
+     * Requests a probe of a slow backend. If the queue is full the request is dropped; the next slow connect repeats
+     * it.
+     */
     void suspect(InetSocketAddress backend) {
         suspects.offer(backend);
     }
@@ -357,7 +363,7 @@ final class EventLoop implements Runnable {
         return tables.get();
     }
 
-    /** As they are now; they change with tables. */
+    /** Returns the current settings, which can change with each table. */
     RelaySettings settings() {
         return settings.get();
     }
@@ -374,7 +380,7 @@ final class EventLoop implements Runnable {
         return sockets;
     }
 
-    /** For one read and the writes that follow at once. */
+    /** Returns the shared buffer. Its content is valid only for one read and the writes that immediately follow. */
     NativeBuffer scratch() {
         return scratch;
     }
@@ -391,7 +397,7 @@ final class EventLoop implements Runnable {
         return ids;
     }
 
-    /** Nanoseconds as of the start of this round. */
+    /** Returns {@link System#nanoTime} as of the start of this iteration. */
     long now() {
         return now;
     }

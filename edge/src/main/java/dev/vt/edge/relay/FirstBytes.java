@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * What a client has sent and no backend has taken yet. Its place doubles when it is full: a hello that comes byte by byte costs
- * about as much as one that comes whole (T11). Used by its connection's loop.
+ * Buffers the bytes that a client has sent before a backend is connected. The capacity doubles when it is full, so a
+ * ClientHello sent byte by byte costs about as much as one sent whole. Used by its connection's loop.
  */
 final class FirstBytes {
-    /** Where they lie in the loop's buffer; a PROXY header fits in before them. */
+    /** The offset of client bytes in the loop's buffer, which leaves space for a PROXY header before them. */
     static final int HEADROOM = 1024;
 
     private static final byte[] NONE = new byte[0];
@@ -24,7 +24,7 @@ final class FirstBytes {
         return length == 0;
     }
 
-    /** What there is, to be read at once. */
+    /** Returns a view of the content, valid until the next modification. */
     ByteBuffer view() {
         return ByteBuffer.wrap(bytes, 0, length);
     }

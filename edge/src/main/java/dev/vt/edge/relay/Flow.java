@@ -8,16 +8,17 @@ import dev.vt.os.StreamSockets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a connection (F1–F3). Small amounts are copied through the loop's own buffer; once reads have filled it,
- * bytes are spliced through a pipe and never seen. At most {@link #MAX_SPLICED} bytes are held while the receiver is full, and
- * nothing is read until they are gone. With nothing to hold a flow has neither buffer nor pipe. Used by its connection's
- * loop.
+ * One direction of a connection. Small amounts are copied through the loop's buffer; once reads fill that buffer, bytes
+ * are spliced through a pipe instead. While the receiver is full, at most {@link #MAX_SPLICED} bytes are held and
+ * reading pauses. A flow with no pending bytes holds neither a buffer nor a pipe. Used by its connection's loop.
  */
 final class Flow {
-    /** Of the loop's buffer, and of what waits for a slow receiver. */
+    /** The size of the loop's buffer, and the maximum that is buffered for a slow receiver. */
     static final int MAX_HELD = 1 << 16;
 
-    /** Of a pipe, whose places may hold pieces larger than a page. Half as much costs half more CPU. */
+    /**
+     * The maximum bytes in a pipe, whose slots may hold fragments larger than a page. Halving it costs 50% more CPU.
+     */
     static final int MAX_SPLICED = 1 << 17;
 
     private static final int ROUNDS = 8;
@@ -42,13 +43,13 @@ final class Flow {
         this.to = to;
     }
 
-    /** Why moving stopped. */
+    /** The reason why {@link #move} returned. */
     enum Outcome {
-        /** An event will tell when there is more to do. */
+        /** Blocked until the next poller event. */
         WAITS,
-        /** It was others' turn. */
+        /** More data is ready, but the flow yields to other connections. */
         MORE,
-        /** All bytes and the end of the stream have been passed on, or will be when both sockets are closed. */
+        /** All bytes and the end of the stream have been forwarded, or will be when both sockets are closed. */
         DONE,
         SENDER_FAILED,
         RECEIVER_FAILED
@@ -75,7 +76,7 @@ final class Flow {
         return !done && (held > 0 ? to.isWritable() : inputEnded || from.isReadable());
     }
 
-    /** Keeps bytes that the receiver did not take. */
+    /** Buffers the bytes that the receiver did not accept. */
     void hold(EventLoop loop, NativeBuffer source, int offset, int count) throws ErrnoException {
         NativeBuffer kept = loop.buffers().take();
         kept.bytes().put(0, source.bytes(), offset, count);
@@ -122,8 +123,8 @@ final class Flow {
         int flags = 0;
         if (n < MAX_HELD) {
             changing = 0;
-            // Less than asked for: there is no more now (epoll(7)). The last bytes leave together with the end of the
-            // stream, which is passed on next.
+            // A short read means that the socket is drained (epoll(7)). If the stream has ended, send the last bytes
+            // together with the FIN that follows.
             if (from.endsWithShortRead()) {
                 inputEnded = true;
                 flags = StreamSockets.MORE;
@@ -175,7 +176,7 @@ final class Flow {
         return null;
     }
 
-    /** @return null at the end of the stream, which is passed on next */
+    /** @return null at the end of the stream, which is forwarded next */
     private @Nullable Outcome nothingRead(int result) {
         if (result == 0) {
             inputEnded = true;
@@ -217,7 +218,7 @@ final class Flow {
         return null;
     }
 
-    /** An idle flow holds none; the next one that needs a pipe finds it warm. */
+    /** Returns the pipe to the pool, so that an idle flow holds none and the next flow reuses a warm one. */
     private void releasePipe(EventLoop loop) {
         Pipe through = pipe;
         if (through != null) {
@@ -226,7 +227,7 @@ final class Flow {
         }
     }
 
-    /** The connection has ended; what is held is dropped. */
+    /** Discards pending bytes when the connection closes. */
     void close(EventLoop loop) {
         NativeBuffer kept = buffer;
         if (kept != null) {

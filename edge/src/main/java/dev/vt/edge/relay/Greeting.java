@@ -13,8 +13,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client says before it is known where it wants to go: the PROXY header, if a trusted proxy made the connection, and a TLS hello on ports
- * that are shared by name. Used by its connection's loop.
+ * Reads what precedes routing: the PROXY header if the peer is a trusted proxy, and the TLS ClientHello on ports that
+ * are routed by server name. Used by its connection's loop.
  */
 final class Greeting {
     private static final int READ = 1 << 14;
@@ -40,22 +40,22 @@ final class Greeting {
         return awaitsProxyHeader;
     }
 
-    /** What the client has said and no backend has taken yet, unless it lies in the loop's buffer. */
+    /** Returns the client bytes not yet sent to a backend, except those still in the loop's buffer. */
     FirstBytes kept() {
         return kept;
     }
 
-    /** Bytes of the client; a PROXY header is none of them once it is over. */
+    /** Returns the number of bytes received, excluding a completed PROXY header. */
     int received() {
         return received;
     }
 
-    /** From now on the client's bytes are a hello. */
+    /** Treats the following client bytes as a ClientHello. */
     void expectHello() {
         sniffer = new ClientHelloSniffer(loop.settings().maxSniffBytes());
     }
 
-    /** Takes what there is, until it says where to go or that it never will. */
+    /** Reads the available bytes until the connection is routed or rejected. */
     void read() throws ErrnoException {
         while (connection.isGreeting() && client.isReadable()) {
             NativeBuffer scratch = loop.scratch();
@@ -82,7 +82,7 @@ final class Greeting {
         }
     }
 
-    /** Moves the client's bytes from the loop's buffer to those that are kept. */
+    /** Copies client bytes from the loop's buffer to {@link #kept}. */
     void keep(int fresh) {
         kept.append(loop.scratch().bytes(), FirstBytes.HEADROOM, fresh);
     }
@@ -107,7 +107,7 @@ final class Greeting {
         }
     }
 
-    /** What has come after the header is the client's; bounds count from here (ingress.md §2). */
+    /** Drops the PROXY header. The ClientHello size limit and timeout count from this point. */
     private void endProxyHeader(int length) throws ErrnoException {
         awaitsProxyHeader = false;
         kept.dropFirst(length);
@@ -122,11 +122,11 @@ final class Greeting {
         }
     }
 
-    /** @param count of the client's bytes in the loop's buffer */
+    /** @param count the number of client bytes in the loop's buffer */
     private void sniff(int count) throws ErrnoException {
         ClientHelloSniffer reader = sniffer;
         if (reader == null) {
-            throw new IllegalStateException("nothing to sniff");
+            throw new IllegalStateException("no ClientHello is expected");
         }
         ByteBuffer bytes = loop.scratch().bytes();
         bytes.limit(FirstBytes.HEADROOM + count).position(FirstBytes.HEADROOM);
@@ -139,10 +139,10 @@ final class Greeting {
         decide(result, whole ? count : 0);
     }
 
-    /** @param fresh the client's bytes in the loop's buffer, if they are not kept */
+    /** @param fresh the number of client bytes in the loop's buffer that have not been copied to {@link #kept} */
     private void decide(Sniffed result, int fresh) throws ErrnoException {
         switch (result) {
-            // A client that waits for the acknowledgement of its first piece gets it.
+            // Acknowledge immediately: the client may wait for the ACK before it sends the rest.
             case Sniffed.More ignored -> loop.sockets().acknowledgeAtOnce(client.fd(), true);
             case Sniffed.Name(String name, boolean encrypted) -> {
                 tell(encrypted ? HelloKind.ECH : HelloKind.NAME);

@@ -2,13 +2,13 @@ package dev.vt.edge.relay;
 
 import java.util.Locale;
 
-/** What the first bytes on a {@code tls} listener turned out to be; the word in metrics (ingress.md §2, §7). */
+/** The classification of the first bytes on a {@code tls} listener, as it appears in metrics. */
 public enum HelloKind {
     NAME,
-    /** With an encrypted hello inside; the name is the outer one (T4). */
+    /** An Encrypted Client Hello, routed by its outer name. */
     ECH,
     NO_NAME,
-    /** A name that no route can have (T9). */
+    /** A server name that is not a valid hostname. */
     BAD_NAME,
     BAD_HELLO,
     NOT_TLS,

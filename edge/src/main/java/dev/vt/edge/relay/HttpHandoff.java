@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class HttpHandoff {
     private static final Logger log = LoggerFactory.getLogger(HttpHandoff.class);
     private static final long MAX_WAIT = Duration.ofSeconds(60).toNanos();
-    /** Per loop; so that clients of a proxy that is down cannot use up the edge's connection limit. */
+    /** The limit per loop, so that clients of a failed proxy cannot use up the edge's connection limit. */
     private static final int MAX_WAITING = 4096;
 
     private static final int MAX_READS = 16;
@@ -108,7 +108,7 @@ final class HttpHandoff {
         flush();
     }
 
-    /** The proxy resets the connections of a socket that is closed. */
+    /** Closes the socket to the proxy, which then resets this loop's connections. */
     void disconnect() {
         if (fd >= 0) {
             loop.forget(slot, fd);

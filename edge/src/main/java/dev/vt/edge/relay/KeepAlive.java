@@ -4,7 +4,7 @@ import dev.vt.os.ErrnoException;
 import dev.vt.os.StreamSockets;
 import java.net.InetSocketAddress;
 
-/** Keepalive of ingress.md F4, in seconds. */
+/** The TCP keepalive settings of client and backend sockets, in seconds. */
 final class KeepAlive {
     private static final int IDLE = 60;
     private static final int INTERVAL = 15;
@@ -16,7 +16,7 @@ final class KeepAlive {
         sockets.keepAlive(fd, IDLE, INTERVAL, COUNT);
     }
 
-    /** A listener whose connections have it. */
+    /** Opens a listener whose accepted sockets inherit these settings. */
     static int listen(StreamSockets sockets, InetSocketAddress where, int backlog) throws ErrnoException {
         return sockets.listen(where, backlog, IDLE, INTERVAL, COUNT);
     }

@@ -32,7 +32,7 @@ final class Listener {
         slot = loop.watch(this, fd, Poller.READ);
     }
 
-    /** Level-triggered: what is left over is told again. */
+    /** Accepts a batch of connections. The listener is level-triggered, so any that remain cause another event. */
     void accept() {
         for (int i = 0; i < MAX_ACCEPTS; i++) {
             if (loop.isFull()) {
@@ -45,7 +45,7 @@ final class Listener {
         }
     }
 
-    /** @return whether there may be another */
+    /** @return whether more connections may be pending */
     private boolean acceptOne() {
         int client = loop.sockets().accept(fd);
         if (client >= 0) {
@@ -56,7 +56,7 @@ final class Listener {
             case Errno.EAGAIN -> false;
             case Errno.EINTR, Errno.ECONNABORTED -> true;
             default -> {
-                // Out of descriptors or memory: accepting goes on at the next sweep.
+                // Out of descriptors or memory. Accepting resumes at the next sweep.
                 log.warn("accept failed port={} errno={}", door, -client);
                 setAccepting(false);
                 yield false;
@@ -68,7 +68,7 @@ final class Listener {
         RoutingTable table = loop.table();
         PortTable found = table.at(door);
         InetAddress from = address.getAddress();
-        // A trusted proxy speaks for many clients; whose connection this is its header will say.
+        // A trusted proxy connects for many clients, so the client limit is applied after its header is read.
         boolean proxied = loop.settings().trusts(from);
         if (found == null || (!proxied && !loop.limiter().tryOpen(from, loop.now()))) {
             loop.sockets().reset(client);
@@ -93,7 +93,7 @@ final class Listener {
         }
     }
 
-    /** Takes what the kernel has already completed, then closes (C6). */
+    /** Accepts the connections already in the accept queue, then closes the listener. */
     void drain() {
         for (boolean more = true; more && !loop.isFull(); ) {
             more = acceptOne();

@@ -3,7 +3,7 @@ package dev.vt.edge.relay;
 import dev.vt.os.StreamSockets;
 import org.jspecify.annotations.Nullable;
 
-/** Pipes for splicing. A bounded number of empty ones is kept for reuse. Used by one loop. */
+/** A bounded pool of empty pipes for splicing. Used by one loop. */
 final class Pipes {
     private static final int KEPT = 128;
 
@@ -15,7 +15,7 @@ final class Pipes {
         this.sockets = sockets;
     }
 
-    /** Two descriptors. */
+    /** The two file descriptors of a pipe. */
     record Pipe(int readEnd, int writeEnd) {}
 
     /** @return null if the process has no descriptors left for one */
@@ -28,7 +28,7 @@ final class Pipes {
         return ends < 0 ? null : new Pipe((int) ends, (int) (ends >>> 32));
     }
 
-    /** @param empty a pipe with bytes in it is of no use to another connection */
+    /** @param empty whether the pipe is empty; otherwise it cannot be reused and is closed */
     void give(Pipe pipe, boolean empty) {
         if (empty && count < KEPT) {
             kept[count++] = pipe;

@@ -30,15 +30,18 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All event loops of an edge. Tables are applied by one thread at a time; everything else may be called by any. */
+/**
+ * Runs the event loops of an edge and manages their listeners. Tables must be applied by one thread at a time; all
+ * other methods are thread-safe.
+ */
 public final class Relay implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Relay.class);
     private static final int BACKLOG = 4096;
     private static final int MAX_SUSPECTS = 256;
-    /** What a handshake takes from near and far, with one packet lost. */
+    /** The time allowed for a TCP handshake in progress to finish, including one lost packet. */
     private static final Duration HANDSHAKES = Duration.ofSeconds(1);
 
-    /** As this edge was started. */
+    /** The settings from the command line, before cluster settings are applied. */
     private final RelaySettings local;
 
     private volatile RelaySettings settings;
@@ -47,11 +50,11 @@ public final class Relay implements AutoCloseable {
     private final BlockingQueue<InetSocketAddress> suspects = new ArrayBlockingQueue<>(MAX_SUSPECTS);
     private final List<EventLoop> loops = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
-    /** A socket of each door; sockets belong to loops. */
+    /** One listening socket per endpoint. The loops own the sockets. */
     private final TreeMap<Door, Integer> listening = new TreeMap<>();
 
     private final TreeMap<Door, String> failed = new TreeMap<>();
-    /** For listeners, under this object's lock. */
+    /** Used to open listeners. Guarded by this object's lock. */
     private final StreamSockets sockets = new StreamSockets();
 
     private boolean draining;
@@ -71,10 +74,10 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * Makes a table the one in force: new ports are bound, settings and table are swapped, ports without routes are closed. Open
-     * connections stay as they are, but for those of deleted routes that say otherwise (C5).
+     * Activates a table: binds new ports, swaps the settings and the table, and closes ports that have no routes. Open
+     * connections are unaffected, except those of deleted routes that terminate their connections.
      *
-     * @return ports that could not be bound; their routes are not served, and {@link #retryBinds} tries again
+     * @return the ports that could not be bound; their routes are not served until {@link #retryBinds} succeeds
      */
     public synchronized Set<Integer> apply(RoutingTable next) {
         if (draining) {
@@ -93,7 +96,7 @@ public final class Relay implements AutoCloseable {
         if (before.endDeletedRoutes(next)) {
             loops.forEach(loop -> loop.execute(loop::resetEnded));
         }
-        // Not before: what a loop accepts it looks up at once.
+        // Accept only after the swap, because a loop looks up the route immediately.
         opened.forEach(this::serve);
         for (Door door : new HashSet<>(listening.keySet())) {
             if (next.at(door) == null) {
@@ -148,7 +151,7 @@ public final class Relay implements AutoCloseable {
                         .get(5, TimeUnit.SECONDS);
             }
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("a task of an event loop failed: " + e, e);
+            throw new IOException("event loop task failed: " + e, e);
         }
     }
 
@@ -175,25 +178,29 @@ public final class Relay implements AutoCloseable {
         loops.forEach(loop -> loop.execute(() -> loop.unlisten(door)));
     }
 
-    /** Takes what is in accept queues and closes the listeners, until {@link #resume}; open connections go on. */
+    /** Accepts the queued connections and closes the listeners until {@link #resume}. Open connections continue. */
     public synchronized void suspend() {
         suspended = true;
         new HashSet<>(listening.keySet()).forEach(this::unlisten);
         failed.clear();
     }
 
-    /** Listens again, by the table in force. */
+    /** Reopens the listeners of the active table. */
     public synchronized void resume() {
         suspended = false;
         apply(table);
     }
 
-    /** Ends all that are open (C6). */
+    /** Resets all open connections. */
     public void resetAll() {
         loops.forEach(loop -> loop.execute(() -> loop.resetAll(EndReason.DRAIN)));
     }
 
-    /** Tries again what could not be bound. @return what still cannot */
+    /**
+     * Retries the binds that failed.
+     *
+     * @return the ports that still cannot be bound
+     */
     public synchronized Set<Integer> retryBinds() {
         if (!draining) {
             for (Door door : new ArrayList<>(failed.keySet())) {
@@ -204,7 +211,11 @@ public final class Relay implements AutoCloseable {
         return failedPorts();
     }
 
-    /** Every loop is to have its own socket on the port; the kernel spreads connections over them. @return none if it failed */
+    /**
+     * Opens one listening socket per loop; the kernel distributes connections among them.
+     *
+     * @return an empty list on failure
+     */
     private List<Integer> bind(Door door) {
         List<Integer> fds = new ArrayList<>();
         try {
@@ -221,16 +232,16 @@ public final class Relay implements AutoCloseable {
             fds.forEach(sockets::close);
             return List.of();
         }
-        // An edge that drained here before may have left its mark.
+        // Remove any steering program that a draining predecessor attached to this port.
         sockets.spread(fds.getFirst());
         listening.put(door, fds.getFirst());
         if (failed.remove(door) != null) {
-            log.info("port is bound at last port={}", door);
+            log.info("port bound after retry port={}", door);
         }
         return fds;
     }
 
-    /** Begins to accept. */
+    /** Starts accepting on the sockets. */
     private void serve(Door door, List<Integer> fds) {
         for (int i = 0; i < fds.size(); i++) {
             EventLoop loop = loops.get(i);
@@ -239,7 +250,7 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    /** As they are now; they change with tables. */
+    /** Returns the current settings, which can change with each table. */
     public RelaySettings settings() {
         return settings;
     }
@@ -248,12 +259,12 @@ public final class Relay implements AutoCloseable {
         return table;
     }
 
-    /** Backends that clients wait for longer than for others; whoever looks after them takes them. */
+    /** Returns the queue of backends that are slow to accept connections, for the prober to consume. */
     public BlockingQueue<InetSocketAddress> suspects() {
         return suspects;
     }
 
-    /** Those that everybody shares, sorted. */
+    /** Returns the bound ports on the shared address, sorted. */
     public synchronized List<Integer> boundPorts() {
         return listening.keySet().stream()
                 .filter(Door::isShared)
@@ -261,7 +272,9 @@ public final class Relay implements AutoCloseable {
                 .toList();
     }
 
-    /** As {@link #boundPorts}; an address of one environment that cannot be bound is in the log. */
+    /**
+     * Returns the shared ports that could not be bound. A failure on an environment's dedicated address is only logged.
+     */
     public synchronized Set<Integer> failedPorts() {
         return failed.keySet().stream().filter(Door::isShared).map(Door::port).collect(Collectors.toUnmodifiableSet());
     }
@@ -270,16 +283,16 @@ public final class Relay implements AutoCloseable {
         return open.get();
     }
 
-    /** Whether every loop has come round within the time. */
+    /** Returns whether every loop has completed an iteration within the given time. */
     public boolean isTicking(Duration within) {
         long now = System.nanoTime();
         return loops.stream().allMatch(loop -> now - loop.lastTick() < within.toNanos());
     }
 
     /**
-     * Stops accepting and waits for open connections; those still open at the end are reset (C6).
+     * Stops accepting and waits for open connections to finish. Those still open at the deadline are reset.
      *
-     * @return how many were reset
+     * @return the number of connections reset
      */
     public int drain(Duration limit) throws InterruptedException {
         stopListening();
@@ -293,8 +306,9 @@ public final class Relay implements AutoCloseable {
     }
 
     /**
-     * New connections go to a successor on the same ports, if there is one, while handshakes in progress come to their end
-     * here; then accept queues are emptied and listeners closed. So no client that was let in is turned away (ADR 31).
+     * Steers new connections to a successor on the same ports, if there is one, while handshakes in progress finish
+     * here. Then empties the accept queues and closes the listeners, so that no established connection is dropped (ADR
+     * 31).
      */
     private void stopListening() throws InterruptedException {
         synchronized (this) {
@@ -314,7 +328,7 @@ public final class Relay implements AutoCloseable {
             closed.countDown();
         }));
         if (!closed.await(5, TimeUnit.SECONDS)) {
-            log.error("a loop does not close its listeners");
+            log.error("an event loop did not close its listeners in time");
         }
         synchronized (this) {
             listening.clear();

@@ -9,15 +9,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds and times of an edge; the defaults are those of ingress.md.
+ * The limits and timeouts of an edge.
  *
- * @param listenAddress what every listener binds
- * @param loops event loops
- * @param maxSniffBytes of the hello on the wire
- * @param connectAttempts backends tried, the first included
- * @param staleAfter without a server, then backends are probed (B5)
- * @param drain open connections may last this long when the edge stops (C6)
- * @param trustedProxies whose connections begin with a PROXY header that is believed (X2)
+ * @param listenAddress the address that every listener binds
+ * @param loops the number of event loops
+ * @param maxSniffBytes the maximum size of a ClientHello on the wire
+ * @param connectAttempts the maximum number of backends tried, including the first
+ * @param staleAfter the time without a server after which backends are probed
+ * @param drain how long open connections may continue when the edge stops
+ * @param trustedProxies the peers whose connections start with a trusted PROXY header
  */
 public record RelaySettings(
         InetAddress listenAddress,
@@ -35,13 +35,13 @@ public record RelaySettings(
     }
 
     /**
-     * How long things may take.
+     * The timeouts of a connection.
      *
-     * @param hello for the whole of it
-     * @param connect to one backend
-     * @param connectAll for all attempts of one connection
-     * @param tlsIdle without a byte on a {@code tls} listener
-     * @param halfClosedIdle without a byte after one side has finished
+     * @param hello for the complete ClientHello
+     * @param connect for connecting to one backend
+     * @param connectAll for all connect attempts of one connection
+     * @param tlsIdle the idle timeout on a {@code tls} listener
+     * @param halfClosedIdle the idle timeout after one side has closed
      */
     public record Times(
             Duration hello, Duration connect, Duration connectAll, Duration tlsIdle, Duration halfClosedIdle) {
@@ -54,12 +54,12 @@ public record RelaySettings(
     }
 
     /**
-     * How many connections there may be (F5).
+     * The connection limits.
      *
-     * @param edge of all routes; accepting pauses above
-     * @param route of one route
-     * @param client open ones of one client, an IPv6 /64 or an IPv4 address
-     * @param clientPerSecond new ones of one client in a second
+     * @param edge open connections on the edge; accepting pauses at this limit
+     * @param route open connections per route
+     * @param client open connections per client (an IPv6 /64 or an IPv4 address)
+     * @param clientPerSecond new connections per client and second
      */
     public record Limits(int edge, int route, int client, int clientPerSecond) {
         public static final Limits STANDARD = new Limits(100_000, 10_000, 1_000, 200);
@@ -79,7 +79,7 @@ public record RelaySettings(
                 List.of());
     }
 
-    /** Where all clients come from one address, as in benches and tests. */
+    /** Removes the per-client and per-route limits, for benchmarks and tests in which all clients share one address. */
     public RelaySettings withoutClientLimits() {
         return within(new Limits(limits.edge(), limits.edge(), Integer.MAX_VALUE, Integer.MAX_VALUE));
     }
@@ -126,7 +126,7 @@ public record RelaySettings(
                 proxies);
     }
 
-    /** These, and what the cluster says otherwise. An edge that was told to limit no client goes on limiting none. */
+    /** Returns these settings with the cluster's overrides. Client limits that were disabled locally stay disabled. */
     public RelaySettings configured(EdgeTable.@Nullable Settings cluster) {
         if (cluster == null) {
             return this;

@@ -4,22 +4,25 @@ import dev.vt.os.ErrnoException;
 import dev.vt.os.Poller;
 
 /**
- * One socket of a connection, the client's or the backend's, and what is known of its readiness. Events are edges: what is
- * noted here stays true until a call has said otherwise. Used by its connection's loop.
+ * One socket of a connection, client or backend, and its readiness. Polling is edge-triggered, so a recorded state
+ * holds until a system call shows otherwise. Used by its connection's loop.
  */
 final class Side {
     private static final int READING = Poller.READ | Poller.URGENT | Poller.PEER_FINISHED | Poller.EDGE;
 
-    /** Bytes that wait in the kernel for a peer that does not keep up (F3). */
+    /** The maximum unsent bytes that the kernel queues for a slow peer. */
     static final int MAX_UNSENT = 1 << 16;
 
-    /** Bytes that a near peer may send ahead; the kernel takes twice this, for what it needs itself. */
+    /** The receive buffer size for a nearby peer. The kernel doubles it for its own overhead. */
     private static final int MAX_UNREAD = 1 << 16;
 
-    /** Bytes; the kernel leaves a receive buffer as it is until more than this was read within one round trip. */
+    /** In bytes. The kernel does not grow a receive buffer until more than this is read within one round trip. */
     private static final int FEW_MESSAGES = 1 << 13;
 
-    /** In microseconds. So much ahead lets a peer at this distance send 64 MB each second. */
+    /**
+     * The maximum round-trip time of a nearby peer, in microseconds. At this distance {@link #MAX_UNREAD} allows 64
+     * MB/s.
+     */
     private static final int NEAR = 1000;
 
     /** Fits into a packet of any network (RFC 8200: 1280 bytes with headers). */
@@ -57,7 +60,7 @@ final class Side {
         return fd;
     }
 
-    /** @param connecting whether to be told of the end of a connect as well */
+    /** @param connecting whether to also watch for the completion of a connect */
     void watch(EventLoop loop, boolean connecting) throws ErrnoException {
         interest = connecting ? READING | Poller.WRITE : READING;
         slot = loop.watch(this, fd, interest);
@@ -67,7 +70,7 @@ final class Side {
         return slot >= 0;
     }
 
-    /** Takes in what the poller says. */
+    /** Records the events that the poller reported. */
     void note(int events) {
         if ((events & Poller.ERROR) != 0) {
             failing = true;
@@ -91,7 +94,7 @@ final class Side {
         return readable;
     }
 
-    /** Everything there was has been read; the next bytes make an event. */
+    /** Records that all available bytes were read; new bytes cause another event. */
     void drained() {
         readable = false;
     }
@@ -102,16 +105,17 @@ final class Side {
     }
 
     /**
-     * Whether a read that got less than it asked for has taken the last bytes there will ever be: all of a stream is there once
-     * its end is, and only urgent data makes a read stop early. What ends with a reset has no end.
+     * Returns whether a short read has consumed the last bytes of the stream. Once the FIN has arrived, all data is
+     * buffered and only urgent data can end a read early. A reset does not count as the end of the stream.
      */
     boolean endsWithShortRead() {
         return finished && !urgent && !failing;
     }
 
     /**
-     * Turns Nagle's algorithm off before the second write, or before a first one of several packets (F4). One small write goes
-     * out at once anyway, and most short connections have no other to their backend. Clients' sockets inherit it.
+     * Disables Nagle's algorithm before the second write, or before a first write of several packets. One small write
+     * is sent immediately anyway, and most short connections make no other write to their backend. Client sockets
+     * inherit the option from the listener.
      */
     void beforeWrite(EventLoop loop, boolean first, int count) {
         if (delaying && !(first && count <= ONE_PACKET)) {
@@ -122,11 +126,11 @@ final class Side {
     }
 
     /**
-     * Of a peer that sends more than a few messages the kernel would take in megabytes ahead of a receiver that stalls; only one that is far
-     * needs that much on its way. The bound comes before the kernel has made the buffer grow: one that shrinks drops what the peer was told it
-     * may send, and the peer waits 200 ms for its timer.
+     * Limits the receive buffer of a nearby peer that sends bulk data. The kernel would otherwise buffer megabytes for
+     * a stalled receiver, which only a distant peer needs. The limit is set before the kernel grows the buffer:
+     * shrinking it drops data within the advertised window, and the peer then waits 200 ms to retransmit.
      *
-     * @param total bytes that were read from it so far
+     * @param total the bytes read from this socket so far
      */
     void afterRead(EventLoop loop, long total) {
         if (bufferSettled || total < FEW_MESSAGES) {
@@ -143,7 +147,7 @@ final class Side {
         return writable;
     }
 
-    /** The socket takes no more; an event tells when it does again. */
+    /** Records that the send buffer is full, and watches for it to become writable. */
     void full(EventLoop loop) throws ErrnoException {
         writable = false;
         if ((interest & Poller.WRITE) == 0) {
@@ -158,7 +162,7 @@ final class Side {
         loop.sockets().close(fd);
     }
 
-    /** @param abruptly the peer sees a reset */
+    /** @param abruptly whether the peer receives a reset */
     void close(EventLoop loop, boolean abruptly) {
         if (slot >= 0) {
             loop.forget(slot, fd);

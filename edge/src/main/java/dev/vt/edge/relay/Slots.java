@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * Numbers for what a loop watches. A number that was freed is not given out before {@link #reuse}, so that an event which
- * was already told for its old owner never reaches a new one. Used by one loop.
+ * Assigns slot numbers to the objects that a loop watches. A freed number is not reassigned before {@link #reuse}, so a
+ * pending event for its old owner never reaches a new one. Used by one loop.
  */
 final class Slots {
     private static final Object NOBODY = new Object();
@@ -25,7 +25,7 @@ final class Slots {
         return slot;
     }
 
-    /** The last freed before this round comes first; those of this round move down by one. */
+    /** Takes the last slot freed before this iteration, and fills the gap with the most recently freed slot. */
     private int takeFreed() {
         int slot = free[--reusable];
         free[reusable] = free[--freeCount];
@@ -40,7 +40,7 @@ final class Slots {
         free[freeCount++] = slot;
     }
 
-    /** No event for what has been freed so far is still to come. */
+    /** Makes the freed slots reusable. Call it when no events for them are pending. */
     void reuse() {
         reusable = freeCount;
     }
@@ -49,7 +49,7 @@ final class Slots {
         return owners[slot];
     }
 
-    /** Every {@code stride}th one, from {@code first} on. */
+    /** Visits every {@code stride}th slot, starting at {@code first}. */
     void forEach(int first, int stride, Consumer<Object> action) {
         for (int i = first; i < used; i += stride) {
             action.accept(owners[i]);

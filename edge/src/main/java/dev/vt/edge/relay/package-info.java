@@ -1,5 +1,5 @@
 /**
- * Accepts connections, finds their route, connects to a backend, and moves bytes both ways (ingress.md §2, §3, §5).
+ * Accepts connections, finds their route, connects to a backend, and relays bytes in both directions.
  *
  * <pre>
  *   accept ──► SNIFFING ──name──► CONNECTING ──► RELAYING ──► closed
@@ -7,10 +7,11 @@
  *     └ limit: reset                 └──┘
  * </pre>
  *
- * <p>One event loop per core, each a platform thread with its own poller and its own listening sockets
- * ({@code SO_REUSEPORT}), so a connection lives and dies on one thread and needs no lock. Loops call the kernel by
- * {@code dev.vt.os}: few bytes are copied through the loop's own buffer, many are spliced (docs/adr/0030). A connection holds a
- * buffer or a pipe only while its peer does not keep up.
+ * <p>There is one event loop per core. Each is a platform thread with its own poller and listening sockets
+ * ({@code SO_REUSEPORT}), so a connection stays on one thread and needs no lock. Loops make system calls through
+ * {@code dev.vt.os}. Small transfers are copied through the loop's buffer and bulk transfers are spliced
+ * (docs/adr/0030).
+ * A connection holds a buffer or a pipe only while its receiver is slow.
  */
 @NullMarked
 package dev.vt.edge.relay;

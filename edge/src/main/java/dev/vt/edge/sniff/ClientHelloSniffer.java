@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * Incremental reader of a TLS ClientHello (RFC 8446 §4.1.2, records §5.1). Bytes are handed in as they arrive, in any
- * pieces; each is looked at once. One per connection, used by one thread.
+ * An incremental parser of a TLS ClientHello (RFC 8446 §4.1.2, records §5.1). It accepts bytes in arbitrary fragments
+ * and examines each byte once. One per connection, used by one thread.
  *
- * <p>The handshake message is collected across records into one array and parsed when it is complete, or, when the first
- * piece holds all of it in one record (nearly always), parsed where it lies.
+ * <p>The handshake message is collected across records into one array and parsed when complete. In the usual case,
+ * where the first fragment holds the whole message in one record, it is parsed in place.
  */
 public final class ClientHelloSniffer {
     private static final int RECORD_HEADER = 5;
@@ -33,15 +33,15 @@ public final class ClientHelloSniffer {
     private int messageLength;
     private int messageExpected = -1;
 
-    /** @param maxBytes that may pass on the wire before the decision, at most 16384 */
+    /** @param maxBytes the maximum bytes on the wire before a decision, capped at 16384 */
     public ClientHelloSniffer(int maxBytes) {
         this.maxBytes = Math.min(maxBytes, 1 << 14);
     }
 
     /**
-     * Takes the next bytes, from the buffer's position to its limit; the buffer itself is not changed.
+     * Consumes the bytes from the buffer's position to its limit, without modifying the buffer.
      *
-     * @return the decision, {@link Sniffed#MORE} while there is none; once made it stays
+     * @return the final result, or {@link Sniffed#MORE} if more bytes are needed
      */
     public Sniffed feed(ByteBuffer bytes) {
         if (!(result instanceof Sniffed.More)) {
@@ -68,7 +68,7 @@ public final class ClientHelloSniffer {
         return result;
     }
 
-    /** The usual case: the whole hello in one record in one piece. */
+    /** The fast path: the whole ClientHello is in one record and one fragment. */
     private Sniffed whole(ByteBuffer in) {
         int at = in.position();
         int recordLength = u16(in, at + 3);
@@ -102,7 +102,10 @@ public final class ClientHelloSniffer {
         }
     }
 
-    /** A first byte that is not a handshake's: an SSLv2 hello shows itself in the third byte, everything else at once. */
+    /**
+     * Classifies a record that is not a handshake. An SSLv2 hello is recognized by its third byte, anything else by its
+     * first.
+     */
     private void takeForeign(int first) {
         if (messageLength > 0) {
             result = new Sniffed.BadHello("hello interrupted by another record");
@@ -168,7 +171,7 @@ public final class ClientHelloSniffer {
         return ((in.get(at) & 0xff) << 16) | u16(in, at + 1);
     }
 
-    /** Ends the parse of one hello; has no trace, because hostile input must not cost one. */
+    /** Aborts the parsing of one ClientHello. It has no stack trace, so that hostile input stays cheap. */
     private static final class Malformed extends Exception {
         private static final long serialVersionUID = 1L;
         private final String why;
@@ -179,7 +182,7 @@ public final class ClientHelloSniffer {
         }
     }
 
-    /** Reads through a hello from front to back; every length is checked against what is left. */
+    /** A sequential reader of one ClientHello. Every length is checked against the remaining bytes. */
     private static final class Hello {
         private final ByteBuffer in;
         private int at;

@@ -1,39 +1,39 @@
 package dev.vt.edge.sniff;
 
-/** What the first bytes of a connection have turned out to be. */
+/** The result of inspecting the first bytes of a connection for a TLS ClientHello. */
 public sealed interface Sniffed {
     Sniffed MORE = new More();
     Sniffed NOT_TLS = new NotTls();
     Sniffed TOO_BIG = new TooBig();
     Sniffed BAD_NAME = new BadName();
 
-    /** Not decided yet. */
+    /** More bytes are needed. */
     record More() implements Sniffed {}
 
     /**
-     * A hello with one name (T3).
+     * A ClientHello with one server name.
      *
-     * @param name in the form of R1; not known to exist
-     * @param encrypted whether the hello carries an encrypted one; the name is the outer one (T4)
+     * @param name the normalized hostname, which may not match any route
+     * @param encrypted whether it is an Encrypted Client Hello, in which case the name is the outer one
      */
     record Name(String name, boolean encrypted) implements Sniffed {}
 
-    /** A hello without a usable name: none, an empty one, an IP literal (T5). */
+    /** A ClientHello whose server name is missing, empty or an IP literal. */
     record NoName(boolean encrypted) implements Sniffed {}
 
-    /** A hello whose name is no hostname and no address: it cannot be a route's (T9). */
+    /** A ClientHello whose server name is neither a hostname nor an IP address, so it cannot match a route. */
     record BadName() implements Sniffed {}
 
     /**
-     * Something that no TLS client sends (T6).
+     * A malformed ClientHello.
      *
-     * @param why for the access log, never sent
+     * @param why a diagnostic that is never sent to the client
      */
     record BadHello(String why) implements Sniffed {}
 
-    /** The first byte is not that of a TLS record (T7). */
+    /** Data that does not start with a TLS record. */
     record NotTls() implements Sniffed {}
 
-    /** Longer than the bound (T8). */
+    /** A ClientHello that exceeds the size limit. */
     record TooBig() implements Sniffed {}
 }

@@ -1,6 +1,6 @@
 /**
- * Reads the server name out of the first bytes of a TLS connection without answering them (ingress.md §2). No sockets
- * here: bytes go in, a decision comes out.
+ * Extracts the server name (SNI) from the first bytes of a TLS connection, without terminating TLS. This package does
+ * no I/O.
  */
 @NullMarked
 package dev.vt.edge.sniff;

@@ -37,7 +37,7 @@ public final class CertificateStore {
     private final Path keyFile;
     private final String clusterId;
 
-    /** @param clusterId authenticated with the content: the file of another cluster does not open */
+    /** @param clusterId authenticated together with the content, so that another cluster's file fails to decrypt */
     public CertificateStore(Path directory, String clusterId) {
         this.directory = directory;
         this.file = directory.resolve("certificates.enc");
@@ -46,7 +46,7 @@ public final class CertificateStore {
     }
 
     /**
-     * Reads a document of a server, which may have fields that this edge does not know.
+     * Parses a document from a server, ignoring unknown fields.
      *
      * @throws IOException without the parser's message, which could quote a key
      */
@@ -58,7 +58,7 @@ public final class CertificateStore {
                     .readValue(json);
         } catch (IOException e) {
             throw new IOException(
-                    "not a document of certificates: " + e.getClass().getSimpleName());
+                    "invalid certificates document: " + e.getClass().getSimpleName());
         }
     }
 
@@ -78,7 +78,7 @@ public final class CertificateStore {
         }
     }
 
-    /** Durable once it returns. */
+    /** Saves the certificates durably. */
     public void save(EdgeCertificates certificates) throws IOException {
         if (certificates.certificates().isEmpty() && certificates.challenges().isEmpty()) {
             Files.deleteIfExists(file);
@@ -102,7 +102,7 @@ public final class CertificateStore {
         }
     }
 
-    /** @param nonce its first bytes are used */
+    /** @param nonce an array that starts with the nonce */
     private Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
@@ -116,7 +116,10 @@ public final class CertificateStore {
         return bytes;
     }
 
-    /** A temporary file has mode 0600 and a name that a successor in the same directory does not use. */
+    /**
+     * Writes atomically. The temporary file has mode 0600 and a unique name, because a successor process may share the
+     * directory.
+     */
     private void write(Path target, byte[] content) throws IOException {
         Path temporary = Files.createTempFile(directory, "certificates.", ".new");
         try {

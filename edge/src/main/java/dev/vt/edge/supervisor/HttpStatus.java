@@ -7,20 +7,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the HTTP proxy has confirmed that it serves.
+ * The state of the HTTP proxy and the configuration that it has confirmed.
  *
  * @param certificates null if it has none
  * @param unusableCertificates hostnames whose newest certificate it could not load
  */
 public record HttpStatus(
         State state, HttpRoutes routes, @Nullable EdgeCertificates certificates, List<String> unusableCertificates) {
-    /** Of the proxy process. */
+    /** The state of the proxy process. */
     public enum State {
         /** There is no HTTP route. */
         STOPPED,
         STARTING,
         RUNNING,
-        /** It exited or hung, and its replacement does not run yet. */
+        /** The process exited or hung, and its replacement is not running yet. */
         DOWN
     }
 

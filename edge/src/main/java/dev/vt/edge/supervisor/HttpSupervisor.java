@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the HTTP proxy process in the desired state. One platform thread talks to the process; the thread that applies tables only
- * sets what is desired, and any thread may read the status.
+ * Keeps the HTTP proxy process in the desired state. One platform thread communicates with the process. The thread that
+ * applies tables only sets the desired state, and any thread may read the status.
  */
 public final class HttpSupervisor implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpSupervisor.class);
@@ -58,7 +58,7 @@ public final class HttpSupervisor implements AutoCloseable {
 
     private record Desired(EdgeTable table, HttpRoutes routes) {}
 
-    /** @param options of the proxy, given the name of its socket */
+    /** @param options returns the proxy's options for a socket name */
     public HttpSupervisor(Relay relay, CertificateStore store, Function<String, ProxyOptions> options) {
         this.relay = relay;
         this.store = store;
@@ -91,7 +91,7 @@ public final class HttpSupervisor implements AutoCloseable {
         }
     }
 
-    /** Stores and serves them, unless newer ones are known. */
+    /** Stores and serves the certificates, unless newer ones are known. */
     public void setCertificates(EdgeCertificates next) {
         EdgeCertificates before = certificates;
         if (before != null && (next.revision() < before.revision() || next.equals(before))) {
@@ -106,7 +106,10 @@ public final class HttpSupervisor implements AutoCloseable {
         changed.release();
     }
 
-    /** The revision whose certificates and challenges are served. Without HTTP routes no certificate has anything to serve. */
+    /**
+     * Returns the revision of the served certificates and challenges. Without HTTP routes, certificates count as served
+     * immediately.
+     */
     public OptionalLong servedCertificates() {
         boolean unused = desired.routes().isEmpty();
         EdgeCertificates served = unused ? certificates : status.certificates();
@@ -142,7 +145,7 @@ public final class HttpSupervisor implements AutoCloseable {
         return running == null ? OptionalLong.empty() : OptionalLong.of(running.pid());
     }
 
-    /** In the text format of Prometheus. */
+    /** Returns the metrics in the Prometheus text format. */
     public String metrics() {
         return """
                 # TYPE vt_edge_http_proxy_up gauge
@@ -179,7 +182,7 @@ public final class HttpSupervisor implements AutoCloseable {
         try (ProxyProcess running = relay.startProcess(() -> new ProxyProcess(started))) {
             process = running;
             serve(running, started);
-            log.info("HTTP proxy stops pid={}", running.pid());
+            log.info("HTTP proxy is stopping pid={}", running.pid());
             return true;
         } catch (IOException | RuntimeException e) {
             if (!closed) {
@@ -217,7 +220,7 @@ public final class HttpSupervisor implements AutoCloseable {
             report = running.exchange(update, sent == null ? START_TIMEOUT : REPORT_TIMEOUT);
             if (sent == null) {
                 relay.connectHttpProxy(started.socketName());
-                log.info("HTTP proxy runs pid={}", running.pid());
+                log.info("HTTP proxy started pid={}", running.pid());
             }
             sent = next;
             sentCertificates = nextCertificates;

@@ -28,7 +28,7 @@ final class ProxyProcess implements AutoCloseable {
     /** More options for the proxy's JVM, separated by spaces; they override the defaults. */
     private static final String OPTIONS_VARIABLE = "VT_HTTP_PROXY_JAVA_OPTIONS";
 
-    /** The jars that the proxy uses; the JVM would hold the index of every other one in memory too. */
+    /** The jars that the proxy needs. Any other jar on the class path would cost memory for its index. */
     private static final Pattern JARS =
             Pattern.compile("(?:.*/)?(?:netty|jackson|slf4j|logback|edge|api|kernel|native|distribution)-[^/]*");
 
@@ -134,7 +134,7 @@ final class ProxyProcess implements AutoCloseable {
         updates.write('\n');
     }
 
-    /** By its handle: {@link Process#destroyForcibly} would also wait for the lock of a blocked write. */
+    /** Kills through the handle, because {@link Process#destroyForcibly} would wait for the lock of a blocked write. */
     void kill() {
         process.toHandle().destroyForcibly();
     }

@@ -4,36 +4,43 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** How connecting to one address has gone lately; shared by all loops and routes, outlives tables (B4, B5). */
+/** The recent health of one backend address. Shared by all loops and routes, and retained across tables. */
 public final class BackendState {
     private static final int RISE = 2;
-    /** 600 s, the longest first time, times 2^12 is far from overflow and longer than the longest. */
+    /**
+     * Caps the exponential backoff: 600 s, the maximum initial ejection time, times 2^12 exceeds any configured maximum
+     * and cannot overflow.
+     */
     private static final int MAX_DOUBLINGS = 12;
 
     private static final long WINDOW = Duration.ofSeconds(10).toNanos();
 
     private final AtomicInteger open = new AtomicInteger();
-    /** The newest first. */
+    /** The times of recent failures, newest first. */
     private long[] failures = new long[Ejection.STANDARD.failures()];
 
     private int failureCount;
-    /** How often it was ejected without having been reached since. */
+    /** The number of ejections since the last successful connect. */
     private int ejections;
 
     private volatile boolean ejected;
     private volatile long ejectedUntil;
     private int probesInRow;
     private volatile boolean unreachable;
-    /** Routes of the table that name it; of the thread that compiles tables. */
+    /** The number of routes that refer to this backend. Used by the thread that compiles tables. */
     private int names;
 
-    /** @return whether any is left */
+    /**
+     * Adjusts the reference count.
+     *
+     * @return whether any reference remains
+     */
     boolean name(int more) {
         names += more;
         return names > 0;
     }
 
-    /** Open connections to it from this edge. */
+    /** Returns the number of open connections from this edge. */
     public int open() {
         return open.get();
     }
@@ -50,21 +57,21 @@ public final class BackendState {
         return ejected && now - ejectedUntil < 0;
     }
 
-    /** Whether connections go elsewhere if they can: it was ejected, or probes do not reach it. */
+    /** Returns whether the backend is ejected or unreachable, so that other backends are preferred. */
     public boolean isOut(long now) {
         return unreachable || isEjected(now);
     }
 
-    /** Whether probes do not reach it. */
+    /** Returns whether the backend fails its probes. */
     public boolean isUnreachable() {
         return unreachable;
     }
 
     /**
-     * Notes a probe; two in a row that reach the backend take it back (B5).
+     * Records a probe result. Two consecutive successes mark the backend reachable again.
      *
-     * @param fall so many in a row that do not reach it take it out
-     * @return whether it is out or back by this one
+     * @param fall the number of consecutive failures that mark it unreachable
+     * @return whether this result changed its state
      */
     public synchronized boolean probed(boolean reached, int fall) {
         probesInRow = reached == unreachable ? probesInRow + 1 : 0;
@@ -93,7 +100,11 @@ public final class BackendState {
         ejections = 0;
     }
 
-    /** @return whether this was one failure too many within the window */
+    /**
+     * Records a failed connect.
+     *
+     * @return whether the failures within the window have reached the ejection threshold
+     */
     synchronized boolean failed(long now, Ejection policy) {
         int most = policy.failures();
         if (failures.length != most) {

@@ -3,21 +3,24 @@ package dev.vt.edge.table;
 import java.util.Comparator;
 
 /**
- * Where clients come in.
+ * An address and port on which the edge listens.
  *
- * @param address an IPv4 address that is one environment's (network.md A7); empty: what this edge listens on for all
+ * @param address an environment's dedicated IPv4 address; empty for the edge's shared listen address
  */
 public record Door(int port, String address) implements Comparable<Door> {
     private static final String ANY_IPV4 = "0.0.0.0";
     private static final Comparator<Door> ORDER =
             Comparator.comparingInt(Door::port).thenComparing(Door::address);
 
-    /** The one that everybody shares. */
+    /** Returns the endpoint on the shared listen address. */
     public static Door shared(int port) {
         return new Door(port, "");
     }
 
-    /** Every IPv4 address of the host that has no door of its own; only HTTP routes are served there. */
+    /**
+     * Returns the IPv4 wildcard endpoint, which covers every address without a dedicated endpoint. It serves only HTTP
+     * routes.
+     */
     public static Door sharedIpv4(int port) {
         return new Door(port, ANY_IPV4);
     }

@@ -26,7 +26,7 @@ public final class HttpRoutes {
     }
 
     /**
-     * A copy without some routes and with others; this object if nothing changes.
+     * Returns a copy with routes removed and added, or this object if nothing changes.
      *
      * @throws InvalidTableException if two routes have the same port, hostname and prefix
      */

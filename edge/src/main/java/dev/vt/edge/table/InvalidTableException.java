@@ -1,6 +1,6 @@
 package dev.vt.edge.table;
 
-/** A table that is refused whole (C2); the message is the reason that is reported. */
+/** Thrown when a table is invalid and is rejected as a whole. The message is reported to the server. */
 public final class InvalidTableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

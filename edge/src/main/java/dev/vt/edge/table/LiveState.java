@@ -4,7 +4,10 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Hands the counters of the last table to the next one. Used by the thread that compiles tables. */
+/**
+ * Carries route and backend state over from one table to the next, by reference counting. Used by the thread that
+ * compiles tables.
+ */
 final class LiveState {
     private final Map<String, RouteState> routes = new HashMap<>();
     private final Map<InetSocketAddress, BackendState> backends = new HashMap<>();
@@ -21,13 +24,16 @@ final class LiveState {
         return routes.size() + backends.size();
     }
 
-    /** The table has this route. */
+    /** Adds a reference to the state of a route and its backends. */
     void name(Route route) {
         route.state().name(1);
         route.backends().forEach(backend -> backend.state().name(1));
     }
 
-    /** The table no longer has this route. What no other one names is forgotten; open connections keep what they hold. */
+    /**
+     * Releases a route's references and removes unreferenced state. Open connections keep using the state that they
+     * hold.
+     */
     void drop(Route route) {
         if (!route.state().name(-1)) {
             routes.remove(route.id());
@@ -39,7 +45,7 @@ final class LiveState {
         }
     }
 
-    /** What was handed out for a table that did not come to be. */
+    /** Removes the state that was created for a rejected table. */
     void forgetUnnamed() {
         routes.values().removeIf(state -> !state.name(0));
         backends.values().removeIf(state -> !state.name(0));

@@ -3,8 +3,9 @@ package dev.vt.edge.table;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Keeps long work from holding a core. A kernel may let a thread that never rests go on until its next tick, 4 ms later, whoever wakes up
- * meanwhile; with rests in between, a connection waits a tenth of a millisecond at most. One for each piece of work, used by its thread.
+ * Inserts short pauses into long computations, so that they do not monopolize a core. The kernel may run a busy thread
+ * until its next tick, up to 4 ms later; with pauses, a connection waits at most 0.1 ms. One instance per task, used by
+ * one thread.
  */
 public final class Pace {
     private static final long WORK = 100_000;
@@ -12,7 +13,7 @@ public final class Pace {
 
     private long restedAt = System.nanoTime();
 
-    /** Between small steps. */
+    /** Pauses if the time slice is used up. Call it between small steps. */
     public void step() {
         if (System.nanoTime() - restedAt >= WORK) {
             LockSupport.parkNanos(REST);

@@ -2,16 +2,16 @@ package dev.vt.edge.table;
 
 import java.util.Optional;
 
-/** What one port leads to. */
+/** The routes on one listening port. */
 public sealed interface PortTable {
     int port();
 
     RouteNames byName();
 
     /**
-     * A port shared by server name.
+     * A TLS port that is routed by server name.
      *
-     * @param withoutName the route of hellos without a name (T5)
+     * @param withoutName the route for clients that send no server name
      */
     record Tls(int port, RouteNames byName, Optional<Route> withoutName) implements PortTable {}
 

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One route of one table.
+ * One route in a compiled table.
  *
  * @param hostname empty for raw TCP
- * @param pathPrefix of an HTTP route, without a trailing slash; empty: every path
- * @param proxyV2 whether backends get a PROXY header
- * @param tlvs what that header holds besides addresses
- * @param maxConnections open ones on this edge
- * @param terminateOnDelete whether open connections end when the route is deleted (C5)
- * @param start backend that the first connection goes to, so that edges begin at different ones (B2)
- * @param backends in the order of their instance ids
+ * @param pathPrefix the prefix of an HTTP route, without a trailing slash; empty for all paths
+ * @param proxyV2 whether backends receive a PROXY header
+ * @param tlvs the optional fields of that header
+ * @param maxConnections the maximum number of open connections on this edge
+ * @param terminateOnDelete whether open connections are reset when the route is deleted
+ * @param start the offset of the first backend, so that different edges start at different backends
+ * @param backends sorted by instance id
  */
 public record Route(
         String id,
@@ -35,14 +35,14 @@ public record Route(
         int start,
         List<Backend> backends,
         RouteState state) {
-    /** How the bytes of a client are routed. */
+    /** The way a client's traffic is routed. */
     public enum Kind {
         TLS_PASSTHROUGH,
         TCP_RAW,
         HTTP
     }
 
-    /** How the next backend is chosen. */
+    /** The load-balancing algorithm. */
     public enum Balance {
         ROUND_ROBIN,
         LEAST_CONNECTIONS
@@ -54,10 +54,10 @@ public record Route(
     }
 
     /**
-     * Backends for one new connection, best first: the one whose turn it is, then the others in order. Those that are
-     * out are left out unless all are.
+     * Returns the backends to try for a new connection, best first. Ejected and unreachable backends are skipped unless
+     * there are no others.
      *
-     * @param max at most so many
+     * @param max the maximum number of backends
      */
     public List<Backend> candidates(long now, int max) {
         int size = backends.size();
@@ -96,7 +96,10 @@ public record Route(
                 backends.stream().filter(backend -> backend.state().isOut(now)).count();
     }
 
-    /** Notes a failed connect; too many within ten seconds eject the backend, but never more than half of the set (B4). */
+    /**
+     * Records a failed connect. Too many within ten seconds eject the backend, but at most half of the route's backends
+     * are ejected.
+     */
     public void connectFailed(Backend backend, long now, Ejection policy) {
         state.connectFailed();
         if (!backend.state().failed(now, policy)) {

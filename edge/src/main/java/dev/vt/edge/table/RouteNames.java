@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of one port by normalised server name; that of a route without one is empty. Immutable, in parts: after a change of one name all
- * parts but its own are those of before, whether there are ten names or ten thousand.
+ * The routes of one port by normalized server name; a route without a name has the empty key. Immutable and sharded:
+ * changing one name copies only its shard, so the cost stays low with ten thousand names.
  */
 public final class RouteNames {
     /** A power of two. */
@@ -38,7 +38,10 @@ public final class RouteNames {
         return edit.done();
     }
 
-    /** By the upper bits of a product, as a part's own map goes by the lower ones of the hash (Knuth, The Art of Computer Programming 3, 6.4). */
+    /**
+     * Uses the upper bits of a multiplicative hash, because each shard's map uses the lower bits (Knuth, The Art of
+     * Computer Programming 3, 6.4).
+     */
     private static int part(String name) {
         return (name.hashCode() * 0x9E3779B9) >>> (Integer.SIZE - Integer.numberOfTrailingZeros(PARTS));
     }
@@ -55,12 +58,12 @@ public final class RouteNames {
         return Arrays.stream(parts).flatMap(part -> part.values().stream());
     }
 
-    /** A changed copy in the making. */
+    /** Starts a modified copy. */
     Edit edit() {
         return new Edit(this);
     }
 
-    /** Used by one thread, until it is done. */
+    /** A copy-on-write builder. Used by one thread, and not after {@link #done}. */
     static final class Edit {
         private final Map<String, Route>[] parts;
         private final BitSet copied = new BitSet(PARTS);

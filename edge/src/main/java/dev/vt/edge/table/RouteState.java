@@ -3,7 +3,7 @@ package dev.vt.edge.table;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counters of one route, shared by all loops; they outlive tables. */
+/** The counters of one route. Shared by all loops, and retained across tables. */
 public final class RouteState {
     private final AtomicLong turn = new AtomicLong();
     private final AtomicInteger open = new AtomicInteger();
@@ -11,16 +11,23 @@ public final class RouteState {
     private final AtomicLong connectFailures = new AtomicLong();
 
     private volatile boolean ended;
-    /** Routes of the table with this id: two for a moment, while one takes the place of the other; of the thread that compiles tables. */
+    /**
+     * The number of routes with this id: briefly two while one replaces the other. Used by the thread that compiles
+     * tables.
+     */
     private int names;
 
-    /** @return whether any is left */
+    /**
+     * Adjusts the reference count.
+     *
+     * @return whether any reference remains
+     */
     boolean name(int more) {
         names += more;
         return names > 0;
     }
 
-    /** From now on no connection gets in, not even one that was accepted while the route was there (C5). */
+    /** Marks the route deleted. It then admits no connection, not even one that was accepted earlier. */
     public void end() {
         ended = true;
     }
@@ -37,7 +44,11 @@ public final class RouteState {
         return open.get();
     }
 
-    /** Counts a connection in. @return false, and not counted, if there are already so many */
+    /**
+     * Counts a new connection.
+     *
+     * @return false, without counting it, if the limit is reached
+     */
     public boolean tryOpen(int max) {
         if (open.incrementAndGet() <= max) {
             opened.incrementAndGet();
@@ -47,12 +58,12 @@ public final class RouteState {
         return false;
     }
 
-    /** Connections since the route was first there. */
+    /** Returns the total number of connections since the route was added. */
     public long opened() {
         return opened.get();
     }
 
-    /** Connects to backends that failed since then. */
+    /** Returns the total number of failed backend connects since the route was added. */
     public long connectFailures() {
         return connectFailures.get();
     }

@@ -9,15 +9,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that one revision says, ready to be looked up. Immutable.
+ * One revision of the routing table, compiled for look-ups. Immutable.
  *
- * @param revision id of the last event it reflects, 0 for the empty one
- * @param settings of the cluster; null if the server says nothing of them
- * @param withdrawn whether routes are absent because the edge is not to serve, and were not deleted
- * @param draining whether the edge is to become empty (C6)
- * @param terminatesOnDelete whether any route does (C5)
- * @param ports what each door leads to; routes of the addresses of single environments are at the shared ones, too (network.md A7)
- * @param http the HTTP routes, which are in no port table; they are served at every door of their port
+ * @param revision the id of the last event that it reflects; 0 for the empty table
+ * @param settings the cluster's settings; null if the server sent none
+ * @param withdrawn whether routes are absent because this edge is out of service, rather than because they were deleted
+ * @param draining whether the edge should drain
+ * @param terminatesOnDelete whether any route resets its connections when it is deleted
+ * @param ports the routes of each endpoint; a route on a dedicated address is also served on the shared one
+ * @param http the HTTP routes, which are in no port table and are served on every endpoint of their port
  */
 public record RoutingTable(
         String clusterId,
@@ -41,7 +41,7 @@ public record RoutingTable(
         return ports.get(door);
     }
 
-    /** Where to listen, in order. */
+    /** Returns the endpoints to listen on, sorted. */
     public SortedSet<Door> doors() {
         return new TreeSet<>(ports.keySet());
     }
@@ -57,7 +57,7 @@ public record RoutingTable(
     }
 
     /**
-     * Ends the routes that the next table no longer has and whose connections end with them.
+     * Marks as deleted the routes that terminate their connections and are absent from the next table.
      *
      * @return whether there were any
      */

@@ -18,25 +18,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What changed since a table was saved whole: a file beside it with a line for each change, its SHA-256 first.
- *
- * @param file of the changes
+ * The log of changes since a table was saved in full. It is a file next to the table, with one line per change that
+ * starts with the change's SHA-256.
  */
 record SavedChanges(Path file) {
     private static final Logger log = LoggerFactory.getLogger(SavedChanges.class);
     private static final String ENDING = ".changes";
     private static final String TABLE = ".json";
     private static final int DIGEST = 64;
-    /** Reading changes again takes a start its time. */
+    /** Limits the time that replaying the log adds to start-up. */
     private static final long MAX_BYTES = 1 << 20;
 
-    /** Those of a saved table. */
+    /** Returns the change log of a saved table. */
     static SavedChanges of(Path table) {
         return new SavedChanges(
                 table.resolveSibling(String.valueOf(table.getFileName()).replace(TABLE, ENDING)));
     }
 
-    /** Those whose table is gone. */
+    /** Deletes change logs whose table is missing. */
     static void deleteAbandoned(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path each : files.toList()) {
@@ -48,12 +47,16 @@ record SavedChanges(Path file) {
         }
     }
 
-    /** There are none yet; to be called before the table is there, to which they would be applied. */
+    /** Empties the log. Call it before the table file appears, so that stale changes are never applied to it. */
     void clear() throws IOException {
         Files.write(file, new byte[0]);
     }
 
-    /** Adds one, which is there after a crash once this returns. @return false if there are too many */
+    /**
+     * Appends a change durably.
+     *
+     * @return false if the log is full
+     */
     boolean add(EdgeTableChange change) throws IOException {
         byte[] json = Json.bytes(change);
         String line = Digests.sha256Hex(json) + new String(json, StandardCharsets.UTF_8) + "\n";
@@ -70,7 +73,7 @@ record SavedChanges(Path file) {
         }
     }
 
-    /** The table as of the last change that is whole: a crash may have cut off the next. */
+    /** Applies the changes up to the last intact one; a crash may have truncated the next. */
     EdgeTable applyTo(EdgeTable saved) throws IOException {
         if (!Files.exists(file)) {
             return saved;
@@ -86,7 +89,7 @@ record SavedChanges(Path file) {
                 break;
             }
             EdgeTableChange change = TableReader.change(new ByteArrayInputStream(json));
-            // Another one may be of a predecessor that still followed a server while this edge took over.
+            // Skip other changes: a predecessor may have written them while this process was taking over.
             if (change.since() == now.revision()) {
                 now = change.applyTo(now);
             }

@@ -3,7 +3,7 @@ package dev.vt.edge.table;
 import dev.vt.api.edge.EdgeTable;
 import org.jspecify.annotations.Nullable;
 
-/** Refuses settings by which an edge could not work; servers have checked the ranges they allow. Pure. */
+/** Rejects settings with which an edge cannot work. Servers enforce their own allowed ranges. Pure. */
 final class SettingsCheck {
     private static final int MAX_SNIFFED = 1 << 14;
     private static final int MAX_FAILURES = 100;
@@ -11,7 +11,7 @@ final class SettingsCheck {
 
     private SettingsCheck() {}
 
-    /** @throws InvalidTableException naming the first that is wrong */
+    /** @throws InvalidTableException naming the first invalid setting */
     static void check(EdgeTable.Settings settings) {
         within("sniff_timeout_ms", settings.sniffTimeoutMs(), 1, DAY);
         within("max_sniff_bytes", settings.maxSniffBytes(), 1, MAX_SNIFFED);
@@ -26,7 +26,7 @@ final class SettingsCheck {
         within("half_closed_idle_seconds", settings.halfClosedIdleSeconds(), 1, Integer.MAX_VALUE);
         within("max_connections", settings.maxConnections(), 1, Integer.MAX_VALUE);
         within("max_connections_per_route", settings.maxConnectionsPerRoute(), 1, Integer.MAX_VALUE);
-        // The greatest value is how a limiter is told to count nobody; from here it always counts.
+        // Integer.MAX_VALUE disables the limiter, which cluster settings must not do.
         within("max_connections_per_client", settings.maxConnectionsPerClient(), 1, Integer.MAX_VALUE - 1);
         within("new_connections_per_client", settings.newConnectionsPerClient(), 1, Integer.MAX_VALUE - 1);
         within("http_port", settings.httpPort(), 1, 65_535);

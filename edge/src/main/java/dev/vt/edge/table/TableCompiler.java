@@ -20,24 +20,25 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a table as it came from a server and makes it ready for look-ups (C1, C2). Only what differs from the last good one is looked at and
- * made anew: of ten thousand routes a deploy changes one, while connections wait for the same cores. Used by one thread.
+ * Validates a table from a server and compiles it for look-ups. Only routes that differ from the last valid table are
+ * processed, because a deploy changes one route in ten thousand and compiling competes with connections for CPU. Used
+ * by one thread.
  */
 public final class TableCompiler {
-    /** The kind of HTTP routes in the tables of servers. */
+    /** The value of {@code kind} for HTTP routes in a server's table. */
     public static final String HTTP = "http";
 
     private final String edgeId;
     private final String clusterId;
     private final LiveState live = new LiveState();
 
-    /** Of the last good table, in its order. */
+    /** The routes of the last valid table, in order. */
     private List<EdgeTable.Route> sources = List.of();
 
     private final Map<String, Known> known = new HashMap<>();
     private Map<Door, PortTable> doors = Map.of();
     private HttpRoutes http = HttpRoutes.NONE;
-    /** Routes whose connections end with them. */
+    /** The number of routes that terminate their connections when deleted. */
     private long ending;
 
     public TableCompiler(String edgeId, String clusterId) {
@@ -47,10 +48,12 @@ public final class TableCompiler {
 
     private record Known(EdgeTable.Route source, Route route, List<Door> doors) {}
 
-    /** @throws InvalidTableException naming the first thing that is wrong; the next table is compared with the last good one */
+    /**
+     * @throws InvalidTableException naming the first problem; the next table is then compared with the last valid one
+     */
     public RoutingTable compile(EdgeTable table) {
         if (!table.clusterId().equals(clusterId)) {
-            throw new InvalidTableException("table of another cluster");
+            throw new InvalidTableException("table belongs to another cluster");
         }
         EdgeTable.Settings settings = table.settings();
         if (settings != null) {
@@ -97,12 +100,12 @@ public final class TableCompiler {
         return routes.stream().filter(each -> each.route().terminateOnDelete()).count();
     }
 
-    /** Counters that are kept for the next table. */
+    /** Returns the number of route and backend states that are retained for the next table. */
     int remembered() {
         return live.size();
     }
 
-    /** Between two tables; a route that says something else goes and comes. */
+    /** The routes removed and added between two tables. A modified route appears in both lists. */
     private record Changes(List<Known> going, List<Known> coming) {}
 
     private Changes changes(List<EdgeTable.Route> routes) {
@@ -142,7 +145,7 @@ public final class TableCompiler {
     }
 
     private static InvalidTableException twice(String routeId) {
-        return new InvalidTableException("route " + routeId + " is there twice");
+        return new InvalidTableException("route " + routeId + " appears twice");
     }
 
     private static Map<Door, PortTable> changed(Map<Door, PortTable> before, Changes changes) {
@@ -161,7 +164,7 @@ public final class TableCompiler {
                     throw other.hostname().isEmpty()
                             ? shared(door)
                             : new InvalidTableException(
-                                    "hostname " + other.hostname() + " is there twice on port " + door);
+                                    "hostname " + other.hostname() + " appears twice on port " + door);
                 }
             }
         }
@@ -193,7 +196,7 @@ public final class TableCompiler {
         return new PortTable.Tls(door.port(), byName, takesAll ? Optional.of(first) : Optional.empty());
     }
 
-    /** Where an L4 route is reached. */
+    /** Returns the endpoints of an L4 route. */
     private static List<Door> doors(EdgeTable.Route source) {
         if (source.kind().equals(HTTP)) {
             return List.of();
@@ -269,7 +272,7 @@ public final class TableCompiler {
         return most == null ? Integer.MAX_VALUE : most;
     }
 
-    /** Names come normalised (R1); one that is not could never be found. */
+    /** Servers send normalized names; any other name could never match. */
     private static String hostname(EdgeTable.Route route, Route.Kind kind) {
         @Nullable String name = route.hostname();
         if (kind == Route.Kind.TCP_RAW) {

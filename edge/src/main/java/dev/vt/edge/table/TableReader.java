@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Reads tables and their changes as servers send them, who may be newer and say more than this edge knows. */
+/**
+ * Parses tables and table changes from servers. Unknown fields are ignored, because a server may be newer than this
+ * edge.
+ */
 public final class TableReader {
     private static final ObjectReader ROUTE = reader(EdgeTable.Route.class);
     private static final ObjectReader SETTINGS = reader(EdgeTable.Settings.class);
@@ -29,7 +32,7 @@ public final class TableReader {
                         DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
 
-    /** @throws InvalidTableException if it is none; what its routes say is checked by {@link TableCompiler} */
+    /** @throws InvalidTableException if the input is not a table; {@link TableCompiler} validates the routes */
     public static EdgeTable table(InputStream json) {
         String cluster = "";
         long revision = -1;
@@ -62,7 +65,7 @@ public final class TableReader {
         return new EdgeTable(cluster, revision, settings, withdrawn, draining, routes);
     }
 
-    /** One by one: there may be thousands, and connections wait for the same cores. */
+    /** Parses routes one by one with pauses: there may be thousands, and parsing competes with connections for CPU. */
     private static List<EdgeTable.Route> routes(JsonParser parser) throws IOException {
         require(parser.currentToken() == JsonToken.START_ARRAY);
         List<EdgeTable.Route> routes = new ArrayList<>();
@@ -72,18 +75,18 @@ public final class TableReader {
             routes.add(ROUTE.readValue(parser));
             pace.step();
         }
-        // As they should come; changes are found and applied by that order.
+        // Servers should send them sorted; computing and applying changes depends on this order.
         routes.sort(Comparator.comparing(EdgeTable.Route::routeId));
         return routes;
     }
 
     private static void require(boolean holds) {
         if (!holds) {
-            throw new InvalidTableException("routes are no list of objects");
+            throw new InvalidTableException("routes must be a list of objects");
         }
     }
 
-    /** @throws InvalidTableException if it is none */
+    /** @throws InvalidTableException if the input is not a table change */
     public static EdgeTableChange change(InputStream json) {
         try {
             return CHANGE.readValue(json);

@@ -31,8 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applied tables on disk (C3). Five are whole, each in a file whose name holds its revision and the SHA-256 of its content. Beside one lies what
- * changed in it since ({@link SavedChanges}), so that a change of one route does not write thousands. Written by the thread that applies tables.
+ * Stores applied tables on disk. The last five full tables are retained, each in a file named after its revision and
+ * SHA-256. Later changes go to a log next to the table ({@link SavedChanges}), so that changing one route does not
+ * rewrite thousands. Used by the thread that applies tables.
  */
 public final class TableStore {
     private static final Logger log = LoggerFactory.getLogger(TableStore.class);
@@ -43,7 +44,7 @@ public final class TableStore {
     private static final Pattern UNFINISHED = Pattern.compile("table\\.new\\.(\\d{1,18})");
 
     private final Path directory;
-    /** Where changes of the last saved table belong; null before one was saved, and after one could not be. */
+    /** The change log of the last saved table; null before the first save and after a failed one. */
     private @Nullable SavedChanges changes;
 
     public TableStore(Path directory) throws IOException {
@@ -55,17 +56,17 @@ public final class TableStore {
         }
     }
 
-    /** What a process left behind that was killed while it wrote. */
+    /** Returns whether this is the temporary file of a process that was killed while writing. */
     private static boolean isAbandoned(Path file) {
         Matcher name = UNFINISHED.matcher(String.valueOf(file.getFileName()));
         return name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty();
     }
 
-    /** Keeps a table; it is there after a crash once this returns. */
+    /** Saves a full table durably. */
     public void save(EdgeTable table) throws IOException {
         changes = null;
         MessageDigest digest = Digests.newSha256();
-        // A successor that takes over keeps its tables in the same place.
+        // The name includes the pid, because a successor process shares this directory.
         Path temporary =
                 directory.resolve("table.new." + ProcessHandle.current().pid());
         try (FileChannel channel = FileChannel.open(
@@ -88,13 +89,13 @@ public final class TableStore {
     }
 
     /**
-     * Keeps a table that differs little from the last saved one; it is there after a crash once this returns.
+     * Saves a table durably, as an incremental change if possible.
      *
-     * @param change from the last saved one
+     * @param change the difference from the last saved table
      */
     public void save(EdgeTable table, EdgeTableChange change) throws IOException {
         SavedChanges following = changes;
-        // Until this one is whole: nothing may follow half a line.
+        // Unset until the append succeeds, so that nothing is appended after a partial line.
         changes = null;
         if (following == null || !following.add(change)) {
             save(table);
@@ -106,7 +107,7 @@ public final class TableStore {
     private void removeOld(Path newest) throws IOException {
         List<Path> all = newestFirst();
         for (Path other : all) {
-            // Of two tables of one revision the later one counts.
+            // Of two tables with the same revision, keep the later one.
             boolean sameRevision = prefix(newest).equals(prefix(other));
             if (sameRevision && !other.equals(newest)) {
                 Files.deleteIfExists(other);
@@ -119,10 +120,10 @@ public final class TableStore {
     }
 
     /**
-     * Offers what is saved, newest first, until one is taken. Files whose content is not what their names say are passed over.
+     * Offers the saved tables, newest first, until one is accepted. Files with a wrong checksum are skipped.
      *
-     * @param taker refuses one by an {@link InvalidTableException}
-     * @return whether one was taken
+     * @param taker rejects a table by throwing {@link InvalidTableException}
+     * @return whether a table was accepted
      */
     public boolean offer(Consumer<EdgeTable> taker) throws IOException {
         for (Path file : newestFirst()) {
@@ -143,7 +144,7 @@ public final class TableStore {
         return false;
     }
 
-    /** A name up to and with its revision. */
+    /** Returns the file name up to and including the revision. */
     private static String prefix(Path file) {
         return String.valueOf(file.getFileName()).substring(0, "table-".length() + 19);
     }
@@ -159,7 +160,7 @@ public final class TableStore {
         }
     }
 
-    /** Rests between its pieces. */
+    /** An output stream that pauses between writes, to leave CPU for connections. */
     private static final class PacedStream extends FilterOutputStream {
         private final Pace pace = new Pace();
 

@@ -1,16 +1,16 @@
 /**
- * What an edge knows: listeners, routes and backends of one moment in one immutable table, and the little that outlives a
- * table (ingress.md §3, §6).
+ * The routing table of an edge: an immutable snapshot of listeners, routes and backends, and the state that is retained
+ * across tables.
  *
  * <pre>
- *   EdgeTable (JSON) ──TableCompiler──► RoutingTable ──swapped at once──► event loops
+ *   EdgeTable (JSON) ──TableCompiler──► RoutingTable ──atomic swap──► event loops
  *        │                                   │
  *        └── TableStore: last five, on disk  └── RouteState, BackendState: counters, ejections; carried over by LiveState
  * </pre>
  *
- * <p>Settings of the cluster come with the table and are swapped with it; connections see the new ones as they go on.
+ * <p>Cluster settings arrive with the table and are swapped with it. They also apply to open connections.
  *
- * <p><b>Architecture Invariant:</b> a connection looks at one table, once; nothing in a table is ever changed.
+ * <p><b>Architecture Invariant:</b> a connection looks up its route in one table, once; a table is never modified.
  */
 @NullMarked
 package dev.vt.edge.table;
