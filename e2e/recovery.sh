@@ -27,7 +27,7 @@ join 3 1
 until_true "three servers vote" voters 1 3
 api 1 POST /v1/enrollment-tokens '{"kind": "node"}' | jq -r .secret >"$home/enrol"
 enrol() { inside ./vt agent enroll --data-dir "$home/node" --server 127.0.0.1:9141 --ca-file "sha256:$1" --token-file "$home/enrol" --name n1; }
-refused "another fingerprint" enrol "$(printf '%064d' 0)"
+refused "a different fingerprint" enrol "$(printf '%064d' 0)"
 enrol "$(cluster 1 | jq -r .ca_fingerprint)" >/dev/null
 mkdir "$home/bundle"
 inside ./vt agent run --data-dir "$home/node" --run-dir "$home/run" --kernel-bundle "$home/bundle" --driver sim \

@@ -40,7 +40,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** A server of the edge plane with real mutual TLS; the test says which tables it sends. */
+/** A fake server of the edge's gRPC API, with real mutual TLS. The test chooses the tables that it sends. */
 final class ControlPlaneFixture implements AutoCloseable {
     static final String TOKEN = "vt_enr_test";
 
@@ -73,7 +73,7 @@ final class ControlPlaneFixture implements AutoCloseable {
         return port;
     }
 
-    /** What is left of the certificates that are given from now on. */
+    /** Sets the remaining lifetime of the certificates issued from now on. */
     void enrolFor(Duration left) {
         enrolledFor = left;
     }
@@ -82,7 +82,7 @@ final class ControlPlaneFixture implements AutoCloseable {
         refusing = refuse;
     }
 
-    /** The next renewal that was asked for. */
+    /** Waits for the next renewal request. */
     RenewRequest awaitRenewal() throws InterruptedException {
         RenewRequest request = renewals.poll(15, TimeUnit.SECONDS);
         if (request == null) {
@@ -91,7 +91,7 @@ final class ControlPlaneFixture implements AutoCloseable {
         return request;
     }
 
-    /** The certificate with which the edge opened its next stream. */
+    /** Waits for the edge to open a stream, and returns its client certificate. */
     X509Certificate awaitDial() throws InterruptedException {
         X509Certificate certificate = dialled.poll(15, TimeUnit.SECONDS);
         if (certificate == null) {
@@ -104,7 +104,7 @@ final class ControlPlaneFixture implements AutoCloseable {
         return !dialled.isEmpty();
     }
 
-    /** Ends the stream and its connection, as a server does that stops. */
+    /** Closes the stream and its connection, as a stopping server does. */
     synchronized void hangUp() {
         StreamObserver<ToEdge> out = edge;
         if (out != null) {
@@ -131,7 +131,7 @@ final class ControlPlaneFixture implements AutoCloseable {
                         .build());
     }
 
-    /** Sends only what differs, as to edges that take changes. */
+    /** Sends an incremental change. */
     synchronized void change(EdgeTable before, EdgeTable next) {
         table = ByteString.copyFrom(Json.bytes(next));
         Objects.requireNonNull(edge)
@@ -140,7 +140,7 @@ final class ControlPlaneFixture implements AutoCloseable {
                         .build());
     }
 
-    /** The next message of the edge that is wanted; others are passed over. */
+    /** Waits for the next matching message from the edge, skipping others. */
     FromEdge await(Predicate<FromEdge> wanted) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (true) {
@@ -164,7 +164,7 @@ final class ControlPlaneFixture implements AutoCloseable {
         }
     }
 
-    /** Notes with which certificates streams are opened. */
+    /** Records the client certificate of each stream. */
     private final class Callers implements ServerInterceptor {
         @Override
         public <I, O> ServerCall.Listener<I> interceptCall(

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The role in a process of its own, as the distribution starts it. */
+/** Runs the edge in its own process, as the distribution does. */
 final class EdgeProcess {
     private EdgeProcess() {}
 

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Edges as processes, and other people's programs before and behind them. Needs haproxy and openssl. */
+/** Tests edge processes with third-party clients, proxies and backends. Needs haproxy and openssl. */
 @Tag("slow")
 class EdgeProcessTest extends EdgeProcesses {
     @Test
@@ -46,7 +46,7 @@ class EdgeProcessTest extends EdgeProcesses {
                 startEdge("two", "--unready-seconds", "0");
                 awaitReady("two");
                 first.destroy();
-                await(() -> Files.readString(directory.resolve("one.log")).contains("edge drains")
+                await(() -> Files.readString(directory.resolve("one.log")).contains("edge is draining")
                         || !first.isAlive()
                         || isUnready("one"));
                 int before = served.get();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server of the edge plane, edges and other people's programs as processes; all of them end with the test. */
+/** A fixture that runs a fake server, edges and third-party programs, and stops them all when the test ends. */
 abstract class EdgeProcesses {
     static final InetAddress LOOPBACK = InetAddress.ofLiteral("::1");
 
@@ -112,7 +112,7 @@ abstract class EdgeProcesses {
         }
     }
 
-    /** What the program printed; it must end with 0. */
+    /** Runs a program and returns its output. It must exit with 0. */
     String run(String... command) throws Exception {
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -110,7 +110,10 @@ class EdgeTest {
         assertThat(line).contains("\"route_id\":\"rt_a\"", "\"bytes_received\":1,", "\"end\":\"client_fin\"");
     }
 
-    /** SC-6: at once, because two thirds are over; what is open stays, what is opened shows the new certificate. */
+    /**
+     * Renewal starts immediately, because two thirds of the lifetime have passed. Open streams continue; new ones use
+     * the new certificate.
+     */
     @Test
     void sc6CertificateIsRenewedUnderAStreamThatStays() throws Exception {
         dataDir = directory.resolve("short");
@@ -174,7 +177,7 @@ class EdgeTest {
         return signature.verify(request.getProof().toByteArray());
     }
 
-    /** Later than seven days after its end an edge is enrolled as a new one. */
+    /** More than seven days after its certificate expired, an edge enrolls with a new identity. */
     @Test
     void sc6LostCertificateLetsTheEdgeEnrolAgain() throws Exception {
         dataDir = directory.resolve("lost");
@@ -188,7 +191,7 @@ class EdgeTest {
         assertThat(certificate()).isNotEqualTo(lost);
     }
 
-    /** What a server of another version says besides is passed over; what it leaves out stays as it is. */
+    /** Unknown fields from a server of another version are ignored; omitted settings keep their values. */
     @Test
     void f5SettingsOfTheClusterArriveWithTheTable() throws Exception {
         String json = new String(Json.bytes(table(5)), UTF_8);
@@ -237,7 +240,7 @@ class EdgeTest {
         }
     }
 
-    /** A server that the edge cannot follow any more, whatever the reason, is asked for the whole table. */
+    /** Whenever the edge cannot apply a change, it asks for the full table. */
     @Test
     void c1AChangeOfWhatIsNotThereEndsInTheWholeTable() throws Exception {
         control.send(table(5));
@@ -259,7 +262,10 @@ class EdgeTest {
         }
     }
 
-    /** By order of the cluster: unready at once, then nothing new, and open connections until the limit. */
+    /**
+     * A requested drain reports not ready immediately, then stops accepting, and resets open connections at the
+     * deadline.
+     */
     @Test
     void c6AnEdgeIsDrainedAndServesAgain() throws Exception {
         control.send(table(5));
@@ -274,11 +280,11 @@ class EdgeTest {
 
             await(() -> edge.reasonsNotReady().contains("draining"));
             await(() -> edge.status().ports().isEmpty());
-            // Each loop closes its listener in its turn.
+            // The loops close their listeners one by one.
             await(() -> isRefused(port));
             open.getOutputStream().write('x');
             assertThat(open.getInputStream().read()).isEqualTo('x');
-            // What changes meanwhile opens nothing.
+            // A table change during the drain opens no listener.
             control.send(Tables.revision(7)
                     .tcp("rt_a", port, backend.port())
                     .draining()
@@ -305,7 +311,7 @@ class EdgeTest {
         }
     }
 
-    /** The port, once the edge has its first table. */
+    /** Waits until the edge has its first table, and returns the port. */
     private static int await(ControlPlaneFixture control, int port) throws Exception {
         control.await(FromEdge::hasApplied);
         return port;

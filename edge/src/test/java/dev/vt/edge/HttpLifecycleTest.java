@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The proxy process as the edge starts, replaces and stops it. */
+/** Tests how the edge starts, replaces and stops the proxy process. */
 class HttpLifecycleTest {
     private HttpEdgeFixture fixture;
     private TestBackend mirror;

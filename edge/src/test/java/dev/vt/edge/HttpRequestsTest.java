@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What happens to requests, through one edge and its proxy process. */
+/** Tests request handling through one edge and its proxy process. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpRequestsTest {
     private static final String SIBLING = "www.example.com";

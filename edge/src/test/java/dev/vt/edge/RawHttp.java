@@ -30,7 +30,7 @@ final class RawHttp implements AutoCloseable {
         }
     }
 
-    /** What a backend does with one connection. */
+    /** Handles one connection of a backend. */
     @FunctionalInterface
     interface Script {
         void run(RawHttp connection) throws IOException;

@@ -72,7 +72,7 @@ final class TestAuthority {
         return member(request, id, HOUR);
     }
 
-    /** @param left of a life of which an hour is over */
+    /** @param left the remaining lifetime; the certificate became valid an hour ago */
     X509Certificate member(byte[] request, String id, Duration left) throws Exception {
         PublicKey publicKey = new JcaPKCS10CertificationRequest(request).getPublicKey();
         return sign(builder(new X500Principal("OU=edge,CN=" + id), publicKey, left));

@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients of six TLS stacks through the edge to an nginx that ends their TLS and has their address from the PROXY v2 header: each
- * reaches the server it names (I1, B7). Needs nginx, openssl, curl, gnutls-cli, node and chromium.
+ * Connects clients of six TLS stacks through the edge to an nginx that terminates TLS and reads the client address from
+ * the PROXY v2 header. Each must reach the server that it names. Needs nginx, openssl, curl, gnutls-cli, node and
+ * chromium.
  */
 @Tag("slow")
 class TlsClientsTest extends EdgeProcesses {
@@ -85,7 +86,7 @@ class TlsClientsTest extends EdgeProcesses {
         await(() -> Files.readString(directory.resolve("nginx.log")).contains("event method"));
     }
 
-    /** One edge and one nginx for all of them, because to start these takes longer than to ask. */
+    /** All clients share one edge and one nginx, because starting those takes longer than the requests. */
     @Test
     void clientsOfEveryStackReachTheServerTheyName() throws Exception {
         SoftAssertions all = new SoftAssertions();
@@ -169,7 +170,10 @@ class TlsClientsTest extends EdgeProcesses {
         }
     }
 
-    /** A request by a program that sends its standard input and then waits for the server's close, which some call an error. */
+    /**
+     * Returns a request for a program that sends its standard input and waits for the server to close, which some
+     * report as an error.
+     */
     private String[] request(String name, String program) {
         return new String[] {
             "sh",

@@ -38,13 +38,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SC-6 on a machine: when it asks, what is on disk at each step, and what it says when it fails. */
+/** Tests when a machine renews its certificate, what is on disk at each step, and how failures are reported. */
 class CertificateRenewalTest {
     @TempDir
     Path directory;
 
     private final KeyPair authority = key();
-    /** Signs from now on; the authority, until it changes. */
+    /** The key that signs new certificates; initially that of the first CA. */
     private volatile KeyPair issuer = authority;
 
     private final BlockingQueue<RenewRequest> asked = new LinkedBlockingQueue<>();
@@ -79,7 +79,7 @@ class CertificateRenewalTest {
         }
     }
 
-    /** From now on; what is not positive has ended. */
+    /** Issues a certificate with the given remaining lifetime; zero or negative means expired. */
     private X509Certificate certificate(PublicKey of, Duration life) {
         Instant now = Instant.now();
         Instant from = life.isNegative() ? now.plus(life).minus(Duration.ofDays(30)) : now;
@@ -172,7 +172,7 @@ class CertificateRenewalTest {
         assertThat(files().load().certificate()).isEqualTo(identity.certificate());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("key.pem"))))
                 .isEqualTo("rw-------");
-        // A handshake that began before goes on with what it began with.
+        // A handshake that started earlier continues with the old identity.
         assertThat(identity.getCertificateChain(alias)).containsExactly(old);
         assertThat(identity.getCertificateChain(identity.chooseEngineClientAlias(new String[] {"EC"}, null, null)))
                 .containsExactly(identity.certificate());
@@ -190,7 +190,7 @@ class CertificateRenewalTest {
         assertThat(asked).extracting(RenewRequest::getCertificateDer).doesNotHaveDuplicates();
     }
 
-    /** The answer was lost, or the process killed while it waited: the same key asks again. */
+    /** If the response is lost or the process is killed while waiting, the request is repeated with the same key. */
     @Test
     void aKeyThatAskedOnceAsksAgain() throws IOException {
         KeyPair kept = files().nextKeyPair();
@@ -203,7 +203,7 @@ class CertificateRenewalTest {
         assertThat(identity.certificate().getPublicKey()).isEqualTo(kept.getPublic());
     }
 
-    /** kill -9 at every step leaves the old identity or the new one, and the next start finds which. */
+    /** A kill -9 at any step leaves either the old or the new identity, and the next start loads it. */
     @Test
     void everyStateOfTheDiskIsTheOldIdentityOrTheNew() throws IOException {
         byte[] oldKey = Files.readAllBytes(directory.resolve("key.pem"));
@@ -288,7 +288,10 @@ class CertificateRenewalTest {
         assertThat(asked).isEmpty();
     }
 
-    /** The next one is trusted; then it issues, and the certificate is renewed long before its time; then the old one is dropped. */
+    /**
+     * A CA rotation: the new CA is trusted, then becomes the issuer, which triggers an early renewal; then the old CA
+     * is removed.
+     */
     @Test
     void anotherAuthorityIsTakenWithoutARestart_SC7() throws IOException {
         enrol(Duration.ofDays(30));

@@ -136,7 +136,7 @@ class StreamSocketsTest {
         return fd;
     }
 
-    /** The handshake on loopback is over when the client has connected. */
+    /** On loopback the handshake is complete when the client's connect returns. */
     private int accept(int listener) {
         int fd = sockets.accept(listener);
         if (fd >= 0) {

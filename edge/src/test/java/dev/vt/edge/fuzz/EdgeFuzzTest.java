@@ -26,7 +26,7 @@ class EdgeFuzzTest {
     }
 
     private static void hello(byte[] input, SplittableRandom random) {
-        // A window in the middle of other bytes: reading outside of it changes the answer.
+        // Surround the input with other bytes, so that an out-of-bounds read changes the result.
         byte[] framed = new byte[input.length + 20];
         Arrays.fill(framed, (byte) random.nextInt());
         System.arraycopy(input, 0, framed, 10, input.length);
@@ -68,7 +68,7 @@ class EdgeFuzzTest {
         };
         assertThat(length).isBetween(0, Math.min(input.length, ProxyHeaderParser.LONGEST));
         if (length > 0) {
-            // What follows is the client's and changes nothing; a byte less is not enough.
+            // Bytes after the header do not affect the result, and one byte less is incomplete.
             assertThat(ProxyHeaderParser.parse(ByteBuffer.wrap(input, 0, length)))
                     .isEqualTo(whole);
             assertThat(ProxyHeaderParser.parse(ByteBuffer.wrap(input, 0, length - 1)))

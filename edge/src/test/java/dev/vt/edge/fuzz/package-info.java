@@ -1,7 +1,7 @@
 /**
- * Hostile bytes for everything that reads them before a connection is trusted. Runs briefly with the tests and longer with
- * {@code ./dev fuzz}. Seeds are in the resources' {@code fuzz}, one file each, in hexadecimal; what fails is printed so that it
- * can become one.
+ * Fuzz tests of every parser that reads untrusted bytes. They run briefly with the other tests, and longer with
+ * {@code ./dev fuzz}. The seeds are hexadecimal files in the {@code fuzz} resources; a failing input is printed so that
+ * it can be added.
  */
 @NullMarked
 package dev.vt.edge.fuzz;

@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Ingress.md §7. */
 class EdgeMetricsTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("::1");
     private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");

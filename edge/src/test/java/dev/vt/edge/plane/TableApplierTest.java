@@ -74,7 +74,7 @@ class TableApplierTest {
                 .getPort();
     }
 
-    /** A full disk, or one that is gone, keeps no table from being served. */
+    /** A full or missing disk does not prevent a table from being served. */
     @Test
     void c3ATableThatCannotBeKeptIsInForceAllTheSame() throws Exception {
         assertThat(apply(table(5, 80)).revision()).isEqualTo(5);
@@ -146,7 +146,7 @@ class TableApplierTest {
         assertThatThrownBy(() -> change(third, first)).isInstanceOf(InvalidTableException.class);
     }
 
-    /** The server does not know which of its tables an edge has refused, and goes on from there. */
+    /** The server does not know which tables an edge has rejected, and bases its next change on them. */
     @Test
     void c2AChangeOfARefusedTableCanMendIt() throws Exception {
         EdgeTable good = Tables.revision(5).tcp("rt_a", port, 80).build();
@@ -164,7 +164,7 @@ class TableApplierTest {
         assertThat(restored()).isEqualTo(7);
     }
 
-    /** As after a restart that found the table of a server that is ahead of the one that is followed now. */
+    /** Simulates a restart with a saved table that is newer than the connected server's. */
     @Test
     void c1AnOlderTableIsNotPutInForceAndIsWhatTheNextChangeIsMadeTo() throws Exception {
         EdgeTable old = Tables.revision(5).tcp("rt_a", port, 80).build();
@@ -190,7 +190,7 @@ class TableApplierTest {
         assertThat(apply(twice.getBytes(StandardCharsets.UTF_8)).rejection()).isPresent();
     }
 
-    /** @return the revision that is in force after a restart */
+    /** @return the active revision after a restart */
     private long restored() throws Exception {
         relay.close();
         start();

@@ -43,7 +43,7 @@ class ProxyHeaderParserTest {
         for (int i = 16; i < header.length; i++) {
             byte[] wrong = header.clone();
             wrong[i] ^= 1;
-            // A changed type of the checksum's own TLV makes it one that is passed over.
+            // Changing the type of the checksum TLV turns it into an unknown TLV, which is skipped.
             boolean type = i == header.length - 7;
             assertThat(parse(wrong) instanceof Preamble.Bad).as("byte %d", i).isEqualTo(!type);
         }

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The exact bytes of ingress.md §4. */
+/** Tests the exact bytes of encoded headers. */
 class ProxyHeaderTest {
     private static final String IPV4 = "0d0a0d0a000d0a515549540a2111000cc000020ac63364079c4001bb";
     private static final String IPV6 = "0d0a0d0a000d0a515549540a2121002420010db800000000000000000000001020010db8"

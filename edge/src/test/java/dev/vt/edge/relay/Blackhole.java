@@ -7,7 +7,7 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A port on {@code ::1} whose accept queue is full: handshakes get no answer, as if their packets vanished. */
+/** A port on {@code ::1} whose accept queue is full, so that handshakes get no response, as if packets were lost. */
 final class Blackhole implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 1, RelayFixture.LOOPBACK);
     private final List<Socket> fillers = new ArrayList<>();
@@ -29,7 +29,7 @@ final class Blackhole implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    /** From now on handshakes are answered: whatever waits in the queue is taken and closed. */
+    /** Starts accepting and closing connections, so that handshakes succeed. */
     void open() {
         Thread.ofVirtual().start(() -> {
             while (!server.isClosed()) {

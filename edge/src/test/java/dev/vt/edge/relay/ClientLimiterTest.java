@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** F5. */
 class ClientLimiterTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final InetAddress CLIENT = InetAddress.ofLiteral("2001:db8:0:1::1");

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Where hellos go, beside HAProxy and nginx with the same two names (T1–T6): what a rival routes the edge routes to the same
- * backend, and what the edge refuses no rival may route. Rivals read one TLS record only, so the edge may route more. Needs
- * haproxy and nginx with its stream module.
+ * Compares SNI routing with HAProxy and nginx, configured with the same two names. Whatever they route, the edge must
+ * route to the same backend. They read only one TLS record, so the edge may route more. Needs haproxy and nginx with
+ * its stream module.
  */
 @Tag("slow")
 class DifferentialTest {
@@ -136,7 +136,10 @@ class DifferentialTest {
         return Hellos.records(Hellos.message(extensions), 16384);
     }
 
-    /** @param split where the client pauses, 0 for nowhere. @return the tag of the backend that answered */
+    /**
+     * @param split the offset at which the client pauses, or 0.
+     * @return the tag of the backend that responded
+     */
     private static String destination(int port, byte[] hello, int split) throws IOException {
         try (Socket client = RelayFixture.connect(port)) {
             client.setTcpNoDelay(true);
@@ -155,7 +158,7 @@ class DifferentialTest {
         }
     }
 
-    /** What {@code openssl s_client} sends first, caught by a server that says nothing. */
+    /** Captures the first bytes that {@code openssl s_client} sends to a silent server. */
     private byte[] opensslHello(String name) throws Exception {
         BlockingQueue<byte[]> seen = new LinkedBlockingQueue<>();
         try (TestBackend silent = new TestBackend((socket, in, out) -> {

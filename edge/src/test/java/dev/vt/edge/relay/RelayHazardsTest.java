@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Peers that stall, vanish, flood or are too many. */
+/** Tests peers that stall, disappear, flood the edge or exceed its limits. */
 class RelayHazardsTest {
     private static final int CHUNK = 1 << 16;
 
@@ -55,7 +55,7 @@ class RelayHazardsTest {
         edge.close();
     }
 
-    /** F4: whoever vanishes is found by probes. What a socket does is seen from outside, by ss(8). */
+    /** Keepalive probes detect dead peers. The socket options are observed with ss(8). */
     @Test
     void f4SilentClientsAreAskedWhetherTheyLiveAfterAMinute() throws Exception {
         try (TestBackend alive = TestBackend.echo("A")) {
@@ -68,7 +68,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** F3: what stands between a sender and readers that stall is bounded, and nobody else waits for them. */
+    /** Buffering between a sender and stalled readers is bounded, and other connections are not delayed. */
     @Test
     void f3StalledReadersHoldLittleAndDelayNobody() throws Exception {
         AtomicLong written = new AtomicLong();
@@ -113,7 +113,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** F3: a buffer that has grown cannot be bounded later without a loss. These answers are each too short to count as bulk. */
+    /** A buffer that has grown cannot be shrunk without loss. Each of these responses is too short to count as bulk. */
     @Test
     void f3ANearSendersBufferIsBoundedBeforeItGrows() throws Exception {
         byte[] answer = new byte[2 * CHUNK - 1];
@@ -140,7 +140,9 @@ class RelayHazardsTest {
         return new String(ss.getInputStream().readAllBytes(), US_ASCII);
     }
 
-    /** Set before the connection is made, tcp(7): a buffer that shrinks later may leave the sender to its timers, for minutes. */
+    /**
+     * Sets the size before connecting, tcp(7): shrinking a buffer later can stall the sender on its timers for minutes.
+     */
     private Socket connectWithBuffer(int receiveBytes) throws IOException {
         Socket socket = new Socket();
         socket.setReceiveBufferSize(receiveBytes);
@@ -149,7 +151,7 @@ class RelayHazardsTest {
         return socket;
     }
 
-    /** What the relay's sockets between clients at a port and a backend hold, by ss(8): received and not read, written and not acknowledged. */
+    /** Returns the unread and unacknowledged bytes in the relay's sockets between a port and a backend, from ss(8). */
     private static long bufferedByKernel(int port, int backend) throws IOException {
         String sockets = ss("-Htnm", "( sport = :" + port + " or dport = :" + backend + " )");
         return Pattern.compile("skmem:\\(r(\\d+),.*?,w(\\d+),")
@@ -159,7 +161,7 @@ class RelayHazardsTest {
                 .sum();
     }
 
-    /** F1, F3: bytes survive a reader that comes and goes, by copying and by splicing. */
+    /** No bytes are lost with an intermittent reader, whether copied or spliced. */
     @Test
     void f3BytesHeldForASlowReaderArriveUnchanged() throws Exception {
         byte[] sent = new byte[24 << 20];
@@ -182,7 +184,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** F1: the end of a burst, less than a pipe holds, waits for nothing that comes later. */
+    /** The end of a burst is delivered without waiting for more data, even if it does not fill a pipe. */
     @Test
     void f1TheLastBytesOfABurstArriveWithoutTheNextOne() throws Exception {
         int burst = 16 << 20;
@@ -241,7 +243,10 @@ class RelayHazardsTest {
         }
     }
 
-    /** A server that answers before it has read everything resets on close; the answer is for the client all the same. */
+    /**
+     * A server that responds before reading everything sends a reset on close. The client must still receive the
+     * response.
+     */
     @Test
     void f2AnswerBeforeAResetArrives() throws Exception {
         try (TestBackend hasty = new TestBackend((socket, in, out) -> out.write("413".getBytes(US_ASCII)))) {
@@ -255,7 +260,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** Urgent data stops a read early; what comes after it must not be taken for the end. */
+    /** Urgent data ends a read early, which must not be mistaken for the end of the stream. */
     @Test
     void f1BytesBehindUrgentDataArrive() throws Exception {
         CountDownLatch go = new CountDownLatch(1);
@@ -274,7 +279,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** B3: a backend whose packets vanish is given up after the timeout, and the next one serves. */
+    /** A backend that drops packets is abandoned after the timeout, and the next one is used. */
     @Test
     void b3BlackholedBackendIsLeftForTheNext() throws Exception {
         try (Blackhole full = new Blackhole();
@@ -296,7 +301,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** B3: what a backend has got may have been done, so no other gets it as well. */
+    /** A backend may have acted on the bytes that it received, so they are never sent to another one. */
     @Test
     void b3NothingIsSentTwice() throws Exception {
         byte[] hello = Hellos.ofJava("a.example");
@@ -320,7 +325,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** B3: however many backends are tried, and however long each may take, the client knows in time. */
+    /** The overall connect deadline applies regardless of the number of backends and their individual timeouts. */
     @Test
     void b3AllAttemptsTogetherHaveABound() throws Exception {
         try (Blackhole full = new Blackhole();
@@ -341,7 +346,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** B6: the answer comes at once, not after a timeout. */
+    /** The failure is reported immediately, not after a timeout. */
     @Test
     void b6WithoutABackendTheAlertComesAtOnce() throws Exception {
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port));
@@ -358,7 +363,7 @@ class RelayHazardsTest {
         assertThat(Duration.ofNanos(best)).isLessThan(Duration.ofMillis(10));
     }
 
-    /** F5: at the edge's limit accepting pauses: the client waits, and is served once there is room. */
+    /** At the edge's connection limit accepting pauses. The client waits, and is served when a connection closes. */
     @Test
     void f5FullEdgePausesAcceptingAndGoesOn() throws Exception {
         try (RelayFixture small = new RelayFixture(
@@ -379,7 +384,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** F5: who opens too many is refused, and somebody else is served as before. */
+    /** A client over its limit is refused, while other clients are still served. */
     @Test
     void f5OneClientsExcessIsNotAnothersLoss() throws Exception {
         InetAddress flooder = InetAddress.ofLiteral("127.0.0.3");
@@ -418,8 +423,8 @@ class RelayHazardsTest {
                 TestBackend echo = TestBackend.echo("A")) {
             small.apply(Tables.revision(1).tcp("rt_a", port, echo.port()));
             try (Socket one = RelayFixture.connect(port)) {
-                // Several event loops accept: the first connection is the one that has its place only once it was
-                // answered.
+                // Several loops accept concurrently, so the first connection is known to be counted only once it has a
+                // response.
                 assertThat(one.getInputStream().read()).isEqualTo('A');
                 try (Socket two = RelayFixture.connect(port)) {
                     assertThatThrownBy(() -> two.getInputStream().read()).isInstanceOf(SocketException.class);
@@ -429,7 +434,7 @@ class RelayHazardsTest {
         }
     }
 
-    /** Every way a connection can end gives back its descriptors. */
+    /** Descriptors are released however a connection ends. */
     @Test
     void noDescriptorIsLeftBehind() throws Exception {
         try (TestBackend echo = TestBackend.echo("A")) {

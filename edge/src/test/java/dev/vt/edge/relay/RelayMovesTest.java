@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** C1: a connection uses one revision; so a name that moves leads to nobody who does not have it. */
+/** A connection uses one table revision, so a hostname that moves between routes never reaches the wrong backend. */
 class RelayMovesTest {
     private static final int MOVES = 10_000;
     private static final int CONNECTIONS = 500;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** PROXY headers from a proxy before the edge (X2). */
+/** Tests PROXY headers from a trusted proxy in front of the edge. */
 class RelayProxyTest {
     private static final InetSocketAddress CLIENT = new InetSocketAddress(InetAddress.ofLiteral("2001:db8::10"), 40000);
     private static final InetSocketAddress FRONT = new InetSocketAddress(InetAddress.ofLiteral("2001:db8:1::7"), 443);
@@ -146,7 +146,7 @@ class RelayProxyTest {
         }
     }
 
-    /** A connection of that client whose backend has answered. */
+    /** Opens a connection for that client and waits for the backend's response. */
     private Socket greeted(InetSocketAddress client) throws IOException {
         Socket socket = RelayFixture.connect(port);
         socket.getOutputStream().write(new ProxyHeader(client, FRONT, Set.of(), "", new byte[16], "").encode());

@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** B3, B5: a node that this edge does not reach any more. */
+/** Tests a node that becomes unreachable from this edge. */
 class RelaySuspectsTest {
     private static final Duration PERIOD = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofMillis(300);
@@ -34,7 +34,7 @@ class RelaySuspectsTest {
                     retried += edge.nextEnded().retries();
                 }
                 assertThat(retried).isOne();
-                // Nobody has asked for the other route.
+                // No client has connected to the other route.
                 RelayFixture.await(() -> state(table, besides.port()).isUnreachable());
                 assertThat(state(table, gone.port()).isUnreachable()).isTrue();
                 assertThat(state(table, alive.port()).isUnreachable()).isFalse();

@@ -445,7 +445,7 @@ class RelayTest {
         }
     }
 
-    /** A client that said nothing yet when the name it will ask for was deleted. */
+    /** The route is deleted after the client connects but before it sends its ClientHello. */
     @Test
     void c5AConnectionThatWasAcceptedBeforeGetsNowhereAfterwards() throws Exception {
         RelaySettings patient = RelaySettings.standard(RelayFixture.LOOPBACK)
@@ -504,7 +504,7 @@ class RelayTest {
         }
     }
 
-    /** Each setting is one that the edge acts on at once; the edge itself goes on. */
+    /** Each setting takes effect immediately, without a restart. */
     @Test
     void settingsComeWithTheTableAndTakeEffectWithoutARestart() throws Exception {
         try (RelayFixture configured = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK))) {
@@ -593,7 +593,7 @@ class RelayTest {
         return false;
     }
 
-    /** Sends, finishes, and returns all that comes back. */
+    /** Sends the bytes, half-closes, and returns the whole response. */
     private byte[] exchange(byte[] bytes) throws IOException {
         try (Socket client = RelayFixture.connect(port)) {
             OutputStream out = client.getOutputStream();

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A server on a free port of {@code ::1} that does one thing with each connection, on a virtual thread. */
 public final class TestBackend implements AutoCloseable {
-    /** What happens with a connection; it is closed afterwards. */
+    /** Handles one connection, which is closed afterwards. */
     @FunctionalInterface
     public interface Behaviour {
         void serve(Socket socket, InputStream in, OutputStream out) throws IOException;
@@ -28,7 +28,7 @@ public final class TestBackend implements AutoCloseable {
         Thread.ofVirtual().start(() -> acceptAll(behaviour));
     }
 
-    /** Sends a tag, then everything back. */
+    /** Sends a tag, then echoes its input. */
     public static TestBackend echo(String tag) throws IOException {
         return new TestBackend((socket, in, out) -> {
             out.write(tag.getBytes(StandardCharsets.US_ASCII));

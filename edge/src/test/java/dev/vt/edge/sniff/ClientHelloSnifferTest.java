@@ -61,7 +61,7 @@ class ClientHelloSnifferTest {
         assertThat(sniff(hello(Hellos.serverName("App.Example.COM.")))).isEqualTo(NAMED);
     }
 
-    /** What a route may be called is what its clients may ask for, and nothing else is looked up. */
+    /** The sniffer accepts exactly the names that a route can have. */
     @Property(tries = 2000)
     void r1TheSnifferAgreesWithTheNormaliser(
             @ForAll @Chars({'a', 'Z', '0', 'x', '-', '.', '_', '*', ':'}) @StringLength(min = 2, max = 12)
@@ -148,7 +148,7 @@ class ClientHelloSnifferTest {
         assertThat(sniff(spread)).isEqualTo(Sniffed.TOO_BIG);
     }
 
-    /** Found by the property below: a hello without a body had another reason in one piece than in several. */
+    /** A ClientHello without a body must fail for the same reason, whether it arrives whole or in fragments. */
     @Test
     void anEmptyHelloIsBadForTheSameReasonInAnyPieces() {
         byte[] empty = {0x16, 3, 1, 0, 4, 1, 0, 0, 0};

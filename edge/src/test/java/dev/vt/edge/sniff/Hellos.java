@@ -13,7 +13,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
-/** ClientHellos: of Java's own TLS, and made byte by byte. */
+/** Builds ClientHello messages, with Java's TLS stack or byte by byte. */
 public final class Hellos {
     private Hellos() {}
 
@@ -88,7 +88,7 @@ public final class Hellos {
         return out.toByteArray();
     }
 
-    /** A message in records of at most so many bytes. */
+    /** Splits a message into records of at most the given size. */
     public static byte[] records(byte[] message, int size) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (int at = 0; at < message.length; at += size) {

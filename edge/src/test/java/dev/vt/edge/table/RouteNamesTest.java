@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** C1: whoever looks up in one table sees nothing of the next. */
+/** A table is unaffected by the edits that produce the next one. */
 class RouteNamesTest {
     private final TableCompiler compiler = new TableCompiler(Tables.EDGE, Tables.CLUSTER);
 

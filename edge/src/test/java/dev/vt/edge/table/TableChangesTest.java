@@ -14,7 +14,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** ingress.md §10 item 4. */
+/** Tests that applying incremental changes gives the same result as the full table. */
 class TableChangesTest {
     @Provide
     Arbitrary<List<EdgeTable>> tables() {

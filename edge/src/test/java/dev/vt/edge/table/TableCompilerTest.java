@@ -180,7 +180,9 @@ class TableCompilerTest {
         }
     }
 
-    /** C1: what comes of a table does not depend on the ones before, good or bad, but for the counters of what stays. */
+    /**
+     * The compiled table does not depend on earlier tables, valid or not, except for the counters of retained routes.
+     */
     @Property(tries = 50)
     void tablesOneAfterTheOtherAreCompiledAsEachByItself(@ForAll Random random) {
         RoutingTable before = RoutingTable.EMPTY;
@@ -212,7 +214,7 @@ class TableCompilerTest {
         }
     }
 
-    /** Few names and ports, so that tables clash; most are good. */
+    /** Uses few names and ports, so that some tables have conflicts; most are valid. */
     private static List<EdgeTable.Route> someRoutes(Random random) {
         List<EdgeTable.Route> routes = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
@@ -241,7 +243,7 @@ class TableCompilerTest {
         return routes;
     }
 
-    /** All but the counters. */
+    /** Describes the table without its counters. */
     private static Map<String, String> said(RoutingTable table) {
         Map<String, String> out = new TreeMap<>();
         table.ports()

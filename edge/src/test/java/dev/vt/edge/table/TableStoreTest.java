@@ -39,7 +39,7 @@ class TableStoreTest {
         store.save(after, EdgeTableChange.between(before, after));
     }
 
-    /** What is offered when none is taken, newest first. */
+    /** Returns all saved tables that the store offers, newest first. */
     private static List<EdgeTable> offered(TableStore store) throws IOException {
         List<EdgeTable> all = new ArrayList<>();
         boolean taken = store.offer(table -> {
@@ -98,7 +98,7 @@ class TableStoreTest {
         }
     }
 
-    /** A crash cuts off the last one; nothing is added behind it. */
+    /** A crash truncates the last change; nothing is appended after it. */
     @Test
     void c3HalfAChangeIsNone() throws Exception {
         store.save(table(1, 80));
@@ -127,7 +127,7 @@ class TableStoreTest {
         assertThat(offered(new TableStore(directory))).containsExactly(table(2, 81));
     }
 
-    /** So that a start reads no more than a bounded number again. */
+    /** This bounds the number of changes that are replayed at start-up. */
     @Test
     void c3ManyChangesBecomeAWholeTable() throws Exception {
         EdgeTable last = table(1, 80);

@@ -98,7 +98,7 @@ public final class Tables {
         return this;
     }
 
-    /** The route that was added last, with a limit of its own and connections that end with it, or not. */
+    /** Sets the connection limit and the terminate-on-delete flag of the last added route. */
     public Tables last(@Nullable Integer maxConnections, boolean terminateOnDelete) {
         EdgeTable.Route last = routes.removeLast();
         return add(new EdgeTable.Route(
@@ -117,7 +117,7 @@ public final class Tables {
                 last.backends()));
     }
 
-    /** The route that was added last, served at its environment's IPv4 address too. */
+    /** Serves the last added route on a dedicated IPv4 address too. */
     public Tables at(String ipv4) {
         EdgeTable.Route last = routes.removeLast();
         return add(new EdgeTable.Route(
@@ -138,19 +138,19 @@ public final class Tables {
                 last.backends()));
     }
 
-    /** As the cluster is configured. */
+    /** Sets the cluster settings. */
     public Tables settings(EdgeTable.Settings configured) {
         settings = configured;
         return this;
     }
 
-    /** The edge is not to serve. */
+    /** Marks the table as withdrawn. */
     public Tables withdrawn() {
         withdrawn = true;
         return this;
     }
 
-    /** The edge is to become empty. */
+    /** Marks the table as draining. */
     public Tables draining() {
         draining = true;
         return this;
