@@ -5,7 +5,7 @@
   </appender>
   <logger name="io.helidon" level="WARN"/>
   <logger name="org.flywaydb" level="WARN"/>
-  <!-- It tells of each retry with its stack; who leads and who is unreachable, we say ourselves. -->
+  <!-- Ratis logs every retry with a stack trace; vt logs leader changes and unreachable peers itself. -->
   <logger name="org.apache.ratis" level="${VT_RAFT_LOG_LEVEL:-OFF}"/>
   <logger name="com.zaxxer.hikari" level="WARN"/>
   <root level="${VT_LOG_LEVEL:-INFO}"><appender-ref ref="STDERR"/></root>

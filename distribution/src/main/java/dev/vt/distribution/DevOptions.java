@@ -156,7 +156,7 @@ record DevOptions(
 
     List<String> serverCommand(int number) {
         List<String> command = new ArrayList<>(List.of("server", "run"));
-        command.addAll(placeOf(number));
+        command.addAll(addressFlags(number));
         if (servers > 1) {
             command.addAll(List.of("--mode", "raft"));
         }
@@ -166,7 +166,7 @@ record DevOptions(
     /** Returns the command that joins an additional server, run once before its first start. */
     List<String> joinCommand(int number, Path token) {
         List<String> command = new ArrayList<>(List.of("server", "join"));
-        command.addAll(placeOf(number));
+        command.addAll(addressFlags(number));
         command.addAll(List.of(
                 "--server",
                 grpcText(1),
@@ -181,7 +181,7 @@ record DevOptions(
         return command;
     }
 
-    private List<String> placeOf(int number) {
+    private List<String> addressFlags(int number) {
         List<String> flags = new ArrayList<>(List.of(
                 "--data-dir",
                 serverDirectory(number).toString(),

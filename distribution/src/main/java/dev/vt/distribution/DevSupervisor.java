@@ -69,10 +69,10 @@ final class DevSupervisor {
         Files.createDirectories(options.dataDir().resolve("logs"));
         Files.createDirectories(options.runDir());
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "dev-stop"));
-        keep(DevOptions.serverName(1), options.serverCommand(1));
+        startSupervised(DevOptions.serverName(1), options.serverCommand(1));
         for (int number = 2; number <= options.servers(); number++) {
             if (hasJoined(number)) {
-                keep(DevOptions.serverName(number), options.serverCommand(number));
+                startSupervised(DevOptions.serverName(number), options.serverCommand(number));
             }
         }
         // Enrolled roles start without a server: the agent resumes from its saved plan, and the edge from its last
@@ -80,10 +80,10 @@ final class DevSupervisor {
         boolean agentKnown = isEnrolled("agent");
         boolean edgeKnown = isEnrolled("edge");
         if (agentKnown) {
-            keep("agent", options.agentCommand());
+            startSupervised("agent", options.agentCommand());
         }
         if (edgeKnown) {
-            keep("edge", options.edgeCommand());
+            startSupervised("edge", options.edgeCommand());
         }
         awaitPort(options.httpAddress(1));
         for (int number = 2; number <= options.servers(); number++) {
@@ -93,11 +93,11 @@ final class DevSupervisor {
         }
         if (!agentKnown) {
             enroll("node", "agent");
-            keep("agent", options.agentCommand());
+            startSupervised("agent", options.agentCommand());
         }
         if (!edgeKnown) {
             enroll("edge", "edge");
-            keep("edge", options.edgeCommand());
+            startSupervised("edge", options.edgeCommand());
         }
         System.out.println("vt dev runs: api " + options.urls() + ", data " + options.dataDir());
         System.out.flush();
@@ -106,7 +106,7 @@ final class DevSupervisor {
     }
 
     /** Starts a child, and a thread that restarts it whenever it exits. */
-    private void keep(String name, List<String> arguments) throws IOException {
+    private void startSupervised(String name, List<String> arguments) throws IOException {
         start(name, arguments);
         Thread.ofVirtual().name("dev-" + name).start(() -> {
             Duration pause = Duration.ofMillis(500);
@@ -119,8 +119,8 @@ final class DevSupervisor {
                 pause = Duration.between(began, Instant.now()).compareTo(STABLE) > 0
                         ? Duration.ofMillis(500)
                         : pause.multipliedBy(2).compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause.multipliedBy(2);
-                System.err.println(
-                        "vt dev: " + name + " exited with code " + exit + ", restarting in " + pause.toMillis() + " ms");
+                System.err.println("vt dev: " + name + " exited with code " + exit + ", restarting in "
+                        + pause.toMillis() + " ms");
                 if (pausedUntilStop(pause)) {
                     return;
                 }
@@ -186,7 +186,7 @@ final class DevSupervisor {
         Path dataDir = options.dataDir().resolve(role);
         Path token = options.dataDir().resolve(role + ".token");
         try {
-            makeToken(kind, token);
+            createToken(kind, token);
             List<String> arguments = new ArrayList<>(List.of(
                     role,
                     "enroll",
@@ -212,12 +212,12 @@ final class DevSupervisor {
     private void join(int number) throws IOException, InterruptedException {
         Path token = options.dataDir().resolve(DevOptions.serverName(number) + ".token");
         try {
-            makeToken("server", token);
+            createToken("server", token);
             run(options.joinCommand(number, token));
         } finally {
             Files.deleteIfExists(token);
         }
-        keep(DevOptions.serverName(number), options.serverCommand(number));
+        startSupervised(DevOptions.serverName(number), options.serverCommand(number));
         awaitPort(options.httpAddress(number));
     }
 
@@ -225,7 +225,7 @@ final class DevSupervisor {
         return Files.exists(options.serverDirectory(number).resolve("server-id"));
     }
 
-    private void makeToken(String kind, Path file) throws IOException, InterruptedException {
+    private void createToken(String kind, Path file) throws IOException, InterruptedException {
         signIn();
         Files.writeString(
                 file,

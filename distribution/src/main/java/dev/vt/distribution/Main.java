@@ -28,7 +28,8 @@ public final class Main {
             System.exit(
                     switch (step) {
                         case "renew" ->
-                            OldClasses.run(Arrays.stream(args).map(Path::of).toList());
+                            ClassFileUpgrade.run(
+                                    Arrays.stream(args).map(Path::of).toList());
                         case "train" -> Training.run();
                         case "train-server" -> ServerTraining.run();
                         default -> throw new IllegalArgumentException("unknown vt.build step: " + step);

@@ -30,7 +30,7 @@ class LogCallsTest {
     }
 
     @Test
-    void everyMessageIsConstant_OB2() throws IOException {
+    void everyMessageIsConstant() throws IOException {
         Path root = Path.of(System.getProperty("vt.root"));
         List<String> wrong = new ArrayList<>();
         int files = 0;
@@ -52,7 +52,7 @@ class LogCallsTest {
     }
 
     @Test
-    void aMessageThatIsPutTogetherIsFound_OB2() {
+    void aMessageThatIsPutTogetherIsFound() {
         assertThat(wrong("A", "log.info(\"made a={}\", a);")).isEmpty();
         assertThat(wrong("A", "log.warn(\"made \"\n + \"late\");")).isEmpty();
         assertThat(wrong("A", "log.info(\"made \" + a);")).hasSize(1);

@@ -62,7 +62,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     private final BackendProbes probes;
     private final HttpSupervisor http;
     private final AdminServer admin;
-    private final OrderedDrain orderedDrain;
+    private final RequestedDrain requestedDrain;
     private volatile boolean draining;
 
     /** Starts listening with the saved routing table before it contacts any server. */
@@ -73,12 +73,12 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         RelaySettings standard = RelaySettings.standard(options.listenAddress()).trusting(options.trustedProxies());
         this.accessLog = options.accessLog()
                 ? Optional.of(new AccessLog(
-                        dataDir.resolve("access.log"), identity.edgeId(), options.cutAddresses(), metrics))
+                        dataDir.resolve("access.log"), identity.edgeId(), options.truncateAddresses(), metrics))
                 : Optional.empty();
         ConnectionObserver observer =
                 accessLog.<ConnectionObserver>map(each -> each).orElse(metrics);
         this.relay = new Relay(options.clientLimits() ? standard : standard.withoutClientLimits(), observer);
-        this.orderedDrain = new OrderedDrain(relay, options.unreadyTime(), options.drainTime());
+        this.requestedDrain = new RequestedDrain(relay, options.unreadyTime(), options.drainTime());
         this.http = new HttpSupervisor(relay, new CertificateStore(dataDir, identity.clusterId()), this::proxyOptions);
         this.applier = new TableApplier(identity, relay, new TableStore(dataDir.resolve("tables")), this::tableApplied);
         applier.restore();
@@ -103,13 +103,16 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         follower.start();
         this.probes = new BackendProbes(() -> relay.table().withoutHttp(), probing, relay.suspects());
         log.info(
-                "edge started edge={} address={} admin_port={}", identity.edgeId(), options.listenAddress(), admin.port());
+                "edge started edge={} address={} admin_port={}",
+                identity.edgeId(),
+                options.listenAddress(),
+                admin.port());
     }
 
-    private void tableApplied(boolean inForce, long nanos) {
-        metrics.tableApplied(inForce, nanos);
-        applier.inForce().ifPresent(table -> http.setRoutes(table, relay.table().http()));
-        orderedDrain.want(relay.table().draining());
+    private void tableApplied(boolean active, long nanos) {
+        metrics.tableApplied(active, nanos);
+        applier.active().ifPresent(table -> http.setRoutes(table, relay.table().http()));
+        requestedDrain.setDraining(relay.table().draining());
     }
 
     private ProxyOptions proxyOptions(String socketName) {
@@ -121,7 +124,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
                 options.accessLog()
                         ? options.dataDir().resolve("http-access.log").toString()
                         : null,
-                options.cutAddresses(),
+                options.truncateAddresses(),
                 options.clientLimits());
     }
 
@@ -209,13 +212,13 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     }
 
     private boolean isDraining() {
-        return draining || orderedDrain.isOrdered();
+        return draining || requestedDrain.isRequested();
     }
 
     /** Reports not ready, waits for load balancers to notice, closes the listeners, and waits for open connections. */
     void drain() throws InterruptedException {
         draining = true;
-        orderedDrain.close();
+        requestedDrain.close();
         log.info("edge is draining open={}", relay.openConnections());
         TimeUnit.MILLISECONDS.sleep(options.unreadyTime().toMillis());
         // Stop following the server: a successor process with the same identity may take over the stream.
@@ -226,7 +229,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
 
     @Override
     public void close() {
-        orderedDrain.close();
+        requestedDrain.close();
         probes.close();
         follower.close();
         renewal.close();

@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.vt.api.proto.EnrollRequest;
 import dev.vt.edge.plane.EdgeIdentity;
 import dev.vt.edge.proxy.AddressBlock;
+import dev.vt.identity.BootstrapCa;
 import dev.vt.identity.CertificateRenewal;
 import dev.vt.identity.Enrollment;
 import dev.vt.identity.EnrollmentException;
-import dev.vt.identity.GivenAuthority;
 import dev.vt.identity.IdentityException;
 import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Json;
@@ -114,7 +114,7 @@ public final class EdgeMain {
         }
         Optional<EdgeIdentity> already = EdgeIdentity.load(dataDir);
         boolean lost = already.isPresent()
-                && CertificateRenewal.isLost(
+                && CertificateRenewal.isBeyondRenewal(
                         EdgeIdentity.files(dataDir), Clock.systemUTC().instant());
         if (already.isPresent() && !lost) {
             out().println("already enrolled as " + already.get().edgeId());
@@ -124,7 +124,7 @@ public final class EdgeMain {
         Enrollment.Enrolled enrolled = Enrollment.enroll(
                 EdgeIdentity.files(dataDir),
                 server.get(),
-                GivenAuthority.file(authority, server.get()),
+                BootstrapCa.file(authority, server.get()),
                 EnrollRequest.newBuilder()
                         .setKind("edge")
                         .setToken(Files.readString(token).strip())

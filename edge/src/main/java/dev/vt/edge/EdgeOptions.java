@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param drainTime how long open connections may continue after that; empty to use the cluster setting
  * @param clientLimits whether connections are limited per client
  * @param accessLog whether connections are logged
- * @param cutAddresses whether the access log records only the client's network prefix
+ * @param truncateAddresses whether the access log records only the client's network prefix
  * @param trustedProxies the addresses whose PROXY headers are trusted
  * @param probes whether backends are always probed, not only while no server is connected
  */
@@ -33,7 +33,7 @@ record EdgeOptions(
         Optional<Duration> drainTime,
         boolean clientLimits,
         boolean accessLog,
-        boolean cutAddresses,
+        boolean truncateAddresses,
         List<AddressBlock> trustedProxies,
         boolean probes) {
     EdgeOptions {

@@ -74,7 +74,7 @@ final class ControlPlaneFixture implements AutoCloseable {
     }
 
     /** Sets the remaining lifetime of the certificates issued from now on. */
-    void enrolFor(Duration left) {
+    void setCertificateLifetime(Duration left) {
         enrolledFor = left;
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class EdgeProcessTest extends EdgeProcesses {
     @Test
-    void c6SuccessorTakesOverUnderLoadWithoutAFailedOrBrokenConnection() throws Exception {
+    void successorTakesOverUnderLoadWithoutAFailedOrBrokenConnection() throws Exception {
         try (TestBackend backend = TestBackend.echo("A")) {
             control.send(Tables.revision(3).tcp("rt_a", port, backend.port()).build());
             Process first = startEdge("one", "--unready-seconds", "1", "--drain-seconds", "30");
@@ -65,7 +65,7 @@ class EdgeProcessTest extends EdgeProcesses {
     }
 
     @Test
-    void c6RestartWithOneDirectoryLosesNoConnect() throws Exception {
+    void restartWithOneDirectoryLosesNoConnect() throws Exception {
         try (TestBackend backend = TestBackend.echo("A")) {
             control.send(Tables.revision(3).tcp("rt_a", port, backend.port()).build());
             Process running = startEdge("one", "--unready-seconds", "0", "--drain-seconds", "20");
@@ -104,7 +104,7 @@ class EdgeProcessTest extends EdgeProcesses {
     }
 
     @Test
-    void c3KilledEdgeListensAgainWithoutAServer() throws Exception {
+    void killedEdgeListensAgainWithoutAServer() throws Exception {
         try (TestBackend backend = TestBackend.echo("A")) {
             control.send(Tables.revision(3).tcp("rt_a", port, backend.port()).build());
             Process first = startEdge("one");

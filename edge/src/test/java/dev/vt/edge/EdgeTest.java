@@ -115,9 +115,9 @@ class EdgeTest {
      * the new certificate.
      */
     @Test
-    void sc6CertificateIsRenewedUnderAStreamThatStays() throws Exception {
+    void certificateIsRenewedUnderAStreamThatStays() throws Exception {
         dataDir = directory.resolve("short");
-        control.enrolFor(Duration.ofMinutes(10));
+        control.setCertificateLifetime(Duration.ofMinutes(10));
         assertThat(enroll("token")).isZero();
         X509Certificate old = certificate();
         control.refuseRenewals(true);
@@ -179,12 +179,12 @@ class EdgeTest {
 
     /** More than seven days after its certificate expired, an edge enrolls with a new identity. */
     @Test
-    void sc6LostCertificateLetsTheEdgeEnrolAgain() throws Exception {
+    void lostCertificateLetsTheEdgeEnrolAgain() throws Exception {
         dataDir = directory.resolve("lost");
-        control.enrolFor(Duration.ofDays(-8));
+        control.setCertificateLifetime(Duration.ofDays(-8));
         assertThat(enroll("token")).isZero();
         X509Certificate lost = certificate();
-        control.enrolFor(Duration.ofHours(1));
+        control.setCertificateLifetime(Duration.ofHours(1));
 
         assertThat(enroll("token")).isZero();
 
@@ -193,7 +193,7 @@ class EdgeTest {
 
     /** Unknown fields from a server of another version are ignored; omitted settings keep their values. */
     @Test
-    void f5SettingsOfTheClusterArriveWithTheTable() throws Exception {
+    void settingsOfTheClusterArriveWithTheTable() throws Exception {
         String json = new String(Json.bytes(table(5)), UTF_8);
         control.send(ByteString.copyFromUtf8("{\"settings\":{\"max_connections_per_client\":1,\"hologram\":{\"x\":1}},"
                 + "\"hologram\":[1]," + json.substring(1)));
@@ -223,7 +223,7 @@ class EdgeTest {
     }
 
     @Test
-    void c2InvalidTableIsReportedAndTheOldOneServes() throws Exception {
+    void invalidTableIsReportedAndTheOldOneServes() throws Exception {
         control.send(table(5));
         try (Edge edge = start()) {
             control.await(FromEdge::hasApplied);
@@ -242,7 +242,7 @@ class EdgeTest {
 
     /** Whenever the edge cannot apply a change, it asks for the full table. */
     @Test
-    void c1AChangeOfWhatIsNotThereEndsInTheWholeTable() throws Exception {
+    void aChangeOfWhatIsNotThereEndsInTheWholeTable() throws Exception {
         control.send(table(5));
         try (Edge edge = start()) {
             assertThat(control.await(FromEdge::hasHello).getHello().getTakesChanges())
@@ -267,7 +267,7 @@ class EdgeTest {
      * deadline.
      */
     @Test
-    void c6AnEdgeIsDrainedAndServesAgain() throws Exception {
+    void anEdgeIsDrainedAndServesAgain() throws Exception {
         control.send(table(5));
         try (Edge edge = start();
                 Socket open = new Socket(LOOPBACK, await(control, port))) {
@@ -318,7 +318,7 @@ class EdgeTest {
     }
 
     @Test
-    void c3RestartWithoutAnyServerListensWithinTwoSeconds() throws Exception {
+    void restartWithoutAnyServerListensWithinTwoSeconds() throws Exception {
         control.send(table(5));
         try (Edge edge = start()) {
             control.await(FromEdge::hasApplied);
@@ -334,7 +334,7 @@ class EdgeTest {
     }
 
     @Test
-    void c4LostServerChangesNothingAndIsFollowedAgain() throws Exception {
+    void lostServerChangesNothingAndIsFollowedAgain() throws Exception {
         control.send(table(5));
         try (Edge edge = start()) {
             control.await(FromEdge::hasApplied);

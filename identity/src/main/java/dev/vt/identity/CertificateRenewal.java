@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.vt.api.proto.RenewRequest;
 import dev.vt.api.proto.RenewResponse;
-import dev.vt.identity.MemberFiles.Held;
+import dev.vt.identity.MemberFiles.KeyAndCertificate;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     private static final Duration MAX_PERIOD = Duration.ofHours(1);
     private static final Duration MIN_PERIOD = Duration.ofMillis(100);
     /** The check interval during a CA rotation, when the CA that signed the certificate is about to be removed. */
-    private static final Duration PERIOD_OF_CHANGE = Duration.ofSeconds(10);
+    private static final Duration ROTATION_PERIOD = Duration.ofSeconds(10);
 
     private static final int MAX_AUTHORITIES = 4;
     private static final Duration MAX_CLOSE = Duration.ofSeconds(5);
@@ -64,14 +64,14 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     private final TrustedAuthorities authorities;
     private final Servers servers;
     private final Clock clock;
-    private final String enrolAgain;
+    private final String enrollCommand;
     private final Semaphore wakeUps = new Semaphore(0);
     private final Thread thread = Thread.ofVirtual().name("certificate-renewal").unstarted(this::run);
     private volatile Map<String, String> conditions = Map.of();
     private volatile boolean closed;
 
     /**
-     * @param enrolAgain the command that an operator must run once renewal is impossible, for example {@code vt agent
+     * @param enrollCommand the command that an operator must run once renewal is impossible, for example {@code vt agent
      *     enroll --data-dir D …}
      */
     public CertificateRenewal(
@@ -80,13 +80,13 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
             TrustedAuthorities authorities,
             Servers servers,
             Clock clock,
-            String enrolAgain) {
+            String enrollCommand) {
         this.files = files;
         this.identity = identity;
         this.authorities = authorities;
         this.servers = servers;
         this.clock = clock;
-        this.enrolAgain = enrolAgain;
+        this.enrollCommand = enrollCommand;
     }
 
     public void start() {
@@ -133,11 +133,11 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
      *
      * @throws IdentityException if there is no certificate
      */
-    public static boolean isLost(MemberFiles files, Instant now) {
-        return isLost(files.readCertificate(), now);
+    public static boolean isBeyondRenewal(MemberFiles files, Instant now) {
+        return isBeyondRenewal(files.readCertificate(), now);
     }
 
-    private static boolean isLost(X509Certificate certificate, Instant now) {
+    private static boolean isBeyondRenewal(X509Certificate certificate, Instant now) {
         return now.isAfter(certificate.getNotAfter().toInstant().plus(GRACE));
     }
 
@@ -155,7 +155,7 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
     private void run() {
         try {
             while (!closed) {
-                look();
+                check();
                 if (wakeUps.tryAcquire(period().toMillis(), TimeUnit.MILLISECONDS)) {
                     wakeUps.drainPermits();
                 }
@@ -170,7 +170,7 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
      */
     private Duration period() {
         if (!authorities.isIssuerOf(identity.certificate())) {
-            return PERIOD_OF_CHANGE;
+            return ROTATION_PERIOD;
         }
         Duration part = life(identity.certificate()).dividedBy(60);
         if (part.compareTo(MAX_PERIOD) > 0) {
@@ -179,15 +179,15 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
         return part.compareTo(MIN_PERIOD) < 0 ? MIN_PERIOD : part;
     }
 
-    private void look() throws InterruptedException {
+    private void check() throws InterruptedException {
         X509Certificate held = identity.certificate();
         Instant now = clock.instant();
-        if (isLost(held, now)) {
+        if (isBeyondRenewal(held, now)) {
             log.error(
                     "the certificate expired more than {} days ago and cannot be renewed; VMs and connections keep running; enroll again: {}",
                     GRACE.toDays(),
-                    enrolAgain);
-            conditions = Map.of("certificate_expired", "enroll again: " + enrolAgain);
+                    enrollCommand);
+            conditions = Map.of("certificate_expired", "enroll again: " + enrollCommand);
         } else if (isDue(held, now) || !authorities.isIssuerOf(held)) {
             try {
                 renew();
@@ -212,7 +212,7 @@ public final class CertificateRenewal implements MemberCredentials, AutoCloseabl
         log.info("the certificate was renewed until={}", renewed.getNotAfter());
     }
 
-    private static RenewRequest request(Held old, KeyPair next) {
+    private static RenewRequest request(KeyAndCertificate old, KeyPair next) {
         try {
             byte[] request = new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=member"), next.getPublic())
                     .build(new JcaContentSignerBuilder("SHA256withECDSA").build(next.getPrivate()))

@@ -1,6 +1,6 @@
 package dev.vt.identity;
 
-import dev.vt.identity.MemberFiles.Held;
+import dev.vt.identity.MemberFiles.KeyAndCertificate;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -14,12 +14,12 @@ public final class CurrentIdentity extends X509ExtendedKeyManager {
     /**
      * One version of the identity. A handshake looks up its alias twice, and both look-ups must find the same version.
      */
-    private record Generation(String alias, Held held) {}
+    private record Generation(String alias, KeyAndCertificate held) {}
 
     private volatile Generation current;
     private volatile @Nullable Generation before;
 
-    private CurrentIdentity(Held held) {
+    private CurrentIdentity(KeyAndCertificate held) {
         this.current = new Generation("1", held);
     }
 
@@ -32,18 +32,18 @@ public final class CurrentIdentity extends X509ExtendedKeyManager {
         return current.held().certificate();
     }
 
-    Held held() {
+    KeyAndCertificate held() {
         return current.held();
     }
 
     /** Called only by the renewal thread. */
-    void replace(Held renewed) {
+    void replace(KeyAndCertificate renewed) {
         Generation old = current;
         before = old;
         current = new Generation(Integer.toString(Integer.parseInt(old.alias()) + 1), renewed);
     }
 
-    private @Nullable Held named(String alias) {
+    private @Nullable KeyAndCertificate named(String alias) {
         Generation now = current;
         Generation old = before;
         if (now.alias().equals(alias)) {
@@ -79,13 +79,13 @@ public final class CurrentIdentity extends X509ExtendedKeyManager {
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
-        Held held = named(alias);
+        KeyAndCertificate held = named(alias);
         return held == null ? null : new X509Certificate[] {held.certificate()};
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(String alias) {
-        Held held = named(alias);
+        KeyAndCertificate held = named(alias);
         return held == null ? null : held.key();
     }
 }

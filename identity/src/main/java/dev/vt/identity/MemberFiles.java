@@ -35,10 +35,11 @@ public record MemberFiles(Path directory) {
     private static final String CURVE = "secp256r1";
 
     /** A certificate and its private key. */
-    public record Held(PrivateKey key, X509Certificate certificate) {
+    public record KeyAndCertificate(PrivateKey key, X509Certificate certificate) {
         @Override
         public String toString() {
-            return "Held[" + certificate.getSubjectX500Principal() + " until " + certificate.getNotAfter() + "]";
+            return "KeyAndCertificate[" + certificate.getSubjectX500Principal() + " until " + certificate.getNotAfter()
+                    + "]";
         }
     }
 
@@ -68,18 +69,18 @@ public record MemberFiles(Path directory) {
      *
      * @throws IdentityException if the files are damaged or no key matches the certificate
      */
-    public Held load() {
+    public KeyAndCertificate load() {
         try {
             X509Certificate certificate = readCertificate();
             PrivateKey key = privateKey(Files.readAllBytes(key()));
             if (isPair(key, certificate)) {
-                return new Held(key, certificate);
+                return new KeyAndCertificate(key, certificate);
             }
             if (Files.exists(nextKey())) {
                 PrivateKey next = privateKey(Files.readAllBytes(nextKey()));
                 if (isPair(next, certificate)) {
                     move(nextKey(), key());
-                    return new Held(next, certificate);
+                    return new KeyAndCertificate(next, certificate);
                 }
             }
             throw new IdentityException("no key in " + directory + " matches the certificate", null);
@@ -129,7 +130,7 @@ public record MemberFiles(Path directory) {
      * returned.
      */
     KeyPair nextKeyPair() {
-        return keptOrMade(nextKey());
+        return loadOrCreate(nextKey());
     }
 
     /**
@@ -156,7 +157,7 @@ public record MemberFiles(Path directory) {
         if (!isEnrolling()) {
             enrolled();
         }
-        return keptOrMade(enrollingKey());
+        return loadOrCreate(enrollingKey());
     }
 
     /** Deletes the enrollment key. Call it after the identity has been saved. */
@@ -168,7 +169,7 @@ public record MemberFiles(Path directory) {
         }
     }
 
-    private static KeyPair keptOrMade(Path file) {
+    private static KeyPair loadOrCreate(Path file) {
         try {
             if (Files.exists(file)) {
                 byte[] kept = Files.readAllBytes(file);
@@ -194,14 +195,14 @@ public record MemberFiles(Path directory) {
      *
      * @throws IdentityException if it does not match the next key, or cannot be written
      */
-    Held install(X509Certificate renewed, KeyPair next) {
+    KeyAndCertificate install(X509Certificate renewed, KeyPair next) {
         try {
             if (!isPair(next.getPrivate(), renewed)) {
                 throw new IdentityException("the renewed certificate is for another key", null);
             }
             write(certificate(), text("CERTIFICATE", renewed.getEncoded()));
             move(nextKey(), key());
-            return new Held(next.getPrivate(), renewed);
+            return new KeyAndCertificate(next.getPrivate(), renewed);
         } catch (IOException | GeneralSecurityException e) {
             throw new IdentityException("cannot save the renewed certificate in " + directory, e);
         }

@@ -139,7 +139,7 @@ class CertificateRenewalTest {
     }
 
     @Test
-    void whoEnrolsAgainAsksWithTheSameKeyUntilTheAnswerIsSaved_V1() throws Exception {
+    void whoEnrolsAgainAsksWithTheSameKeyUntilTheAnswerIsSaved() throws Exception {
         MemberFiles files = new MemberFiles(directory);
         assertThat(files.isEnrolling()).isFalse();
         KeyPair asked = files.enrollingKeyPair();
@@ -279,7 +279,7 @@ class CertificateRenewalTest {
     @Test
     void afterThatItSaysHowToEnrolAgainAndAsksNobody() throws IOException {
         enrol(Duration.ofDays(-8));
-        assertThat(CertificateRenewal.isLost(files(), Instant.now())).isTrue();
+        assertThat(CertificateRenewal.isBeyondRenewal(files(), Instant.now())).isTrue();
         try (CertificateRenewal renewal = renewal(CurrentIdentity.open(files()), this::sign)) {
             renewal.start();
             await(() -> renewal.conditions().containsKey("certificate_expired"));
@@ -293,7 +293,7 @@ class CertificateRenewalTest {
      * is removed.
      */
     @Test
-    void anotherAuthorityIsTakenWithoutARestart_SC7() throws IOException {
+    void anotherAuthorityIsTakenWithoutARestart() throws IOException {
         enrol(Duration.ofDays(30));
         CurrentIdentity identity = CurrentIdentity.open(files());
         X509Certificate first = identity.certificate();

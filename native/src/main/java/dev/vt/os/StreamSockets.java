@@ -148,12 +148,12 @@ public final class StreamSockets {
     }
 
     /** Limits the unsent bytes in the send buffer (TCP_NOTSENT_LOWAT). Bytes in flight do not count. */
-    public void boundUnsent(int fd, int bytes) {
+    public void limitUnsent(int fd, int bytes) {
         trySet(fd, IPPROTO_TCP, TCP_NOTSENT_LOWAT, bytes);
     }
 
     /** Fixes the size of the receive buffer (SO_RCVBUF), which disables its auto-tuning. */
-    public void boundUnread(int fd, int bytes) {
+    public void limitReceiveBuffer(int fd, int bytes) {
         trySet(fd, SOL_SOCKET, SO_RCVBUF, bytes);
     }
 
@@ -166,8 +166,8 @@ public final class StreamSockets {
      * Selects immediate or delayed ACKs (TCP_QUICKACK). A delayed ACK saves a packet if data is sent shortly
      * afterwards; otherwise it must be switched off again.
      */
-    public void acknowledgeAtOnce(int fd, boolean atOnce) {
-        trySet(fd, IPPROTO_TCP, TCP_QUICKACK, atOnce ? 1 : 0);
+    public void setQuickAck(int fd, boolean enabled) {
+        trySet(fd, IPPROTO_TCP, TCP_QUICKACK, enabled ? 1 : 0);
     }
 
     /** Returns and clears the socket's pending error number; 0 if there is none. */

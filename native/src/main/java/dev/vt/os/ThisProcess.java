@@ -45,7 +45,7 @@ public final class ThisProcess {
      *
      * @param nice 0 to 19, where 19 is the lowest priority
      */
-    public static void yieldCpuToOthers(int nice) {
+    public static void lowerThreadPriority(int nice) {
         new Libc().setpriority(PRIO_PROCESS, 0, nice);
     }
 }

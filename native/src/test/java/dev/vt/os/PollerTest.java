@@ -51,6 +51,6 @@ class PollerTest {
     @Test
     void moreDescriptorsThanAllowedAreAWishOnly() {
         assertThat(ThisProcess.raiseOpenFiles(1)).isPositive();
-        ThisProcess.yieldCpuToOthers(0);
+        ThisProcess.lowerThreadPriority(0);
     }
 }

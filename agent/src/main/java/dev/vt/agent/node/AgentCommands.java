@@ -8,11 +8,11 @@ import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.network.HostNetwork;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.agent.vm.Vms;
+import dev.vt.identity.BootstrapCa;
 import dev.vt.identity.CertificateRenewal;
 import dev.vt.identity.CurrentIdentity;
 import dev.vt.identity.Enrollment;
 import dev.vt.identity.EnrollmentException;
-import dev.vt.identity.GivenAuthority;
 import dev.vt.identity.IdentityException;
 import dev.vt.identity.MemberFiles;
 import dev.vt.identity.ServerAddress;
@@ -140,7 +140,7 @@ public final class AgentCommands {
         }
         try {
             Optional<NodeIdentity> already = NodeIdentity.load(dataDir);
-            if (already.isPresent() && !isLost(dataDir)) {
+            if (already.isPresent() && !isBeyondRenewal(dataDir)) {
                 out().println("already enrolled as " + already.get().nodeId());
                 return OK;
             }
@@ -148,7 +148,7 @@ public final class AgentCommands {
             NodeIdentity identity = NodeEnrollment.enroll(
                     dataDir,
                     server.get(),
-                    GivenAuthority.file(authority, server.get()),
+                    BootstrapCa.file(authority, server.get()),
                     Files.readString(tokenFile).strip(),
                     name,
                     Json.bytes(Inventories.read(dataDir, List.of(), List.of(), 0)),
@@ -163,8 +163,8 @@ public final class AgentCommands {
     }
 
     /** A node whose certificate can no longer be renewed is enrolled as another (SC-6). */
-    private static boolean isLost(Path dataDir) {
-        return CertificateRenewal.isLost(
+    private static boolean isBeyondRenewal(Path dataDir) {
+        return CertificateRenewal.isBeyondRenewal(
                 NodeIdentity.files(dataDir), Clock.systemUTC().instant());
     }
 

@@ -55,7 +55,7 @@ final class EdgeBenchProxy {
         int there = 0;
         applier.apply(table(revision, there, port, backend, made));
         System.out.println("ready");
-        ThisProcess.yieldCpuToOthers(10);
+        ThisProcess.lowerThreadPriority(10);
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             String[] words = line.split(" ");

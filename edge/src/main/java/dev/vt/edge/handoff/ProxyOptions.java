@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param socketName the Unix socket on which it listens for the edge's loops
  * @param loops the number of loops that will connect
  * @param accessLog the path of the request log; null to log no requests
- * @param cutAddresses whether that log records only the client's network prefix
+ * @param truncateAddresses whether that log records only the client's network prefix
  * @param routeLimit whether the cluster's per-route limit applies
  */
 public record ProxyOptions(
@@ -17,5 +17,5 @@ public record ProxyOptions(
         String socketName,
         int loops,
         @Nullable String accessLog,
-        boolean cutAddresses,
+        boolean truncateAddresses,
         boolean routeLimit) {}

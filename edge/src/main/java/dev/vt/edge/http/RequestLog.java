@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The access log and the metrics of requests. Safe for use by all loops. */
 final class RequestLog implements AutoCloseable {
     /** Only this many routes, the busiest, get their own metric series. */
-    private static final int BUSIEST = 1000;
+    private static final int MAX_ROUTE_SERIES = 1000;
 
     private static final int STATUS_CLASSES = 5;
 
@@ -33,7 +33,8 @@ final class RequestLog implements AutoCloseable {
         String path = options.accessLog();
         file = path == null
                 ? null
-                : new JsonLogFile<>(Path.of(path), options.edgeId(), options.cutAddresses(), RequestRecord::format);
+                : new JsonLogFile<>(
+                        Path.of(path), options.edgeId(), options.truncateAddresses(), RequestRecord::format);
         for (ProxyError error : ProxyError.values()) {
             errors.put(error, new LongAdder());
         }
@@ -103,7 +104,7 @@ final class RequestLog implements AutoCloseable {
         type(out, "route_requests");
         byRoute.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .limit(BUSIEST)
+                .limit(MAX_ROUTE_SERIES)
                 .forEach(each -> series(out, "route_requests", "{route=\"" + each.getKey() + "\"}", each.getValue()));
         return out.toString();
     }

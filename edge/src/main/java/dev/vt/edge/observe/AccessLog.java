@@ -15,11 +15,11 @@ public final class AccessLog implements ConnectionObserver, AutoCloseable {
     private final ConnectionObserver next;
 
     /**
-     * @param cutAddresses whether only the client's network prefix is written
+     * @param truncateAddresses whether only the client's network prefix is written
      * @param next an observer that also receives every event
      */
-    public AccessLog(Path file, String edgeId, boolean cutAddresses, ConnectionObserver next) {
-        this.file = new JsonLogFile<>(file, edgeId, cutAddresses, AccessLog::format);
+    public AccessLog(Path file, String edgeId, boolean truncateAddresses, ConnectionObserver next) {
+        this.file = new JsonLogFile<>(file, edgeId, truncateAddresses, AccessLog::format);
         this.next = next;
     }
 

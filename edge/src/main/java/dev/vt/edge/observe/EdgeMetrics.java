@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Collects connection metrics and renders them for Prometheus. Thread-safe. */
 public final class EdgeMetrics implements ConnectionObserver {
     /** Only this many routes, the busiest, get their own metric series. */
-    private static final int BUSIEST = 1000;
+    private static final int MAX_ROUTE_SERIES = 1000;
 
     private final Map<Integer, Port> ports = new ConcurrentHashMap<>();
     private final Histogram connects = new Histogram();
@@ -96,9 +96,9 @@ public final class EdgeMetrics implements ConnectionObserver {
     }
 
     /** Records that a table was applied or rejected. */
-    public void tableApplied(boolean inForce, long nanos) {
-        (inForce ? applied : refused).record(nanos);
-        if (inForce) {
+    public void tableApplied(boolean active, long nanos) {
+        (active ? applied : refused).record(nanos);
+        if (active) {
             appliedAt = System.nanoTime();
         }
     }
@@ -165,7 +165,7 @@ public final class EdgeMetrics implements ConnectionObserver {
                 .sorted(Comparator.comparingLong((Route route) -> route.state().opened())
                         .reversed()
                         .thenComparing(Route::id))
-                .limit(BUSIEST)
+                .limit(MAX_ROUTE_SERIES)
                 .toList();
         out.append("# TYPE vt_edge_route_connections_total counter\n");
         busiest.forEach(route -> gauge(

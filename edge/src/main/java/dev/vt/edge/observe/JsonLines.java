@@ -15,13 +15,13 @@ public final class JsonLines {
 
     private final StringBuilder out = new StringBuilder();
     private final String edgeId;
-    private final boolean cutAddresses;
+    private final boolean truncateAddresses;
     private String time = "";
     private long timeOf = -1;
 
-    JsonLines(String edgeId, boolean cutAddresses) {
+    JsonLines(String edgeId, boolean truncateAddresses) {
         this.edgeId = edgeId;
-        this.cutAddresses = cutAddresses;
+        this.truncateAddresses = truncateAddresses;
     }
 
     /** Starts a line. The formatted time is cached for one second. */
@@ -102,7 +102,7 @@ public final class JsonLines {
      * person.
      */
     private InetAddress address(InetAddress client) {
-        if (!cutAddresses) {
+        if (!truncateAddresses) {
             return client;
         }
         byte[] bytes = client.getAddress();

@@ -35,12 +35,12 @@ public final class JsonLogFile<T> implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param cutAddresses whether only the client's network prefix is written
+     * @param truncateAddresses whether only the client's network prefix is written
      * @param format adds the fields that follow the time and the edge's id
      */
-    public JsonLogFile(Path file, String edgeId, boolean cutAddresses, BiConsumer<JsonLines, T> format) {
+    public JsonLogFile(Path file, String edgeId, boolean truncateAddresses, BiConsumer<JsonLines, T> format) {
         this.file = file;
-        this.lines = new JsonLines(edgeId, cutAddresses);
+        this.lines = new JsonLines(edgeId, truncateAddresses);
         this.format = format;
         this.writer = Thread.ofPlatform().name("edge-access-log").daemon().start(this::writeAll);
     }

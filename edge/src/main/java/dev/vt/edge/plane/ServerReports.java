@@ -8,7 +8,7 @@ import dev.vt.api.proto.FromEdge;
 import dev.vt.api.proto.RouteStatus;
 import dev.vt.edge.relay.Relay;
 import dev.vt.edge.supervisor.HttpSupervisor;
-import dev.vt.edge.table.Pace;
+import dev.vt.edge.table.CpuPacer;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.identity.MemberCredentials;
 import dev.vt.kernel.Json;
@@ -81,14 +81,14 @@ final class ServerReports {
         }
         Map<String, RouteCondition> differing = new TreeMap<>();
         Set<String> present = HashSet.newHashSet(reported.size() + 1);
-        Pace pace = new Pace();
+        CpuPacer pacer = new CpuPacer();
         inputs.table().routes().forEach(route -> {
             present.add(route.id());
             RouteCondition condition = RouteCondition.of(route, inputs.facts());
             if (condition != RouteCondition.STARTING && condition != reported.get(route.id())) {
                 differing.put(route.id(), condition);
             }
-            pace.step();
+            pacer.step();
         });
         differing.forEach(this::report);
         reported.keySet().retainAll(present);

@@ -26,16 +26,16 @@ public final class TableApplier {
     private final TableStore store;
     private final Observer observer;
     /** The last readable table from a server, even if it was rejected. The next change applies to it. */
-    private @Nullable EdgeTable said;
+    private @Nullable EdgeTable received;
 
-    private volatile @Nullable EdgeTable inForce;
-    private volatile @Nullable EdgeTable refused;
+    private volatile @Nullable EdgeTable active;
+    private volatile @Nullable EdgeTable rejected;
 
     /** Notified when a table is applied or rejected. */
     @FunctionalInterface
     public interface Observer {
         /** @param nanos the time taken to apply or reject the table */
-        void applied(boolean inForce, long nanos);
+        void applied(boolean active, long nanos);
     }
 
     public TableApplier(EdgeIdentity identity, Relay relay, TableStore store, Observer observer) {
@@ -60,7 +60,7 @@ public final class TableApplier {
     public long restore() throws IOException {
         boolean found = store.offer(table -> {
             long start = System.nanoTime();
-            putInForce(compiler.compile(table), table);
+            activate(compiler.compile(table), table);
             observer.applied(true, System.nanoTime() - start);
             log.info(
                     "saved table applied revision={} routes={}",
@@ -76,20 +76,20 @@ public final class TableApplier {
      */
     public Outcome apply(InputStream json) {
         long start = System.nanoTime();
-        said = null;
+        received = null;
         EdgeTable table;
         try {
             table = TableReader.table(json);
         } catch (InvalidTableException e) {
-            return refuse(e, start);
+            return reject(e, start);
         }
-        said = sharing(table);
-        return apply(said, start);
+        received = withSharedRoutes(table);
+        return apply(received, start);
     }
 
     /** Returns an equal table that shares its unchanged routes with the active one, to save memory. */
-    private EdgeTable sharing(EdgeTable table) {
-        EdgeTable before = inForce;
+    private EdgeTable withSharedRoutes(EdgeTable table) {
+        EdgeTable before = active;
         if (before == null || !before.clusterId().equals(table.clusterId())) {
             return table;
         }
@@ -107,12 +107,13 @@ public final class TableApplier {
     public Outcome applyChange(InputStream json) {
         long start = System.nanoTime();
         EdgeTableChange change = TableReader.change(json);
-        EdgeTable before = said;
+        EdgeTable before = received;
         if (before == null || before.revision() != change.since()) {
-            throw new InvalidTableException("table change is based on revision " + change.since() + ", which this edge does not have");
+            throw new InvalidTableException(
+                    "table change is based on revision " + change.since() + ", which this edge does not have");
         }
-        said = change.applyTo(before);
-        return apply(said, start);
+        received = change.applyTo(before);
+        return apply(received, start);
     }
 
     private Outcome apply(EdgeTable table, long start) {
@@ -123,12 +124,12 @@ public final class TableApplier {
         try {
             compiled = compiler.compile(table);
         } catch (InvalidTableException e) {
-            refused = table;
-            return refuse(e, start);
+            rejected = table;
+            return reject(e, start);
         }
         try {
             // Save before activating, so that a table that has served clients survives a crash.
-            EdgeTable before = inForce;
+            EdgeTable before = active;
             if (before == null) {
                 store.save(table);
             } else {
@@ -137,7 +138,7 @@ public final class TableApplier {
         } catch (IOException e) {
             log.error("table could not be saved, applying it anyway revision={}", table.revision(), e);
         }
-        putInForce(compiled, table);
+        activate(compiled, table);
         observer.applied(true, System.nanoTime() - start);
         log.info(
                 "table applied revision={} routes={} took_ms={}",
@@ -147,15 +148,15 @@ public final class TableApplier {
         return new Outcome(table.revision(), Optional.empty());
     }
 
-    private Outcome refuse(InvalidTableException reason, long start) {
+    private Outcome reject(InvalidTableException reason, long start) {
         observer.applied(false, System.nanoTime() - start);
         log.error("table rejected, the previous table stays active reason={}", reason.getMessage());
         return new Outcome(relay.table().revision(), Optional.of(String.valueOf(reason.getMessage())));
     }
 
     /** Returns the active table as a server sent it. May be called by any thread. */
-    public Optional<EdgeTable> inForce() {
-        return Optional.ofNullable(inForce);
+    public Optional<EdgeTable> active() {
+        return Optional.ofNullable(active);
     }
 
     /**
@@ -163,17 +164,17 @@ public final class TableApplier {
      * any thread.
      */
     public List<String> differences() {
-        EdgeTable desired = refused;
-        EdgeTable applied = inForce;
+        EdgeTable desired = rejected;
+        EdgeTable applied = active;
         if (desired == null) {
             return List.of();
         }
         return TableDiff.of(applied == null ? new EdgeTable("", 0, List.of()) : applied, desired);
     }
 
-    private void putInForce(RoutingTable compiled, EdgeTable table) {
+    private void activate(RoutingTable compiled, EdgeTable table) {
         relay.apply(compiled);
-        inForce = table;
-        refused = null;
+        active = table;
+        rejected = null;
     }
 }

@@ -120,7 +120,7 @@ public final class TableFollower implements AutoCloseable {
 
     private void follow() {
         // Lower this thread's priority: applying a large table would otherwise delay connections on the same core.
-        ThisProcess.yieldCpuToOthers(NICE);
+        ThisProcess.lowerThreadPriority(NICE);
         Duration pause = MIN_PAUSE;
         int turn = 0;
         while (!closed) {
@@ -141,7 +141,7 @@ public final class TableFollower implements AutoCloseable {
                 lostAt = System.nanoTime();
                 connectedTo = "";
             }
-            if (!rest(pause)) {
+            if (!backOff(pause)) {
                 return;
             }
             pause = longer(pause);
@@ -159,7 +159,7 @@ public final class TableFollower implements AutoCloseable {
      *
      * @return false if this follower was closed
      */
-    private boolean rest(Duration pause) {
+    private boolean backOff(Duration pause) {
         relay.retryBinds();
         long millis = pause.toMillis() * ThreadLocalRandom.current().nextInt(80, 121) / 100;
         try {
@@ -320,10 +320,10 @@ public final class TableFollower implements AutoCloseable {
 
         /** Takes the pending message. Returns null on timeout or after {@link #wake}. */
         @Nullable
-        ToEdge next(Duration patience) throws InterruptedException {
+        ToEdge next(Duration timeout) throws InterruptedException {
             lock.lock();
             try {
-                long left = patience.toNanos();
+                long left = timeout.toNanos();
                 while (waiting == null && !ended && !woken && left > 0) {
                     left = changed.awaitNanos(left);
                 }

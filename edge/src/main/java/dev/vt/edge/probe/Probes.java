@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes backends concurrently, up to {@link #AT_ONCE} at a time, each on its own virtual thread. Used by one thread.
+ * Probes backends concurrently, up to {@link #MAX_CONCURRENT} at a time, each on its own virtual thread. Used by one thread.
  */
 final class Probes {
     private static final Logger log = LoggerFactory.getLogger(Probes.class);
-    private static final int AT_ONCE = 256;
+    private static final int MAX_CONCURRENT = 256;
 
     private final Duration timeout;
-    private final Semaphore permits = new Semaphore(AT_ONCE);
+    private final Semaphore permits = new Semaphore(MAX_CONCURRENT);
 
     /** @param timeout the timeout of one connect */
     Probes(Duration timeout) {
@@ -69,8 +69,8 @@ final class Probes {
                 }
             });
         }
-        permits.acquire(AT_ONCE);
-        permits.release(AT_ONCE);
+        permits.acquire(MAX_CONCURRENT);
+        permits.release(MAX_CONCURRENT);
     }
 
     private boolean answers(Target target) {

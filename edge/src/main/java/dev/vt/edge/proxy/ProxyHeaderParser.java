@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
  */
 public final class ProxyHeaderParser {
     /** The maximum header length. Senders should stay within 536 bytes; 2 KiB allows for certificate names. */
-    public static final int LONGEST = 2048;
+    public static final int MAX_LENGTH = 2048;
 
     private static final int FIXED = 16;
     private static final int LOCAL = 0x20;
@@ -43,7 +43,7 @@ public final class ProxyHeaderParser {
         if (command != LOCAL && command != PROXY) {
             return new Preamble.Bad("version or command");
         }
-        if (length > LONGEST) {
+        if (length > MAX_LENGTH) {
             return new Preamble.Bad("too long");
         }
         if (in.limit() < length) {

@@ -4,10 +4,10 @@ import dev.vt.os.NativeBuffer;
 
 /** A bounded pool of buffers that hold data for slow receivers. Used by one loop. */
 final class Buffers {
-    private static final int KEPT = 64;
+    private static final int MAX_POOLED = 64;
 
     private final int size;
-    private final NativeBuffer[] kept = new NativeBuffer[KEPT];
+    private final NativeBuffer[] kept = new NativeBuffer[MAX_POOLED];
     private int count;
 
     /** @param size the size of each buffer in bytes */
@@ -20,7 +20,7 @@ final class Buffers {
     }
 
     void give(NativeBuffer buffer) {
-        if (count < KEPT) {
+        if (count < MAX_POOLED) {
             kept[count++] = buffer;
         }
     }

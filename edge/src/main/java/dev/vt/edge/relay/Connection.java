@@ -30,7 +30,7 @@ final class Connection {
     static final int ALL_CONNECTS = 0;
 
     private enum Phase {
-        GREETING,
+        PREFACE,
         CONNECTING,
         RELAYING,
         AWAITING_HTTP_PROXY,
@@ -49,10 +49,10 @@ final class Connection {
     private final HttpRoutes httpRoutes;
     private final long revision;
     private final long started;
-    private Phase phase = Phase.GREETING;
+    private Phase phase = Phase.PREFACE;
     private int attempt;
 
-    private final Greeting greeting;
+    private final PrefaceReader preface;
     private String serverName = "";
     private long sniffed = -1;
 
@@ -85,7 +85,7 @@ final class Connection {
         this.limited = !proxied;
         this.client = new Side(this, true, fd);
         this.table = table;
-        this.greeting = new Greeting(this, loop, client, table, proxied);
+        this.preface = new PrefaceReader(this, loop, client, table, proxied);
         this.httpRoutes = all.http();
         this.revision = all.revision();
         this.started = loop.now();
@@ -99,7 +99,7 @@ final class Connection {
     void start() {
         try {
             client.watch(loop, false);
-            if (greeting.awaitsProxyHeader()) {
+            if (preface.awaitsProxyHeader()) {
                 loop.awaitHello(this, ++attempt, false);
             } else {
                 begin();
@@ -115,7 +115,7 @@ final class Connection {
             case PortTable.Tcp tcp -> routed(tcp.route(), 0);
             case PortTable.PlainHttp ignored -> awaitHttpProxy();
             case PortTable.Tls ignored -> {
-                greeting.expectHello();
+                preface.expectHello();
                 loop.awaitHello(this, ++attempt, httpRoutes.hasPort(port));
             }
         }
@@ -125,11 +125,11 @@ final class Connection {
     void ready(Side side, int events) {
         try {
             switch (phase) {
-                case GREETING -> {
+                case PREFACE -> {
                     if ((events & Poller.ERROR) != 0) {
                         reset(EndReason.CLIENT_RST);
                     } else {
-                        greeting.read();
+                        preface.read();
                     }
                 }
                 case CONNECTING -> {
@@ -161,7 +161,7 @@ final class Connection {
     }
 
     /** Resumes relaying after the connection yielded to others. */
-    void goOn() {
+    void resume() {
         queued = false;
         try {
             if (phase == Phase.RELAYING) {
@@ -184,18 +184,18 @@ final class Connection {
     boolean isAtAttempt(int number) {
         return number == ALL_CONNECTS
                 ? phase == Phase.CONNECTING
-                : attempt == number && (phase == Phase.GREETING || phase == Phase.CONNECTING);
+                : attempt == number && (phase == Phase.PREFACE || phase == Phase.CONNECTING);
     }
 
     /** Called when the deadline for all connect attempts expires. */
-    void connectsEnded() {
+    void connectDeadlineExpired() {
         dialling().giveUp();
     }
 
     /** Called when the ClientHello or one connect attempt times out. */
-    void patienceEnded() {
-        if (phase == Phase.GREETING) {
-            greeting.timedOut();
+    void timedOut() {
+        if (phase == Phase.PREFACE) {
+            preface.timedOut();
         } else if (phase == Phase.CONNECTING) {
             try {
                 dialling().timedOut();
@@ -214,8 +214,8 @@ final class Connection {
 
     // ---- greeting
 
-    boolean isGreeting() {
-        return phase == Phase.GREETING;
+    boolean isReadingPreface() {
+        return phase == Phase.PREFACE;
     }
 
     /**
@@ -235,7 +235,7 @@ final class Connection {
         serverName = name;
         sniffed = loop.now() - started;
         if (found == null && httpRoutes.serves(port, name)) {
-            greeting.keep(fresh);
+            preface.keep(fresh);
             awaitHttpProxy();
         } else if (found == null) {
             refuseName(EndReason.UNKNOWN_NAME);
@@ -262,13 +262,13 @@ final class Connection {
     /** @return the descriptor to send with the message */
     int writeHandoff(long token, ByteBuffer out) {
         new Handoff.Open(token, clientAddress, port, serverName).write(out);
-        out.put(greeting.kept().view());
+        out.put(preface.kept().view());
         return client.fd();
     }
 
     void handedOver() {
         phase = Phase.HANDED_OVER;
-        greeting.kept().clear();
+        preface.kept().clear();
         client.release(loop);
     }
 
@@ -293,7 +293,7 @@ final class Connection {
         phase = Phase.CONNECTING;
         idHigh = loop.ids().nextHigh(loop.wallMillis());
         idLow = loop.ids().nextLow();
-        Dial first = new Dial(this, loop, found, greeting.kept());
+        Dial first = new Dial(this, loop, found, preface.kept());
         dial = first;
         first.next(fresh);
     }
@@ -464,7 +464,7 @@ final class Connection {
     }
 
     private void close(EndReason reason, boolean abruptly) {
-        long received = up == null ? greeting.received() : up.bytes();
+        long received = up == null ? preface.received() : up.bytes();
         close(reason, abruptly, received, alerted + (down == null ? 0 : down.bytes()));
     }
 

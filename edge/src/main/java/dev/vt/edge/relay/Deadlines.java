@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
  * timeout is shortened, new entries do not expire before the older ones. Used by one loop.
  */
 final class Deadlines {
-    private final LongSupplier patience;
-    private final Consumer<Connection> over;
+    private final LongSupplier timeout;
+    private final Consumer<Connection> onExpiry;
     private final ArrayDeque<Entry> queue = new ArrayDeque<>();
 
     /**
@@ -20,14 +20,14 @@ final class Deadlines {
      */
     private record Entry(Connection connection, int attempt, long due) {}
 
-    /** @param over called for each connection that is still waiting at its deadline */
-    Deadlines(LongSupplier patienceNanos, Consumer<Connection> over) {
-        this.patience = patienceNanos;
-        this.over = over;
+    /** @param onExpiry called for each connection that is still waiting at its deadline */
+    Deadlines(LongSupplier timeoutNanos, Consumer<Connection> onExpiry) {
+        this.timeout = timeoutNanos;
+        this.onExpiry = onExpiry;
     }
 
     void add(Connection connection, int attempt, long now) {
-        queue.add(new Entry(connection, attempt, now + patience.getAsLong()));
+        queue.add(new Entry(connection, attempt, now + timeout.getAsLong()));
     }
 
     /** Fires the expired deadlines and removes obsolete entries from the head of the queue. */
@@ -39,7 +39,7 @@ final class Deadlines {
             }
             queue.remove();
             if (waiting) {
-                over.accept(head.connection());
+                onExpiry.accept(head.connection());
             }
         }
     }

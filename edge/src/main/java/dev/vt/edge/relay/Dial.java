@@ -73,7 +73,7 @@ final class Dial {
             side = opened;
             if (fresh > 0 || !kept.isEmpty()) {
                 // Delay the ACK, so that the last packet of the TCP handshake can carry the ClientHello.
-                loop.sockets().acknowledgeAtOnce(fd, false);
+                loop.sockets().setQuickAck(fd, false);
             }
             int result = loop.sockets().connect(fd, address);
             if (result < 0 && result != -Errno.EINPROGRESS) {

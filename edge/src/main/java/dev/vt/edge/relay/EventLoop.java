@@ -1,6 +1,6 @@
 package dev.vt.edge.relay;
 
-import dev.vt.edge.table.Door;
+import dev.vt.edge.table.Endpoint;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.os.ErrnoException;
 import dev.vt.os.NativeBuffer;
@@ -51,7 +51,7 @@ final class EventLoop implements Runnable {
     private final Pipes pipes = new Pipes(sockets);
     private final ConnectionIds ids = new ConnectionIds();
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final Map<Door, Listener> listeners = new HashMap<>();
+    private final Map<Endpoint, Listener> listeners = new HashMap<>();
     private final ArrayDeque<Connection> again = new ArrayDeque<>();
     private final Slots slots = new Slots();
     private final Deadlines hellos;
@@ -90,11 +90,12 @@ final class EventLoop implements Runnable {
         this.observer = observer;
         this.poller = new Poller(EVENTS);
         this.suspects = suspects;
-        this.hellos = new Deadlines(() -> settings().times().hello().toNanos(), Connection::patienceEnded);
+        this.hellos = new Deadlines(() -> settings().times().hello().toNanos(), Connection::timedOut);
         this.httpHellos = new Deadlines(
-                () -> Math.max(HTTP_HELLO, settings().times().hello().toNanos()), Connection::patienceEnded);
-        this.connects = new Deadlines(() -> settings().times().connect().toNanos(), Connection::patienceEnded);
-        this.allConnects = new Deadlines(() -> settings().times().connectAll().toNanos(), Connection::connectsEnded);
+                () -> Math.max(HTTP_HELLO, settings().times().hello().toNanos()), Connection::timedOut);
+        this.connects = new Deadlines(() -> settings().times().connect().toNanos(), Connection::timedOut);
+        this.allConnects =
+                new Deadlines(() -> settings().times().connectAll().toNanos(), Connection::connectDeadlineExpired);
         this.slowConnects = new Deadlines(() -> SLOW_CONNECT, Connection::suspectBackend);
     }
 
@@ -142,7 +143,7 @@ final class EventLoop implements Runnable {
             }
         }
         for (int turns = again.size(); turns > 0; turns--) {
-            again.remove().goOn();
+            again.remove().resume();
         }
         slots.reuse();
         runTasks();
@@ -214,19 +215,19 @@ final class EventLoop implements Runnable {
 
     // ---- listeners; called through execute()
 
-    void listen(Door door, int fd) {
-        Listener listener = new Listener(this, door, fd);
+    void listen(Endpoint endpoint, int fd) {
+        Listener listener = new Listener(this, endpoint, fd);
         try {
             listener.register();
-            listeners.put(door, listener);
+            listeners.put(endpoint, listener);
         } catch (ErrnoException e) {
-            log.error("listener could not be registered port={}", door, e);
+            log.error("listener could not be registered port={}", endpoint, e);
             listener.close();
         }
     }
 
-    void unlisten(Door door) {
-        Listener listener = listeners.remove(door);
+    void unlisten(Endpoint endpoint) {
+        Listener listener = listeners.remove(endpoint);
         if (listener != null) {
             listener.drain();
         }

@@ -1,6 +1,6 @@
 package dev.vt.edge.relay;
 
-import dev.vt.edge.table.Door;
+import dev.vt.edge.table.Endpoint;
 import dev.vt.edge.table.PortTable;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.os.Errno;
@@ -17,14 +17,14 @@ final class Listener {
     private static final int MAX_ACCEPTS = 16;
 
     private final EventLoop loop;
-    private final Door door;
+    private final Endpoint endpoint;
     private final int fd;
     private int slot = -1;
     private boolean accepting = true;
 
-    Listener(EventLoop loop, Door door, int fd) {
+    Listener(EventLoop loop, Endpoint endpoint, int fd) {
         this.loop = loop;
-        this.door = door;
+        this.endpoint = endpoint;
         this.fd = fd;
     }
 
@@ -57,7 +57,7 @@ final class Listener {
             case Errno.EINTR, Errno.ECONNABORTED -> true;
             default -> {
                 // Out of descriptors or memory. Accepting resumes at the next sweep.
-                log.warn("accept failed port={} errno={}", door, -client);
+                log.warn("accept failed port={} errno={}", endpoint, -client);
                 setAccepting(false);
                 yield false;
             }
@@ -66,16 +66,16 @@ final class Listener {
 
     private void admit(int client, InetSocketAddress address) {
         RoutingTable table = loop.table();
-        PortTable found = table.at(door);
+        PortTable found = table.at(endpoint);
         InetAddress from = address.getAddress();
         // A trusted proxy connects for many clients, so the client limit is applied after its header is read.
         boolean proxied = loop.settings().trusts(from);
         if (found == null || (!proxied && !loop.limiter().tryOpen(from, loop.now()))) {
             loop.sockets().reset(client);
-            loop.observer().refused(door.port(), found == null ? EndReason.NO_ROUTE : EndReason.LIMIT_CLIENT);
+            loop.observer().refused(endpoint.port(), found == null ? EndReason.NO_ROUTE : EndReason.LIMIT_CLIENT);
             return;
         }
-        loop.observer().accepted(door.port());
+        loop.observer().accepted(endpoint.port());
         Connection connection = new Connection(loop, client, address, proxied, found, table);
         loop.added();
         connection.start();
@@ -89,7 +89,7 @@ final class Listener {
         try {
             loop.rewatch(fd, wanted ? Poller.READ : 0, slot);
         } catch (ErrnoException e) {
-            log.error("listener cannot be watched port={}", door, e);
+            log.error("listener cannot be watched port={}", endpoint, e);
         }
     }
 

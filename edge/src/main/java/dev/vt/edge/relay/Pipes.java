@@ -5,10 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A bounded pool of empty pipes for splicing. Used by one loop. */
 final class Pipes {
-    private static final int KEPT = 128;
+    private static final int MAX_POOLED = 128;
 
     private final StreamSockets sockets;
-    private final Pipe[] kept = new Pipe[KEPT];
+    private final Pipe[] kept = new Pipe[MAX_POOLED];
     private int count;
 
     Pipes(StreamSockets sockets) {
@@ -30,7 +30,7 @@ final class Pipes {
 
     /** @param empty whether the pipe is empty; otherwise it cannot be reused and is closed */
     void give(Pipe pipe, boolean empty) {
-        if (empty && count < KEPT) {
+        if (empty && count < MAX_POOLED) {
             kept[count++] = pipe;
         } else {
             close(pipe);

@@ -1,6 +1,6 @@
 package dev.vt.edge.relay;
 
-import dev.vt.edge.table.Door;
+import dev.vt.edge.table.Endpoint;
 import dev.vt.edge.table.PortTable;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.os.ErrnoException;
@@ -51,9 +51,9 @@ public final class Relay implements AutoCloseable {
     private final List<EventLoop> loops = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     /** One listening socket per endpoint. The loops own the sockets. */
-    private final TreeMap<Door, Integer> listening = new TreeMap<>();
+    private final TreeMap<Endpoint, Integer> listening = new TreeMap<>();
 
-    private final TreeMap<Door, String> failed = new TreeMap<>();
+    private final TreeMap<Endpoint, String> failed = new TreeMap<>();
     /** Used to open listeners. Guarded by this object's lock. */
     private final StreamSockets sockets = new StreamSockets();
 
@@ -83,10 +83,10 @@ public final class Relay implements AutoCloseable {
         if (draining) {
             return failedPorts();
         }
-        Map<Door, List<Integer>> opened = new TreeMap<>();
-        for (Door door : next.doors()) {
-            if (!suspended && !listening.containsKey(door) && !isCovered(door)) {
-                opened.put(door, bind(door));
+        Map<Endpoint, List<Integer>> opened = new TreeMap<>();
+        for (Endpoint endpoint : next.endpoints()) {
+            if (!suspended && !listening.containsKey(endpoint) && !isCovered(endpoint)) {
+                opened.put(endpoint, bind(endpoint));
             }
         }
         settings = local.configured(next.settings());
@@ -98,26 +98,26 @@ public final class Relay implements AutoCloseable {
         }
         // Accept only after the swap, because a loop looks up the route immediately.
         opened.forEach(this::serve);
-        for (Door door : new HashSet<>(listening.keySet())) {
-            if (next.at(door) == null) {
-                unlisten(door);
+        for (Endpoint endpoint : new HashSet<>(listening.keySet())) {
+            if (next.at(endpoint) == null) {
+                unlisten(endpoint);
             }
         }
-        failed.keySet().retainAll(next.doors());
+        failed.keySet().retainAll(next.endpoints());
         return failedPorts();
     }
 
     /** An edge that listens on an IPv4 address has no second listener for shared IPv4. */
-    private boolean isCovered(Door door) {
-        return door.isSharedIpv4() && local.listenAddress() instanceof Inet4Address;
+    private boolean isCovered(Endpoint endpoint) {
+        return endpoint.isSharedIpv4() && local.listenAddress() instanceof Inet4Address;
     }
 
-    private InetAddress addressOf(Door door) {
-        if (door.isShared()) {
+    private InetAddress addressOf(Endpoint endpoint) {
+        if (endpoint.isShared()) {
             return local.listenAddress();
         }
-        boolean loopback = door.isSharedIpv4() && local.listenAddress().isLoopbackAddress();
-        return InetAddress.ofLiteral(loopback ? "127.0.0.1" : door.address());
+        boolean loopback = endpoint.isSharedIpv4() && local.listenAddress().isLoopbackAddress();
+        return InetAddress.ofLiteral(loopback ? "127.0.0.1" : endpoint.address());
     }
 
     /** Connects every loop to an HTTP proxy process that has just started. */
@@ -162,20 +162,21 @@ public final class Relay implements AutoCloseable {
 
     /** Whether HTTP routes cannot be reached on this port over IPv6 or shared IPv4, because it is not bound or a raw route owns it. */
     public synchronized boolean isHttpPortFailed(int port) {
-        return failed.containsKey(Door.shared(port))
-                || failed.containsKey(Door.sharedIpv4(port))
-                || table.at(Door.shared(port)) instanceof PortTable.Tcp;
+        return failed.containsKey(Endpoint.shared(port))
+                || failed.containsKey(Endpoint.sharedIpv4(port))
+                || table.at(Endpoint.shared(port)) instanceof PortTable.Tcp;
     }
 
     /** Whether the plain port of HTTP routes accepts connections, over IPv6 or IPv4. */
     public synchronized boolean servesPlainPort() {
-        return Stream.of(Door.shared(table.plainPort()), Door.sharedIpv4(table.plainPort()))
-                .anyMatch(door -> listening.containsKey(door) && table.at(door) instanceof PortTable.PlainHttp);
+        return Stream.of(Endpoint.shared(table.plainPort()), Endpoint.sharedIpv4(table.plainPort()))
+                .anyMatch(endpoint ->
+                        listening.containsKey(endpoint) && table.at(endpoint) instanceof PortTable.PlainHttp);
     }
 
-    private void unlisten(Door door) {
-        listening.remove(door);
-        loops.forEach(loop -> loop.execute(() -> loop.unlisten(door)));
+    private void unlisten(Endpoint endpoint) {
+        listening.remove(endpoint);
+        loops.forEach(loop -> loop.execute(() -> loop.unlisten(endpoint)));
     }
 
     /** Accepts the queued connections and closes the listeners until {@link #resume}. Open connections continue. */
@@ -203,8 +204,8 @@ public final class Relay implements AutoCloseable {
      */
     public synchronized Set<Integer> retryBinds() {
         if (!draining) {
-            for (Door door : new ArrayList<>(failed.keySet())) {
-                serve(door, bind(door));
+            for (Endpoint endpoint : new ArrayList<>(failed.keySet())) {
+                serve(endpoint, bind(endpoint));
             }
             limiter.sweep(System.nanoTime());
         }
@@ -216,37 +217,38 @@ public final class Relay implements AutoCloseable {
      *
      * @return an empty list on failure
      */
-    private List<Integer> bind(Door door) {
+    private List<Integer> bind(Endpoint endpoint) {
         List<Integer> fds = new ArrayList<>();
         try {
             for (int i = 0; i < loops.size(); i++) {
-                int fd = KeepAlive.listen(sockets, new InetSocketAddress(addressOf(door), door.port()), BACKLOG);
+                int fd =
+                        KeepAlive.listen(sockets, new InetSocketAddress(addressOf(endpoint), endpoint.port()), BACKLOG);
                 fds.add(fd);
                 // Connections inherit it.
-                sockets.boundUnsent(fd, Side.MAX_UNSENT);
+                sockets.limitUnsent(fd, Side.MAX_UNSENT);
             }
         } catch (ErrnoException e) {
-            if (failed.put(door, String.valueOf(e.getMessage())) == null) {
-                log.warn("port could not be bound port={}", door, e);
+            if (failed.put(endpoint, String.valueOf(e.getMessage())) == null) {
+                log.warn("port could not be bound port={}", endpoint, e);
             }
             fds.forEach(sockets::close);
             return List.of();
         }
         // Remove any steering program that a draining predecessor attached to this port.
         sockets.spread(fds.getFirst());
-        listening.put(door, fds.getFirst());
-        if (failed.remove(door) != null) {
-            log.info("port bound after retry port={}", door);
+        listening.put(endpoint, fds.getFirst());
+        if (failed.remove(endpoint) != null) {
+            log.info("port bound after retry port={}", endpoint);
         }
         return fds;
     }
 
     /** Starts accepting on the sockets. */
-    private void serve(Door door, List<Integer> fds) {
+    private void serve(Endpoint endpoint, List<Integer> fds) {
         for (int i = 0; i < fds.size(); i++) {
             EventLoop loop = loops.get(i);
             int fd = fds.get(i);
-            loop.execute(() -> loop.listen(door, fd));
+            loop.execute(() -> loop.listen(endpoint, fd));
         }
     }
 
@@ -267,8 +269,8 @@ public final class Relay implements AutoCloseable {
     /** Returns the bound ports on the shared address, sorted. */
     public synchronized List<Integer> boundPorts() {
         return listening.keySet().stream()
-                .filter(Door::isShared)
-                .map(Door::port)
+                .filter(Endpoint::isShared)
+                .map(Endpoint::port)
                 .toList();
     }
 
@@ -276,7 +278,10 @@ public final class Relay implements AutoCloseable {
      * Returns the shared ports that could not be bound. A failure on an environment's dedicated address is only logged.
      */
     public synchronized Set<Integer> failedPorts() {
-        return failed.keySet().stream().filter(Door::isShared).map(Door::port).collect(Collectors.toUnmodifiableSet());
+        return failed.keySet().stream()
+                .filter(Endpoint::isShared)
+                .map(Endpoint::port)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     public int openConnections() {
@@ -313,11 +318,11 @@ public final class Relay implements AutoCloseable {
     private void stopListening() throws InterruptedException {
         synchronized (this) {
             draining = true;
-            listening.forEach((door, fd) -> {
+            listening.forEach((endpoint, fd) -> {
                 try {
                     sockets.steerTo(fd, loops.size());
                 } catch (ErrnoException e) {
-                    log.warn("port cannot be handed over port={}", door, e);
+                    log.warn("port cannot be handed over port={}", endpoint, e);
                 }
             });
         }

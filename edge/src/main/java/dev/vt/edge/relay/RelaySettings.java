@@ -159,16 +159,16 @@ public record RelaySettings(
                 trustedProxies);
     }
 
-    private static int or(@Nullable Integer said, int otherwise) {
-        return said == null ? otherwise : said;
+    private static int or(@Nullable Integer value, int otherwise) {
+        return value == null ? otherwise : value;
     }
 
-    private static Duration millis(@Nullable Integer said, Duration otherwise) {
-        return said == null ? otherwise : Duration.ofMillis(said);
+    private static Duration millis(@Nullable Integer value, Duration otherwise) {
+        return value == null ? otherwise : Duration.ofMillis(value);
     }
 
-    private static Duration seconds(@Nullable Integer said, Duration otherwise) {
-        return said == null ? otherwise : Duration.ofSeconds(said);
+    private static Duration seconds(@Nullable Integer value, Duration otherwise) {
+        return value == null ? otherwise : Duration.ofSeconds(value);
     }
 
     boolean trusts(InetAddress address) {

@@ -121,7 +121,7 @@ final class Side {
         if (delaying && !(first && count <= ONE_PACKET)) {
             delaying = false;
             loop.sockets().noDelay(fd);
-            loop.sockets().boundUnsent(fd, MAX_UNSENT);
+            loop.sockets().limitUnsent(fd, MAX_UNSENT);
         }
     }
 
@@ -139,7 +139,7 @@ final class Side {
         bufferSettled = true;
         int roundTrip = loop.sockets().roundTrip(fd);
         if (roundTrip >= 0 && roundTrip <= NEAR) {
-            loop.sockets().boundUnread(fd, MAX_UNREAD);
+            loop.sockets().limitReceiveBuffer(fd, MAX_UNREAD);
         }
     }
 

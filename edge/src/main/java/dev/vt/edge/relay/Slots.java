@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * pending event for its old owner never reaches a new one. Used by one loop.
  */
 final class Slots {
-    private static final Object NOBODY = new Object();
+    private static final Object FREE = new Object();
 
     private Object[] owners = new Object[64];
     private int[] free = new int[64];
@@ -33,7 +33,7 @@ final class Slots {
     }
 
     void free(int slot) {
-        owners[slot] = NOBODY;
+        owners[slot] = FREE;
         if (freeCount == free.length) {
             free = Arrays.copyOf(free, free.length * 2);
         }

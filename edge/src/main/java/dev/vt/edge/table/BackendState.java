@@ -28,16 +28,16 @@ public final class BackendState {
     private int probesInRow;
     private volatile boolean unreachable;
     /** The number of routes that refer to this backend. Used by the thread that compiles tables. */
-    private int names;
+    private int references;
 
     /**
      * Adjusts the reference count.
      *
      * @return whether any reference remains
      */
-    boolean name(int more) {
-        names += more;
-        return names > 0;
+    boolean addReferences(int delta) {
+        references += delta;
+        return references > 0;
     }
 
     /** Returns the number of open connections from this edge. */
@@ -90,11 +90,11 @@ public final class BackendState {
 
     public void connected() {
         if (failureCount > 0 || ejected) {
-            forgive();
+            clearFailures();
         }
     }
 
-    private synchronized void forgive() {
+    private synchronized void clearFailures() {
         failureCount = 0;
         ejected = false;
         ejections = 0;
@@ -106,15 +106,15 @@ public final class BackendState {
      * @return whether the failures within the window have reached the ejection threshold
      */
     synchronized boolean failed(long now, Ejection policy) {
-        int most = policy.failures();
-        if (failures.length != most) {
-            failures = Arrays.copyOf(failures, most);
-            failureCount = Math.min(failureCount, most);
+        int threshold = policy.failures();
+        if (failures.length != threshold) {
+            failures = Arrays.copyOf(failures, threshold);
+            failureCount = Math.min(failureCount, threshold);
         }
-        System.arraycopy(failures, 0, failures, 1, most - 1);
+        System.arraycopy(failures, 0, failures, 1, threshold - 1);
         failures[0] = now;
-        failureCount = Math.min(failureCount + 1, most);
-        return failureCount == most && now - failures[most - 1] <= WINDOW;
+        failureCount = Math.min(failureCount + 1, threshold);
+        return failureCount == threshold && now - failures[threshold - 1] <= WINDOW;
     }
 
     synchronized void eject(long now, Ejection policy) {

@@ -25,29 +25,29 @@ final class LiveState {
     }
 
     /** Adds a reference to the state of a route and its backends. */
-    void name(Route route) {
-        route.state().name(1);
-        route.backends().forEach(backend -> backend.state().name(1));
+    void retain(Route route) {
+        route.state().addReferences(1);
+        route.backends().forEach(backend -> backend.state().addReferences(1));
     }
 
     /**
      * Releases a route's references and removes unreferenced state. Open connections keep using the state that they
      * hold.
      */
-    void drop(Route route) {
-        if (!route.state().name(-1)) {
+    void release(Route route) {
+        if (!route.state().addReferences(-1)) {
             routes.remove(route.id());
         }
         for (Backend backend : route.backends()) {
-            if (!backend.state().name(-1)) {
+            if (!backend.state().addReferences(-1)) {
                 backends.remove(backend.address());
             }
         }
     }
 
     /** Removes the state that was created for a rejected table. */
-    void forgetUnnamed() {
-        routes.values().removeIf(state -> !state.name(0));
-        backends.values().removeIf(state -> !state.name(0));
+    void removeUnreferenced() {
+        routes.values().removeIf(state -> !state.addReferences(0));
+        backends.values().removeIf(state -> !state.addReferences(0));
     }
 }

@@ -15,16 +15,16 @@ public final class RouteState {
      * The number of routes with this id: briefly two while one replaces the other. Used by the thread that compiles
      * tables.
      */
-    private int names;
+    private int references;
 
     /**
      * Adjusts the reference count.
      *
      * @return whether any reference remains
      */
-    boolean name(int more) {
-        names += more;
-        return names > 0;
+    boolean addReferences(int delta) {
+        references += delta;
+        return references > 0;
     }
 
     /** Marks the route deleted. It then admits no connection, not even one that was accepted earlier. */

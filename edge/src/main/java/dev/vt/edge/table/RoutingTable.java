@@ -26,7 +26,7 @@ public record RoutingTable(
         boolean withdrawn,
         boolean draining,
         boolean terminatesOnDelete,
-        Map<Door, PortTable> ports,
+        Map<Endpoint, PortTable> ports,
         HttpRoutes http) {
     public static final RoutingTable EMPTY =
             new RoutingTable("", 0, null, false, false, false, Map.of(), HttpRoutes.NONE);
@@ -37,12 +37,12 @@ public record RoutingTable(
         ports = Map.copyOf(ports);
     }
 
-    public @Nullable PortTable at(Door door) {
-        return ports.get(door);
+    public @Nullable PortTable at(Endpoint endpoint) {
+        return ports.get(endpoint);
     }
 
     /** Returns the endpoints to listen on, sorted. */
-    public SortedSet<Door> doors() {
+    public SortedSet<Endpoint> endpoints() {
         return new TreeSet<>(ports.keySet());
     }
 

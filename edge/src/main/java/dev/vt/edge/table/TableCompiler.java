@@ -36,7 +36,7 @@ public final class TableCompiler {
     private List<EdgeTable.Route> sources = List.of();
 
     private final Map<String, Known> known = new HashMap<>();
-    private Map<Door, PortTable> doors = Map.of();
+    private Map<Endpoint, PortTable> endpoints = Map.of();
     private HttpRoutes http = HttpRoutes.NONE;
     /** The number of routes that terminate their connections when deleted. */
     private long ending;
@@ -46,7 +46,7 @@ public final class TableCompiler {
         this.clusterId = clusterId;
     }
 
-    private record Known(EdgeTable.Route source, Route route, List<Door> doors) {}
+    private record Known(EdgeTable.Route source, Route route, List<Endpoint> endpoints) {}
 
     /**
      * @throws InvalidTableException naming the first problem; the next table is then compared with the last valid one
@@ -61,21 +61,21 @@ public final class TableCompiler {
         }
         try {
             Changes changes = changes(table.routes());
-            HttpRoutes changedHttp = http.with(httpRoutes(changes.going()), httpRoutes(changes.coming()));
-            doors = changed(doors, changes);
+            HttpRoutes changedHttp = http.with(httpRoutes(changes.removed()), httpRoutes(changes.added()));
+            endpoints = changed(endpoints, changes);
             http = changedHttp;
-            changes.coming().forEach(each -> {
+            changes.added().forEach(each -> {
                 known.put(each.route().id(), each);
-                live.name(each.route());
+                live.retain(each.route());
             });
-            changes.going().forEach(each -> {
+            changes.removed().forEach(each -> {
                 known.remove(each.route().id(), each);
-                live.drop(each.route());
+                live.release(each.route());
             });
-            ending += count(changes.coming()) - count(changes.going());
+            ending += count(changes.added()) - count(changes.removed());
             sources = table.routes();
         } catch (InvalidTableException e) {
-            live.forgetUnnamed();
+            live.removeUnreferenced();
             throw e;
         }
         return new RoutingTable(
@@ -85,7 +85,7 @@ public final class TableCompiler {
                 Boolean.TRUE.equals(table.withdrawn()),
                 Boolean.TRUE.equals(table.draining()),
                 ending > 0,
-                HttpDoors.add(doors, http, RoutingTable.plainPort(settings)),
+                HttpEndpoints.add(endpoints, http, RoutingTable.plainPort(settings)),
                 http);
     }
 
@@ -106,7 +106,7 @@ public final class TableCompiler {
     }
 
     /** The routes removed and added between two tables. A modified route appears in both lists. */
-    private record Changes(List<Known> going, List<Known> coming) {}
+    private record Changes(List<Known> removed, List<Known> added) {}
 
     private Changes changes(List<EdgeTable.Route> routes) {
         int shorter = Math.min(sources.size(), routes.size());
@@ -123,8 +123,8 @@ public final class TableCompiler {
         for (EdgeTable.Route source : sources.subList(start, sources.size() - end)) {
             leaving.put(source.routeId(), Objects.requireNonNull(known.get(source.routeId())));
         }
-        List<Known> going = new ArrayList<>();
-        Map<String, Known> coming = new LinkedHashMap<>();
+        List<Known> removed = new ArrayList<>();
+        Map<String, Known> added = new LinkedHashMap<>();
         for (EdgeTable.Route source : routes.subList(start, routes.size() - end)) {
             String id = source.routeId();
             Known before = leaving.remove(id);
@@ -132,76 +132,78 @@ public final class TableCompiler {
                 continue;
             }
             if (before != null) {
-                going.add(before);
+                removed.add(before);
             } else if (known.containsKey(id)) {
                 throw twice(id);
             }
-            if (coming.put(id, new Known(source, route(source), doors(source))) != null) {
+            if (added.put(id, new Known(source, route(source), endpoints(source))) != null) {
                 throw twice(id);
             }
         }
-        going.addAll(leaving.values());
-        return new Changes(going, List.copyOf(coming.values()));
+        removed.addAll(leaving.values());
+        return new Changes(removed, List.copyOf(added.values()));
     }
 
     private static InvalidTableException twice(String routeId) {
         return new InvalidTableException("route " + routeId + " appears twice");
     }
 
-    private static Map<Door, PortTable> changed(Map<Door, PortTable> before, Changes changes) {
-        Map<Door, RouteNames.Edit> touched = new HashMap<>();
-        Function<Door, RouteNames.Edit> names = door -> touched.computeIfAbsent(door, absent -> {
-            PortTable port = before.get(door);
+    private static Map<Endpoint, PortTable> changed(Map<Endpoint, PortTable> before, Changes changes) {
+        Map<Endpoint, RouteNames.Edit> touched = new HashMap<>();
+        Function<Endpoint, RouteNames.Edit> names = endpoint -> touched.computeIfAbsent(endpoint, absent -> {
+            PortTable port = before.get(endpoint);
             return (port == null ? RouteNames.NONE : port.byName()).edit();
         });
-        for (Known each : changes.going()) {
-            each.doors().forEach(door -> names.apply(door).remove(each.route().hostname()));
+        for (Known each : changes.removed()) {
+            each.endpoints()
+                    .forEach(endpoint ->
+                            names.apply(endpoint).remove(each.route().hostname()));
         }
-        for (Known each : changes.coming()) {
-            for (Door door : each.doors()) {
-                Route other = names.apply(door).put(each.route().hostname(), each.route());
+        for (Known each : changes.added()) {
+            for (Endpoint endpoint : each.endpoints()) {
+                Route other = names.apply(endpoint).put(each.route().hostname(), each.route());
                 if (other != null) {
                     throw other.hostname().isEmpty()
-                            ? shared(door)
+                            ? shared(endpoint)
                             : new InvalidTableException(
-                                    "hostname " + other.hostname() + " appears twice on port " + door);
+                                    "hostname " + other.hostname() + " appears twice on port " + endpoint);
                 }
             }
         }
-        Map<Door, PortTable> after = new HashMap<>(before);
-        touched.forEach((door, edit) -> {
+        Map<Endpoint, PortTable> after = new HashMap<>(before);
+        touched.forEach((endpoint, edit) -> {
             RouteNames routes = edit.done();
             if (routes.size() == 0) {
-                after.remove(door);
+                after.remove(endpoint);
             } else {
-                after.put(door, portTable(door, routes));
+                after.put(endpoint, portTable(endpoint, routes));
             }
         });
         return Map.copyOf(after);
     }
 
-    private static InvalidTableException shared(Door door) {
-        return new InvalidTableException("port " + door + " of a raw route is shared");
+    private static InvalidTableException shared(Endpoint endpoint) {
+        return new InvalidTableException("port " + endpoint + " of a raw route is shared");
     }
 
-    private static PortTable portTable(Door door, RouteNames byName) {
+    private static PortTable portTable(Endpoint endpoint, RouteNames byName) {
         Route first = byName.routes().findFirst().orElseThrow();
         if (byName.size() > 1 && byName.get("") != null) {
-            throw shared(door);
+            throw shared(endpoint);
         }
         if (first.kind() == Route.Kind.TCP_RAW) {
-            return new PortTable.Tcp(door.port(), first);
+            return new PortTable.Tcp(endpoint.port(), first);
         }
         boolean takesAll = byName.size() == 1 && first.allowNoSni();
-        return new PortTable.Tls(door.port(), byName, takesAll ? Optional.of(first) : Optional.empty());
+        return new PortTable.Tls(endpoint.port(), byName, takesAll ? Optional.of(first) : Optional.empty());
     }
 
     /** Returns the endpoints of an L4 route. */
-    private static List<Door> doors(EdgeTable.Route source) {
+    private static List<Endpoint> endpoints(EdgeTable.Route source) {
         if (source.kind().equals(HTTP)) {
             return List.of();
         }
-        Door shared = Door.shared(source.listenPort());
+        Endpoint shared = Endpoint.shared(source.listenPort());
         String ipv4 = source.ipv4();
         if (ipv4 == null) {
             return List.of(shared);
@@ -209,7 +211,7 @@ public final class TableCompiler {
         if (!(literal(ipv4) instanceof Inet4Address address) || address.isAnyLocalAddress()) {
             throw invalid(source, "ipv4");
         }
-        return List.of(shared, new Door(source.listenPort(), ipv4));
+        return List.of(shared, new Endpoint(source.listenPort(), ipv4));
     }
 
     private Route route(EdgeTable.Route route) {
@@ -265,11 +267,11 @@ public final class TableCompiler {
     }
 
     private static int maxConnections(EdgeTable.Route route) {
-        Integer most = route.maxConnections();
-        if (most != null && most < 1) {
+        Integer limit = route.maxConnections();
+        if (limit != null && limit < 1) {
             throw invalid(route, "max_connections");
         }
-        return most == null ? Integer.MAX_VALUE : most;
+        return limit == null ? Integer.MAX_VALUE : limit;
     }
 
     /** Servers send normalized names; any other name could never match. */

@@ -69,11 +69,11 @@ public final class TableReader {
     private static List<EdgeTable.Route> routes(JsonParser parser) throws IOException {
         require(parser.currentToken() == JsonToken.START_ARRAY);
         List<EdgeTable.Route> routes = new ArrayList<>();
-        Pace pace = new Pace();
+        CpuPacer pacer = new CpuPacer();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             require(parser.currentToken() == JsonToken.START_OBJECT);
             routes.add(ROUTE.readValue(parser));
-            pace.step();
+            pacer.step();
         }
         // Servers should send them sorted; computing and applying changes depends on this order.
         routes.sort(Comparator.comparing(EdgeTable.Route::routeId));

@@ -32,20 +32,20 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores applied tables on disk. The last five full tables are retained, each in a file named after its revision and
- * SHA-256. Later changes go to a log next to the table ({@link SavedChanges}), so that changing one route does not
+ * SHA-256. Later changes go to a log next to the table ({@link TableChangeLog}), so that changing one route does not
  * rewrite thousands. Used by the thread that applies tables.
  */
 public final class TableStore {
     private static final Logger log = LoggerFactory.getLogger(TableStore.class);
     private static final ObjectWriter WRITER = Json.MAPPER.writer().without(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-    private static final int KEPT = 5;
+    private static final int MAX_TABLES = 5;
 
     private static final Pattern NAME = Pattern.compile("table-(\\d{19})-([0-9a-f]{64})\\.json");
     private static final Pattern UNFINISHED = Pattern.compile("table\\.new\\.(\\d{1,18})");
 
     private final Path directory;
     /** The change log of the last saved table; null before the first save and after a failed one. */
-    private @Nullable SavedChanges changes;
+    private @Nullable TableChangeLog changes;
 
     public TableStore(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory);
@@ -78,7 +78,7 @@ public final class TableStore {
         String name =
                 String.format("table-%019d-%s", table.revision(), HexFormat.of().formatHex(digest.digest()));
         Path target = directory.resolve(name + ".json");
-        SavedChanges following = SavedChanges.of(target);
+        TableChangeLog following = TableChangeLog.of(target);
         following.clear();
         Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -94,7 +94,7 @@ public final class TableStore {
      * @param change the difference from the last saved table
      */
     public void save(EdgeTable table, EdgeTableChange change) throws IOException {
-        SavedChanges following = changes;
+        TableChangeLog following = changes;
         // Unset until the append succeeds, so that nothing is appended after a partial line.
         changes = null;
         if (following == null || !following.add(change)) {
@@ -113,10 +113,10 @@ public final class TableStore {
                 Files.deleteIfExists(other);
             }
         }
-        for (Path old : all.subList(Math.min(KEPT, all.size()), all.size())) {
+        for (Path old : all.subList(Math.min(MAX_TABLES, all.size()), all.size())) {
             Files.deleteIfExists(old);
         }
-        SavedChanges.deleteAbandoned(directory);
+        TableChangeLog.deleteAbandoned(directory);
     }
 
     /**
@@ -135,7 +135,7 @@ public final class TableStore {
             }
             try {
                 EdgeTable table = TableReader.table(new ByteArrayInputStream(content));
-                taker.accept(SavedChanges.of(file).applyTo(table));
+                taker.accept(TableChangeLog.of(file).applyTo(table));
                 return true;
             } catch (InvalidTableException e) {
                 log.warn("saved table is not usable file={}", file.getFileName(), e);
@@ -162,7 +162,7 @@ public final class TableStore {
 
     /** An output stream that pauses between writes, to leave CPU for connections. */
     private static final class PacedStream extends FilterOutputStream {
-        private final Pace pace = new Pace();
+        private final CpuPacer pacer = new CpuPacer();
 
         PacedStream(OutputStream out) {
             super(out);
@@ -171,7 +171,7 @@ public final class TableStore {
         @Override
         public void write(byte[] bytes, int from, int length) throws IOException {
             out.write(bytes, from, length);
-            pace.step();
+            pacer.step();
         }
     }
 }

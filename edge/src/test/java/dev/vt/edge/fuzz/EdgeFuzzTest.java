@@ -62,11 +62,11 @@ class EdgeFuzzTest {
             case Preamble.Local(int n) -> n;
             case Preamble.Bad ignored -> 0;
             case Preamble.More ignored -> {
-                assertThat(input.length).isLessThan(ProxyHeaderParser.LONGEST);
+                assertThat(input.length).isLessThan(ProxyHeaderParser.MAX_LENGTH);
                 yield 0;
             }
         };
-        assertThat(length).isBetween(0, Math.min(input.length, ProxyHeaderParser.LONGEST));
+        assertThat(length).isBetween(0, Math.min(input.length, ProxyHeaderParser.MAX_LENGTH));
         if (length > 0) {
             // Bytes after the header do not affect the result, and one byte less is incomplete.
             assertThat(ProxyHeaderParser.parse(ByteBuffer.wrap(input, 0, length)))

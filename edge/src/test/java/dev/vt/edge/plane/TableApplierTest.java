@@ -43,7 +43,7 @@ class TableApplierTest {
                 new EdgeIdentity(Tables.EDGE, Tables.CLUSTER),
                 relay,
                 new TableStore(directory.resolve("tables")),
-                (inForce, nanos) -> {});
+                (active, nanos) -> {});
     }
 
     @AfterEach
@@ -76,7 +76,7 @@ class TableApplierTest {
 
     /** A full or missing disk does not prevent a table from being served. */
     @Test
-    void c3ATableThatCannotBeKeptIsInForceAllTheSame() throws Exception {
+    void aTableThatCannotBeKeptIsInForceAllTheSame() throws Exception {
         assertThat(apply(table(5, 80)).revision()).isEqualTo(5);
         try (var kept = Files.list(directory.resolve("tables"))) {
             for (Path file : kept.toList()) {
@@ -107,7 +107,7 @@ class TableApplierTest {
     }
 
     @Test
-    void c2WhatIsNoTableLeavesTheOldOneInForce() {
+    void whatIsNoTableLeavesTheOldOneInForce() {
         apply(table(5, 80));
         String good = new String(table(6, 81), StandardCharsets.UTF_8);
         for (String bad : new String[] {
@@ -131,7 +131,7 @@ class TableApplierTest {
     }
 
     @Test
-    void c1AChangeIsToTheLastTableThatWasSentAndNoOther() {
+    void aChangeIsToTheLastTableThatWasSentAndNoOther() {
         EdgeTable first = Tables.revision(5).tcp("rt_a", port, 80).build();
         EdgeTable second = Tables.revision(6).tcp("rt_a", port, 81).build();
         EdgeTable third = Tables.revision(7).tcp("rt_a", port, 82).build();
@@ -148,7 +148,7 @@ class TableApplierTest {
 
     /** The server does not know which tables an edge has rejected, and bases its next change on them. */
     @Test
-    void c2AChangeOfARefusedTableCanMendIt() throws Exception {
+    void aChangeOfARefusedTableCanMendIt() throws Exception {
         EdgeTable good = Tables.revision(5).tcp("rt_a", port, 80).build();
         EdgeTable bad =
                 Tables.revision(6).tcp("rt_a", port, 81).tcp("rt_b", port, 81).build();
@@ -166,7 +166,7 @@ class TableApplierTest {
 
     /** Simulates a restart with a saved table that is newer than the connected server's. */
     @Test
-    void c1AnOlderTableIsNotPutInForceAndIsWhatTheNextChangeIsMadeTo() throws Exception {
+    void anOlderTableIsNotPutInForceAndIsWhatTheNextChangeIsMadeTo() throws Exception {
         EdgeTable old = Tables.revision(5).tcp("rt_a", port, 80).build();
         EdgeTable next = Tables.revision(10)
                 .tcp("rt_a", port, 80)
@@ -182,7 +182,7 @@ class TableApplierTest {
     }
 
     @Test
-    void c2ARouteThatIsThereTwiceIsRefusedAfterAGoodTableToo() {
+    void aRouteThatIsThereTwiceIsRefusedAfterAGoodTableToo() {
         String good = new String(table(5, 80), StandardCharsets.UTF_8);
         apply(table(5, 80));
         String route = good.substring(good.indexOf("[{") + 1, good.lastIndexOf(']'));

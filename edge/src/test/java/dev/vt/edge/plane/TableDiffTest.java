@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class TableDiffTest {
     @Test
-    void c7RoutesAreNamedOnceSortedWithWhatDiffers() {
+    void routesAreNamedOnceSortedWithWhatDiffers() {
         EdgeTable applied = Tables.revision(1)
                 .tcp("rt_a", 1001, 1)
                 .tcp("rt_b", 1002, 1)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vt.edge.proxy.ProxyHeader;
 import dev.vt.edge.relay.TestBackend;
 import dev.vt.edge.table.Backend;
-import dev.vt.edge.table.Door;
+import dev.vt.edge.table.Endpoint;
 import dev.vt.edge.table.HttpRoutes;
 import dev.vt.edge.table.PortTable;
 import dev.vt.edge.table.Route;
@@ -32,7 +32,7 @@ class BackendProberTest {
     private final AtomicBoolean wanted = new AtomicBoolean(true);
 
     @Test
-    void b5BackendThatDoesNotAnswerIsLeftOutAndTakenBackWhenItDoes() throws Exception {
+    void backendThatDoesNotAnswerIsLeftOutAndTakenBackWhenItDoes() throws Exception {
         try (TestBackend alive = TestBackend.echo("A")) {
             int port = freePort();
             Route route = route("off", alive.port(), port);
@@ -51,7 +51,7 @@ class BackendProberTest {
     }
 
     @Test
-    void b5IfNoneAnswersAllAreTried() throws Exception {
+    void ifNoneAnswersAllAreTried() throws Exception {
         Route route = route("off", freePort());
         try (BackendProber prober = prober(route)) {
             await(() -> route.backends().getFirst().state().isOut(System.nanoTime()));
@@ -61,7 +61,7 @@ class BackendProberTest {
     }
 
     @Test
-    void b5WhatProbesFoundIsForgottenOnceServersTellAgain() throws Exception {
+    void whatProbesFoundIsForgottenOnceServersTellAgain() throws Exception {
         Route route = route("off", freePort());
         try (BackendProber prober = prober(route)) {
             await(() -> route.backends().getFirst().state().isOut(System.nanoTime()));
@@ -72,7 +72,7 @@ class BackendProberTest {
     }
 
     @Test
-    void b5BackendsBehindTheProxyProtocolGetTheLocalHeader() throws Exception {
+    void backendsBehindTheProxyProtocolGetTheLocalHeader() throws Exception {
         BlockingQueue<byte[]> seen = new LinkedBlockingQueue<>();
         try (TestBackend backend = new TestBackend((socket, in, out) -> seen.add(in.readAllBytes()));
                 BackendProber prober = prober(route("v2", backend.port()))) {
@@ -89,7 +89,7 @@ class BackendProberTest {
                 false,
                 false,
                 false,
-                Map.of(Door.shared(route.port()), new PortTable.Tcp(route.port(), route)),
+                Map.of(Endpoint.shared(route.port()), new PortTable.Tcp(route.port(), route)),
                 HttpRoutes.NONE);
         return new BackendProber(() -> table, wanted::get, PERIOD, TIMEOUT);
     }

@@ -16,7 +16,7 @@ class ProxyHeaderParserTest {
     private static final InetSocketAddress DESTINATION = address("2001:db8:1::7", 443);
 
     @Test
-    void x3GoldensAreRead() {
+    void goldensAreRead() {
         assertThat(parse(HexFormat.of().parseHex("0d0a0d0a000d0a515549540a2111000cc000020ac63364079c4001bb")))
                 .isEqualTo(new Preamble.Proxied(address("192.0.2.10", 40000), address("198.51.100.7", 443), 28));
         assertThat(
@@ -28,7 +28,7 @@ class ProxyHeaderParserTest {
     }
 
     @Test
-    void x2WhatTheEdgeWritesItReadsWithAllTlvsAtAnyCut() {
+    void whatTheEdgeWritesItReadsWithAllTlvsAtAnyCut() {
         byte[] header = header(EnumSet.allOf(ProxyTlv.class));
         byte[] more = Arrays.copyOf(header, header.length + 20);
         for (int n = 0; n < header.length; n++) {
@@ -38,7 +38,7 @@ class ProxyHeaderParserTest {
     }
 
     @Test
-    void x4WrongChecksumIsRefusedWhateverByteIsWrong() {
+    void wrongChecksumIsRefusedWhateverByteIsWrong() {
         byte[] header = header(EnumSet.of(ProxyTlv.AUTHORITY, ProxyTlv.CRC32C));
         for (int i = 16; i < header.length; i++) {
             byte[] wrong = header.clone();

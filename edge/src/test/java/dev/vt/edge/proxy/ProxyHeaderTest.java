@@ -17,13 +17,13 @@ class ProxyHeaderTest {
     private static final byte[] ID = HexFormat.of().parseHex("0190a1b2c3d47e5f8a9b0c1d2e3f4051");
 
     @Test
-    void x3HeadersWithoutTlvs() throws Exception {
+    void headersWithoutTlvs() throws Exception {
         assertThat(hex("192.0.2.10", "198.51.100.7", Set.of())).isEqualTo(IPV4);
         assertThat(hex("2001:db8::10", "2001:db8:1::7", Set.of())).isEqualTo(IPV6);
     }
 
     @Test
-    void x4HeaderWithAuthorityIdAndChecksum() throws Exception {
+    void headerWithAuthorityIdAndChecksum() throws Exception {
         String header = hex(
                 "2001:db8::10", "2001:db8:1::7", EnumSet.of(ProxyTlv.AUTHORITY, ProxyTlv.UNIQUE_ID, ProxyTlv.CRC32C));
         assertThat(header).hasSize(2 * 96);
@@ -33,7 +33,7 @@ class ProxyHeaderTest {
     }
 
     @Test
-    void x1MappedSourceIsWrittenAsIpv4() throws Exception {
+    void mappedSourceIsWrittenAsIpv4() throws Exception {
         assertThat(hex("::ffff:192.0.2.10", "::ffff:198.51.100.7", Set.of())).isEqualTo(IPV4);
     }
 

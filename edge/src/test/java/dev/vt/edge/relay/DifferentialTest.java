@@ -72,7 +72,7 @@ class DifferentialTest {
     }
 
     @Test
-    void t1ToT6HellosGoWhereRivalsSendThemOrNowhere() throws Exception {
+    void toT6HellosGoWhereRivalsSendThemOrNowhere() throws Exception {
         Map<String, String> wrong = new LinkedHashMap<>();
         Map<String, String> onlyHere = new LinkedHashMap<>();
         for (Map.Entry<String, byte[]> hello : hellos().entrySet()) {
@@ -92,7 +92,7 @@ class DifferentialTest {
     }
 
     @Test
-    void t1HelloOfOpensslSplitAtAnyByteGoesWhereItGoesWhole() throws Exception {
+    void helloOfOpensslSplitAtAnyByteGoesWhereItGoesWhole() throws Exception {
         byte[] hello = opensslHello("b.example");
         int port = here;
         assertThat(destination(haproxy, hello, 0)).isEqualTo("B");

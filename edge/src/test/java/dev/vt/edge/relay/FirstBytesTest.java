@@ -13,7 +13,7 @@ class FirstBytesTest {
     private static final int HELLO = 8192;
 
     @Test
-    void t11AHelloByteByByteTakesNoMoreThanTwiceItsSize() {
+    void aHelloByteByByteTakesNoMoreThanTwiceItsSize() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         byte[] hello = new byte[HELLO];
         new Random(1).nextBytes(hello);

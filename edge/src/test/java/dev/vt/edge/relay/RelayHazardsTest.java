@@ -57,7 +57,7 @@ class RelayHazardsTest {
 
     /** Keepalive probes detect dead peers. The socket options are observed with ss(8). */
     @Test
-    void f4SilentClientsAreAskedWhetherTheyLiveAfterAMinute() throws Exception {
+    void silentClientsAreAskedWhetherTheyLiveAfterAMinute() throws Exception {
         try (TestBackend alive = TestBackend.echo("A")) {
             edge.apply(Tables.revision(1).tcp("rt_a", port, alive.port()));
             try (Socket client = RelayFixture.connect(port)) {
@@ -70,7 +70,7 @@ class RelayHazardsTest {
 
     /** Buffering between a sender and stalled readers is bounded, and other connections are not delayed. */
     @Test
-    void f3StalledReadersHoldLittleAndDelayNobody() throws Exception {
+    void stalledReadersHoldLittleAndDelayNobody() throws Exception {
         AtomicLong written = new AtomicLong();
         CountDownLatch all = new CountDownLatch(20);
         try (TestBackend flood = new TestBackend((socket, in, out) -> {
@@ -115,7 +115,7 @@ class RelayHazardsTest {
 
     /** A buffer that has grown cannot be shrunk without loss. Each of these responses is too short to count as bulk. */
     @Test
-    void f3ANearSendersBufferIsBoundedBeforeItGrows() throws Exception {
+    void aNearSendersBufferIsBoundedBeforeItGrows() throws Exception {
         byte[] answer = new byte[2 * CHUNK - 1];
         try (TestBackend answering = new TestBackend((socket, in, out) -> {
             while (in.read() >= 0) {
@@ -163,7 +163,7 @@ class RelayHazardsTest {
 
     /** No bytes are lost with an intermittent reader, whether copied or spliced. */
     @Test
-    void f3BytesHeldForASlowReaderArriveUnchanged() throws Exception {
+    void bytesHeldForASlowReaderArriveUnchanged() throws Exception {
         byte[] sent = new byte[24 << 20];
         new Random(7).nextBytes(sent);
         try (TestBackend flood = new TestBackend((socket, in, out) -> out.write(sent))) {
@@ -186,7 +186,7 @@ class RelayHazardsTest {
 
     /** The end of a burst is delivered without waiting for more data, even if it does not fill a pipe. */
     @Test
-    void f1TheLastBytesOfABurstArriveWithoutTheNextOne() throws Exception {
+    void theLastBytesOfABurstArriveWithoutTheNextOne() throws Exception {
         int burst = 16 << 20;
         int tail = 1000;
         Semaphore more = new Semaphore(0);
@@ -208,7 +208,7 @@ class RelayHazardsTest {
     }
 
     @Test
-    void f2HalfClosedConnectionEndsWhenItIdles() throws Exception {
+    void halfClosedConnectionEndsWhenItIdles() throws Exception {
         CountDownLatch over = new CountDownLatch(1);
         try (RelayFixture quick = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK)
                         .waiting(times(Times.STANDARD.connect(), Duration.ofMillis(50))));
@@ -227,7 +227,7 @@ class RelayHazardsTest {
     }
 
     @Test
-    void f2ResetOfTheBackendReachesTheClient() throws Exception {
+    void resetOfTheBackendReachesTheClient() throws Exception {
         try (TestBackend resetting = new TestBackend((socket, in, out) -> {
             in.read();
             socket.setSoLinger(true, 0);
@@ -248,7 +248,7 @@ class RelayHazardsTest {
      * response.
      */
     @Test
-    void f2AnswerBeforeAResetArrives() throws Exception {
+    void answerBeforeAResetArrives() throws Exception {
         try (TestBackend hasty = new TestBackend((socket, in, out) -> out.write("413".getBytes(US_ASCII)))) {
             edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, hasty.port()));
             for (int i = 0; i < 50; i++) {
@@ -262,7 +262,7 @@ class RelayHazardsTest {
 
     /** Urgent data ends a read early, which must not be mistaken for the end of the stream. */
     @Test
-    void f1BytesBehindUrgentDataArrive() throws Exception {
+    void bytesBehindUrgentDataArrive() throws Exception {
         CountDownLatch go = new CountDownLatch(1);
         try (TestBackend urgent = new TestBackend((socket, in, out) -> {
             out.write("before".getBytes(US_ASCII));
@@ -281,7 +281,7 @@ class RelayHazardsTest {
 
     /** A backend that drops packets is abandoned after the timeout, and the next one is used. */
     @Test
-    void b3BlackholedBackendIsLeftForTheNext() throws Exception {
+    void blackholedBackendIsLeftForTheNext() throws Exception {
         try (Blackhole full = new Blackhole();
                 TestBackend alive = TestBackend.echo("A");
                 RelayFixture patient = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK)
@@ -303,7 +303,7 @@ class RelayHazardsTest {
 
     /** A backend may have acted on the bytes that it received, so they are never sent to another one. */
     @Test
-    void b3NothingIsSentTwice() throws Exception {
+    void nothingIsSentTwice() throws Exception {
         byte[] hello = Hellos.ofJava("a.example");
         AtomicInteger served = new AtomicInteger();
         TestBackend.Behaviour resetting = (socket, in, out) -> {
@@ -327,7 +327,7 @@ class RelayHazardsTest {
 
     /** The overall connect deadline applies regardless of the number of backends and their individual timeouts. */
     @Test
-    void b3AllAttemptsTogetherHaveABound() throws Exception {
+    void allAttemptsTogetherHaveABound() throws Exception {
         try (Blackhole full = new Blackhole();
                 RelayFixture brief = new RelayFixture(RelaySettings.standard(RelayFixture.LOOPBACK)
                         .waiting(new Times(
@@ -348,7 +348,7 @@ class RelayHazardsTest {
 
     /** The failure is reported immediately, not after a timeout. */
     @Test
-    void b6WithoutABackendTheAlertComesAtOnce() throws Exception {
+    void withoutABackendTheAlertComesAtOnce() throws Exception {
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port));
         long best = Long.MAX_VALUE;
         for (int i = 0; i < 20; i++) {
@@ -365,7 +365,7 @@ class RelayHazardsTest {
 
     /** At the edge's connection limit accepting pauses. The client waits, and is served when a connection closes. */
     @Test
-    void f5FullEdgePausesAcceptingAndGoesOn() throws Exception {
+    void fullEdgePausesAcceptingAndGoesOn() throws Exception {
         try (RelayFixture small = new RelayFixture(
                         RelaySettings.standard(RelayFixture.LOOPBACK).within(new Limits(2, 100, 100, 100)));
                 TestBackend echo = TestBackend.echo("A")) {
@@ -386,7 +386,7 @@ class RelayHazardsTest {
 
     /** A client over its limit is refused, while other clients are still served. */
     @Test
-    void f5OneClientsExcessIsNotAnothersLoss() throws Exception {
+    void oneClientsExcessIsNotAnothersLoss() throws Exception {
         InetAddress flooder = InetAddress.ofLiteral("127.0.0.3");
         InetAddress other = InetAddress.ofLiteral("127.0.0.2");
         InetAddress anywhere = InetAddress.ofLiteral("127.0.0.1");
@@ -417,7 +417,7 @@ class RelayHazardsTest {
     }
 
     @Test
-    void f5RouteTakesNoMoreThanItsLimit() throws Exception {
+    void routeTakesNoMoreThanItsLimit() throws Exception {
         try (RelayFixture small = new RelayFixture(
                         RelaySettings.standard(RelayFixture.LOOPBACK).within(new Limits(100, 1, 100, 100)));
                 TestBackend echo = TestBackend.echo("A")) {

@@ -53,7 +53,7 @@ class RelayProxyTest {
     }
 
     @Test
-    void x2AddressesOfATrustedProxysHeaderReachBackendAndLog() throws Exception {
+    void addressesOfATrustedProxysHeaderReachBackendAndLog() throws Exception {
         edge.apply(Tables.revision(1)
                 .route(
                         "rt_a",
@@ -75,7 +75,7 @@ class RelayProxyTest {
     }
 
     @Test
-    void x2HeaderByteByByteBeforeARawStream() throws Exception {
+    void headerByteByByteBeforeARawStream() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, backend.port()));
         byte[] all = concat(header(Set.of()), "payload".getBytes(US_ASCII));
         try (Socket client = RelayFixture.connect(port)) {
@@ -89,7 +89,7 @@ class RelayProxyTest {
     }
 
     @Test
-    void x2LocalConnectionOfTheProxyKeepsItsOwnAddress() throws Exception {
+    void localConnectionOfTheProxyKeepsItsOwnAddress() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, backend.port()));
         send(concat(ProxyHeader.local(), new byte[] {1}));
         assertThat(nextSeen()).containsExactly(1);
@@ -97,7 +97,7 @@ class RelayProxyTest {
     }
 
     @Test
-    void x2TrustedProxyWithoutAHeaderIsReset() throws Exception {
+    void trustedProxyWithoutAHeaderIsReset() throws Exception {
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, backend.port()));
         try (Socket client = RelayFixture.connect(port)) {
             client.getOutputStream().write(Hellos.ofJava("a.example"));
@@ -111,7 +111,7 @@ class RelayProxyTest {
     }
 
     @Test
-    void x2HeaderOfAnyoneElseIsPayload() throws Exception {
+    void headerOfAnyoneElseIsPayload() throws Exception {
         byte[] header = header(Set.of());
         try (RelayFixture untrusting = new RelayFixture()) {
             untrusting.apply(Tables.revision(1).tcp("rt_a", port, backend.port()));
@@ -122,7 +122,7 @@ class RelayProxyTest {
     }
 
     @Test
-    void f5LimitsAreThoseOfTheClientBehindTheProxy() throws Exception {
+    void limitsAreThoseOfTheClientBehindTheProxy() throws Exception {
         RelaySettings two = RelaySettings.standard(RelayFixture.LOOPBACK)
                 .within(new Limits(100, 100, 2, 1000))
                 .trusting(List.of(AddressBlock.parse("::1")));

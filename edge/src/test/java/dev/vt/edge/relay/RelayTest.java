@@ -85,7 +85,7 @@ class RelayTest {
     }
 
     @Test
-    void anEnvironmentsOwnAddressLeadsToItsRoutesOnly_A7() throws Exception {
+    void anEnvironmentsOwnAddressLeadsToItsRoutesOnly() throws Exception {
         Tables both = Tables.revision(1)
                 .tls("rt_a", "a.example", port, a.port())
                 .at("127.0.0.7")
@@ -118,7 +118,7 @@ class RelayTest {
     }
 
     @Test
-    void t1HelloInSmallPiecesIsRouted() throws Exception {
+    void helloInSmallPiecesIsRouted() throws Exception {
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, a.port()));
         byte[] hello = Hellos.records(Hellos.unwrapped(Hellos.ofJava("a.example")), 40);
         try (Socket client = RelayFixture.connect(port)) {
@@ -131,7 +131,7 @@ class RelayTest {
     }
 
     @Test
-    void t7BytesThatAreNotTlsAreResetWithoutAnAnswer() throws Exception {
+    void bytesThatAreNotTlsAreResetWithoutAnAnswer() throws Exception {
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, a.port()));
         assertReset("GET / HTTP/1.1\r\n\r\n".getBytes(US_ASCII));
         assertThat(edge.nextEnded().end()).isEqualTo(EndReason.NOT_TLS);
@@ -139,7 +139,7 @@ class RelayTest {
     }
 
     @Test
-    void t8SilentAndEndlessHellosAreReset() throws Exception {
+    void silentAndEndlessHellosAreReset() throws Exception {
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, a.port()));
         assertReset(new byte[] {0x16, 3, 1});
         assertThat(edge.nextEnded().end()).isEqualTo(EndReason.SNIFF_TIMEOUT);
@@ -152,7 +152,7 @@ class RelayTest {
     }
 
     @Test
-    void t9UnknownAndUnusableNamesGetAnAlert() throws Exception {
+    void unknownAndUnusableNamesGetAnAlert() throws Exception {
         edge.apply(
                 Tables.revision(1).tls("rt_a", "a.example", port, a.port()).tls("rt_b", "b.example", port, b.port()));
         assertThat(HexFormat.of().formatHex(exchange(Hellos.ofJava("c.example"))))
@@ -164,7 +164,7 @@ class RelayTest {
     }
 
     @Test
-    void t12RawPortSpeaksBeforeTheClientDoes() throws Exception {
+    void rawPortSpeaksBeforeTheClientDoes() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port()));
         try (Socket client = RelayFixture.connect(port)) {
             assertThat(client.getInputStream().read()).isEqualTo('A');
@@ -172,7 +172,7 @@ class RelayTest {
     }
 
     @Test
-    void b2ConnectionsAlternateBetweenBackends() throws Exception {
+    void connectionsAlternateBetweenBackends() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port(), b.port()));
         for (int i = 0; i < 20; i++) {
             exchange("x".getBytes(US_ASCII));
@@ -182,7 +182,7 @@ class RelayTest {
     }
 
     @Test
-    void b3RefusedBackendIsSkippedWithoutTheClientNoticing() throws Exception {
+    void refusedBackendIsSkippedWithoutTheClientNoticing() throws Exception {
         int closed = RelayFixture.freePort();
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port, closed, a.port(), b.port()));
         byte[] hello = Hellos.ofJava("a.example");
@@ -193,7 +193,7 @@ class RelayTest {
     }
 
     @Test
-    void b6WithoutABackendTlsGetsAnAlertAndRawAReset() throws Exception {
+    void withoutABackendTlsGetsAnAlertAndRawAReset() throws Exception {
         int raw = RelayFixture.freePort();
         edge.apply(Tables.revision(1).tls("rt_a", "a.example", port).tcp("rt_b", raw));
         assertThat(HexFormat.of().formatHex(exchange(Hellos.ofJava("a.example"))))
@@ -205,7 +205,7 @@ class RelayTest {
     }
 
     @Test
-    void x2ProxyHeaderComesBeforeTheFirstClientByte() throws Exception {
+    void proxyHeaderComesBeforeTheFirstClientByte() throws Exception {
         BlockingQueue<byte[]> seen = new LinkedBlockingQueue<>();
         try (TestBackend recorder = new TestBackend((socket, in, out) -> seen.add(in.readAllBytes()))) {
             edge.apply(Tables.revision(1)
@@ -246,7 +246,7 @@ class RelayTest {
     }
 
     @Test
-    void f1BytesPassUnchangedBothWaysAtOnce() throws Exception {
+    void bytesPassUnchangedBothWaysAtOnce() throws Exception {
         int size = 32 << 20;
         try (TestBackend hashing = new TestBackend((socket, in, out) -> {
             Thread writer = Thread.ofVirtual().start(() -> {
@@ -281,7 +281,7 @@ class RelayTest {
     }
 
     @Test
-    void f2OneSideMayFinishWhileTheOtherGoesOn() throws Exception {
+    void oneSideMayFinishWhileTheOtherGoesOn() throws Exception {
         try (TestBackend late = new TestBackend((socket, in, out) -> {
             byte[] all = in.readAllBytes();
             out.write(all);
@@ -294,7 +294,7 @@ class RelayTest {
     }
 
     @Test
-    void f2ResetsArePassedOn() throws Exception {
+    void resetsArePassedOn() throws Exception {
         CountDownLatch connected = new CountDownLatch(1);
         BlockingQueue<String> outcome = new LinkedBlockingQueue<>();
         try (TestBackend waiting = new TestBackend((socket, in, out) -> {
@@ -316,7 +316,7 @@ class RelayTest {
     }
 
     @Test
-    void f3StalledReaderStopsTheWriterAndLosesNothing() throws Exception {
+    void stalledReaderStopsTheWriterAndLosesNothing() throws Exception {
         int size = 64 << 20;
         AtomicBoolean wroteAll = new AtomicBoolean();
         try (TestBackend flood = new TestBackend((socket, in, out) -> {
@@ -335,7 +335,7 @@ class RelayTest {
     }
 
     @Test
-    void f4IdleTlsConnectionEndsAndRawDoesNot() throws Exception {
+    void idleTlsConnectionEndsAndRawDoesNot() throws Exception {
         Duration brief = Duration.ofMillis(50);
         RelaySettings quick = RelaySettings.standard(RelayFixture.LOOPBACK)
                 .waiting(new Times(
@@ -356,7 +356,7 @@ class RelayTest {
     }
 
     @Test
-    void f5OneClientMayNotTakeMoreThanItsShare() throws Exception {
+    void oneClientMayNotTakeMoreThanItsShare() throws Exception {
         RelaySettings narrow = RelaySettings.standard(RelayFixture.LOOPBACK).within(new Limits(100, 100, 3, 100));
         try (RelayFixture limited = new RelayFixture(narrow)) {
             limited.apply(Tables.revision(1).tcp("rt_a", port, a.port()));
@@ -377,7 +377,7 @@ class RelayTest {
     }
 
     @Test
-    void c1TablesSwappedUnderLoadNeverSendANameElsewhere() throws Exception {
+    void tablesSwappedUnderLoadNeverSendANameElsewhere() throws Exception {
         AtomicBoolean done = new AtomicBoolean();
         edge.apply(
                 Tables.revision(1).tls("rt_a", "a.example", port, a.port()).tls("rt_b", "b.example", port, b.port()));
@@ -412,7 +412,7 @@ class RelayTest {
     }
 
     @Test
-    void c5DeletedListenerTakesNothingNewAndOpenConnectionsGoOn() throws Exception {
+    void deletedListenerTakesNothingNewAndOpenConnectionsGoOn() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port()));
         try (Socket client = RelayFixture.connect(port)) {
             assertThat(client.getInputStream().read()).isEqualTo('A');
@@ -424,7 +424,7 @@ class RelayTest {
     }
 
     @Test
-    void c5ConnectionsOfADeletedRouteEndIfItSaysSo() throws Exception {
+    void connectionsOfADeletedRouteEndIfItSaysSo() throws Exception {
         int other = RelayFixture.freePort();
         edge.apply(Tables.revision(1)
                 .tcp("rt_a", port, a.port())
@@ -447,7 +447,7 @@ class RelayTest {
 
     /** The route is deleted after the client connects but before it sends its ClientHello. */
     @Test
-    void c5AConnectionThatWasAcceptedBeforeGetsNowhereAfterwards() throws Exception {
+    void aConnectionThatWasAcceptedBeforeGetsNowhereAfterwards() throws Exception {
         RelaySettings patient = RelaySettings.standard(RelayFixture.LOOPBACK)
                 .waiting(new Times(
                         Duration.ofSeconds(20),
@@ -474,7 +474,7 @@ class RelayTest {
     }
 
     @Test
-    void c5AnEdgeThatIsNotToServeEndsNothing() throws Exception {
+    void anEdgeThatIsNotToServeEndsNothing() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port()).last(null, true));
         try (Socket open = RelayFixture.connect(port)) {
             assertThat(open.getInputStream().read()).isEqualTo('A');
@@ -487,7 +487,7 @@ class RelayTest {
     }
 
     @Test
-    void f5ARouteMayHaveALimitOfItsOwn() throws Exception {
+    void aRouteMayHaveALimitOfItsOwn() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port()).last(1, false));
         try (Socket first = RelayFixture.connect(port)) {
             assertThat(first.getInputStream().read()).isEqualTo('A');
@@ -557,7 +557,7 @@ class RelayTest {
     }
 
     @Test
-    void c6DrainLetsOpenConnectionsFinishAndASuccessorTakesNewOnes() throws Exception {
+    void drainLetsOpenConnectionsFinishAndASuccessorTakesNewOnes() throws Exception {
         edge.apply(Tables.revision(1).tcp("rt_a", port, a.port()));
         try (Socket open = RelayFixture.connect(port);
                 RelayFixture successor = new RelayFixture()) {

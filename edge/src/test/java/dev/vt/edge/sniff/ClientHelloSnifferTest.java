@@ -21,7 +21,7 @@ class ClientHelloSnifferTest {
     private static final Sniffed NAMED = new Sniffed.Name(HOST, false);
 
     @Test
-    void t1HelloSplitAtEachByteGivesTheSameName() {
+    void helloSplitAtEachByteGivesTheSameName() {
         byte[] hello = Hellos.ofJava(HOST);
         for (int split = 1; split < hello.length; split++) {
             ClientHelloSniffer sniffer = new ClientHelloSniffer(8192);
@@ -32,7 +32,7 @@ class ClientHelloSnifferTest {
     }
 
     @Test
-    void t1HelloInRecordsOfAnySizeByteByByteGivesTheSameName() {
+    void helloInRecordsOfAnySizeByteByByteGivesTheSameName() {
         byte[] message = Hellos.unwrapped(Hellos.ofJava(HOST));
         for (int size = 1; size <= 64; size++) {
             byte[] records = Hellos.records(message, size);
@@ -47,7 +47,7 @@ class ClientHelloSnifferTest {
     }
 
     @Test
-    void t2GreaseUnknownExtensionsAndBigKeySharesAreIgnored() {
+    void greaseUnknownExtensionsAndBigKeySharesAreIgnored() {
         byte[] grease = Hellos.extension(0x2a2a, new byte[] {0});
         byte[] keyShare = Hellos.extension(51, new byte[1216]);
         byte[] unknown = Hellos.extension(0xeeee, new byte[40]);
@@ -57,13 +57,13 @@ class ClientHelloSnifferTest {
     }
 
     @Test
-    void t3NameIsLowerCaseWithoutATrailingDot() {
+    void nameIsLowerCaseWithoutATrailingDot() {
         assertThat(sniff(hello(Hellos.serverName("App.Example.COM.")))).isEqualTo(NAMED);
     }
 
     /** The sniffer accepts exactly the names that a route can have. */
     @Property(tries = 2000)
-    void r1TheSnifferAgreesWithTheNormaliser(
+    void theSnifferAgreesWithTheNormaliser(
             @ForAll @Chars({'a', 'Z', '0', 'x', '-', '.', '_', '*', ':'}) @StringLength(min = 2, max = 12)
                     String name) {
         Sniffed result = sniff(hello(Hellos.serverName(name)));
@@ -77,7 +77,7 @@ class ClientHelloSnifferTest {
     }
 
     @Test
-    void t9NamesThatNoRouteCanHaveAreUnusable() {
+    void namesThatNoRouteCanHaveAreUnusable() {
         for (String name :
                 List.of("localhost", "*.example.com", "a_b.example", "-a.example", "b\u00fccher.example", "a..b")) {
             assertThat(sniff(hello(Hellos.serverName(name)))).as(name).isEqualTo(Sniffed.BAD_NAME);
@@ -85,13 +85,13 @@ class ClientHelloSnifferTest {
     }
 
     @Test
-    void t4OuterNameOfAnEncryptedHelloCounts() {
+    void outerNameOfAnEncryptedHelloCounts() {
         assertThat(sniff(hello(Hellos.extension(0xfe0d, new byte[200]), Hellos.serverName(HOST))))
                 .isEqualTo(new Sniffed.Name(HOST, true));
     }
 
     @Test
-    void t5AbsentEmptyAndIpLiteralNamesAreNoName() {
+    void absentEmptyAndIpLiteralNamesAreNoName() {
         Sniffed none = new Sniffed.NoName(false);
         assertThat(sniff(Hellos.ofJava(""))).isEqualTo(none);
         assertThat(sniff(hello())).isEqualTo(none);
@@ -106,7 +106,7 @@ class ClientHelloSnifferTest {
     }
 
     @Test
-    void t6TwoNamesWrongLengthsAndOldHellosAreBad() {
+    void twoNamesWrongLengthsAndOldHellosAreBad() {
         assertBad(hello(Hellos.serverName(HOST, "other.example.com")));
         assertBad(hello(Hellos.serverName(HOST), Hellos.serverName(HOST)));
         assertBad(hello(Hellos.extension(0, new byte[] {0, 9, 0, 0, 1, 'a'})));
@@ -123,7 +123,7 @@ class ClientHelloSnifferTest {
     }
 
     @Test
-    void t6RecordOfAnotherTypeInsideAHelloIsBad() {
+    void recordOfAnotherTypeInsideAHelloIsBad() {
         byte[] start = Arrays.copyOf(Hellos.records(Hellos.message(Hellos.serverName(HOST)), 20), 25);
         byte[] mixed = Arrays.copyOf(start, 30);
         mixed[25] = 0x15;
@@ -131,14 +131,14 @@ class ClientHelloSnifferTest {
     }
 
     @Test
-    void t7AnythingElseIsNotTlsAtItsFirstByte() {
+    void anythingElseIsNotTlsAtItsFirstByte() {
         assertThat(sniff("G".getBytes(US_ASCII))).isEqualTo(Sniffed.NOT_TLS);
         assertThat(sniff("SSH-2.0-x\r\n".getBytes(US_ASCII))).isEqualTo(Sniffed.NOT_TLS);
         assertThat(sniff(new byte[] {(byte) 0x80, 0, 7})).isEqualTo(Sniffed.NOT_TLS);
     }
 
     @Test
-    void t8BoundOnTheWireIsKept() {
+    void boundOnTheWireIsKept() {
         byte[] hello = hello(Hellos.extension(51, new byte[8000]), Hellos.serverName(HOST));
         assertThat(hello.length).isBetween(8000, 8192);
         assertThat(sniff(hello)).isEqualTo(NAMED);

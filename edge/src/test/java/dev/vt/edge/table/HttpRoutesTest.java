@@ -15,9 +15,10 @@ class HttpRoutesTest {
     void listenersOfHttpRoutesComeAndGoWithThem() {
         RoutingTable with = compiler.compile(
                 Tables.revision(1).http("rt_a", HOST, "", 443, 1).build());
-        assertThat(with.doors())
-                .containsExactly(Door.shared(80), Door.sharedIpv4(80), Door.shared(443), Door.sharedIpv4(443));
-        assertThat(compiler.compile(Tables.revision(2).build()).doors()).isEmpty();
+        assertThat(with.endpoints())
+                .containsExactly(
+                        Endpoint.shared(80), Endpoint.sharedIpv4(80), Endpoint.shared(443), Endpoint.sharedIpv4(443));
+        assertThat(compiler.compile(Tables.revision(2).build()).endpoints()).isEmpty();
     }
 
     @Test
@@ -28,13 +29,13 @@ class HttpRoutesTest {
                 .tls("rt_c", "db.example.com", 443, 1)
                 .at("192.0.2.1")
                 .build());
-        assertThat(table.at(Door.shared(80))).isInstanceOf(PortTable.Tcp.class);
-        assertThat(table.at(Door.sharedIpv4(80))).isInstanceOf(PortTable.PlainHttp.class);
-        assertThat(Objects.requireNonNull(table.at(new Door(443, "192.0.2.1")))
+        assertThat(table.at(Endpoint.shared(80))).isInstanceOf(PortTable.Tcp.class);
+        assertThat(table.at(Endpoint.sharedIpv4(80))).isInstanceOf(PortTable.PlainHttp.class);
+        assertThat(Objects.requireNonNull(table.at(new Endpoint(443, "192.0.2.1")))
                         .byName()
                         .size())
                 .isOne();
-        assertThat(Objects.requireNonNull(table.at(Door.sharedIpv4(443)))
+        assertThat(Objects.requireNonNull(table.at(Endpoint.sharedIpv4(443)))
                         .byName()
                         .size())
                 .isZero();

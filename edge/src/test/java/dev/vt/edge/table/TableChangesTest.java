@@ -36,7 +36,7 @@ class TableChangesTest {
     }
 
     @Property(tries = 300)
-    void c1ChangesOneAfterTheOtherMakeTheTableThatIsSentWhole(@ForAll("tables") List<EdgeTable> sent) {
+    void changesOneAfterTheOtherMakeTheTableThatIsSentWhole(@ForAll("tables") List<EdgeTable> sent) {
         EdgeTable edge = table(Map.of(), false);
         EdgeTable server = edge;
         for (EdgeTable next : sent) {

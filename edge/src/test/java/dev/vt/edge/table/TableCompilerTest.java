@@ -39,7 +39,7 @@ class TableCompilerTest {
     }
 
     @Test
-    void t5OnlyASingleRouteThatAllowsItTakesHellosWithoutAName() {
+    void onlyASingleRouteThatAllowsItTakesHellosWithoutAName() {
         assertThat(withoutName(tls("rt_a", "a.example", true))).isTrue();
         assertThat(withoutName(tls("rt_a", "a.example", false))).isFalse();
         assertThat(withoutName(tls("rt_a", "a.example", true).tls("rt_b", "b.example", 443)))
@@ -47,7 +47,7 @@ class TableCompilerTest {
     }
 
     @Test
-    void c2InvalidTablesAreRefusedWhole() {
+    void invalidTablesAreRefusedWhole() {
         for (Tables bad : List.of(
                 tls("rt_a", "a.example", false).tls("rt_b", "a.example", 443),
                 tls("rt_a", "a.example", false).tls("rt_a", "b.example", 443),
@@ -86,7 +86,7 @@ class TableCompilerTest {
     }
 
     @Test
-    void b4HowManyFailuresEjectIsConfigured() {
+    void howManyFailuresEjectIsConfigured() {
         Route route = tcpRoute("round_robin", 4);
         Backend backend = route.backends().getFirst();
         Ejection once = new Ejection(1, Duration.ofSeconds(1), Duration.ofSeconds(3));
@@ -103,7 +103,7 @@ class TableCompilerTest {
     }
 
     @Property(tries = 200)
-    void b2ConnectionsOverBackendsDifferByAtMostOne(
+    void connectionsOverBackendsDifferByAtMostOne(
             @ForAll @IntRange(min = 1, max = 9) int backends, @ForAll @IntRange(min = 0, max = 200) int connections) {
         Route route = tcpRoute("round_robin", backends);
         Map<String, Integer> counts = new HashMap<>();
@@ -117,7 +117,7 @@ class TableCompilerTest {
     }
 
     @Test
-    void b2TurnGoesOnOverANewTable() {
+    void turnGoesOnOverANewTable() {
         Route one = tcpRoute("round_robin", 3);
         Backend first = one.candidates(0, 1).getFirst();
         Route two = tcpRoute("round_robin", 3);
@@ -125,14 +125,14 @@ class TableCompilerTest {
     }
 
     @Test
-    void b3CandidatesAreDifferentBackends() {
+    void candidatesAreDifferentBackends() {
         assertThat(tcpRoute("round_robin", 5).candidates(0, 3)).hasSize(3).doesNotHaveDuplicates();
         assertThat(tcpRoute("round_robin", 1).candidates(0, 3)).hasSize(1);
         assertThat(tcpRoute("round_robin", 0).candidates(0, 3)).isEmpty();
     }
 
     @Test
-    void b2LeastConnectionsPrefersTheIdlest() {
+    void leastConnectionsPrefersTheIdlest() {
         Route route = tcpRoute("least_connections", 3);
         route.backends().get(0).state().opened();
         route.backends().get(2).state().opened();
@@ -143,7 +143,7 @@ class TableCompilerTest {
     }
 
     @Test
-    void b4ThreeFailuresEjectAndNeverMoreThanHalfOfTheSet() {
+    void threeFailuresEjectAndNeverMoreThanHalfOfTheSet() {
         Route route = tcpRoute("round_robin", 4);
         long now = TimeUnit.HOURS.toNanos(1);
         for (Backend backend : route.backends()) {
@@ -170,7 +170,7 @@ class TableCompilerTest {
     }
 
     @Test
-    void b4FailuresFarApartDoNotEject() {
+    void failuresFarApartDoNotEject() {
         Route route = tcpRoute("round_robin", 4);
         Backend backend = route.backends().getFirst();
         for (int i = 0; i < 10; i++) {
@@ -196,7 +196,7 @@ class TableCompilerTest {
                 continue;
             }
             RoutingTable table = compiler.compile(next);
-            assertThat(said(table)).isEqualTo(said(alone));
+            assertThat(describe(table)).isEqualTo(describe(alone));
             assertThat(table.routes().map(Route::state)).doesNotHaveDuplicates();
             Map<String, RouteState> states =
                     before.routes().collect(Collectors.toMap(Route::id, Route::state, (a, b) -> a));
@@ -244,13 +244,13 @@ class TableCompilerTest {
     }
 
     /** Describes the table without its counters. */
-    private static Map<String, String> said(RoutingTable table) {
+    private static Map<String, String> describe(RoutingTable table) {
         Map<String, String> out = new TreeMap<>();
         table.ports()
-                .forEach((door, port) -> port.byName()
+                .forEach((endpoint, port) -> port.byName()
                         .routes()
                         .forEach(route -> out.put(
-                                door + " " + route.hostname(),
+                                endpoint + " " + route.hostname(),
                                 route.id()
                                         + route.kind()
                                         + route.backends().stream()
@@ -281,6 +281,6 @@ class TableCompilerTest {
     }
 
     private static PortTable port(RoutingTable table, int port) {
-        return Objects.requireNonNull(table.at(Door.shared(port)));
+        return Objects.requireNonNull(table.at(Endpoint.shared(port)));
     }
 }

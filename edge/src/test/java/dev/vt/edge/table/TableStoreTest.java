@@ -60,7 +60,7 @@ class TableStoreTest {
     }
 
     @Test
-    void c3LastFiveAreKeptNewestFirst() throws Exception {
+    void lastFiveAreKeptNewestFirst() throws Exception {
         for (int i = 1; i <= 12; i++) {
             store.save(table(i, 80));
         }
@@ -81,7 +81,7 @@ class TableStoreTest {
     }
 
     @Test
-    void c3DamagedAndUnfinishedFilesAreLeftOut() throws Exception {
+    void damagedAndUnfinishedFilesAreLeftOut() throws Exception {
         store.save(table(1, 80));
         store.save(table(2, 80));
         Files.writeString(file(".json"), "{}");
@@ -90,7 +90,7 @@ class TableStoreTest {
     }
 
     @Test
-    void c3ChangesAreThereAfterACrash() throws Exception {
+    void changesAreThereAfterACrash() throws Exception {
         store.save(table(1, 80));
         for (int i = 2; i < 9; i++) {
             change(table(i - 1, 79 + i - 1), table(i, 79 + i));
@@ -100,7 +100,7 @@ class TableStoreTest {
 
     /** A crash truncates the last change; nothing is appended after it. */
     @Test
-    void c3HalfAChangeIsNone() throws Exception {
+    void halfAChangeIsNone() throws Exception {
         store.save(table(1, 80));
         change(table(1, 80), table(2, 81));
         Path changes = file(".changes");
@@ -115,7 +115,7 @@ class TableStoreTest {
     }
 
     @Test
-    void c3AnotherProcessChangesAreNotMixedIn() throws Exception {
+    void anotherProcessChangesAreNotMixedIn() throws Exception {
         store.save(table(1, 80));
         change(table(1, 80), table(4, 84));
         TableStore predecessor = new TableStore(directory);
@@ -129,7 +129,7 @@ class TableStoreTest {
 
     /** This bounds the number of changes that are replayed at start-up. */
     @Test
-    void c3ManyChangesBecomeAWholeTable() throws Exception {
+    void manyChangesBecomeAWholeTable() throws Exception {
         EdgeTable last = table(1, 80);
         store.save(last);
         long most = 0;

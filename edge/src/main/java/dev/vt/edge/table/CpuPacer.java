@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
  * until its next tick, up to 4 ms later; with pauses, a connection waits at most 0.1 ms. One instance per task, used by
  * one thread.
  */
-public final class Pace {
+public final class CpuPacer {
     private static final long WORK = 100_000;
     private static final long REST = 50_000;
 

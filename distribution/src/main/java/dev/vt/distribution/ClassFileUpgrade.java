@@ -22,11 +22,11 @@ import java.util.jar.JarOutputStream;
  * before version 50, which have no stack maps, and picocli's are version 49. The bytecode is unchanged. It runs before
  * the training run.
  */
-final class OldClasses {
+final class ClassFileUpgrade {
     private static final int FIRST_WITH_STACK_MAPS = ClassFile.JAVA_6_VERSION;
     private static final int TARGET = ClassFile.JAVA_8_VERSION;
 
-    private OldClasses() {}
+    private ClassFileUpgrade() {}
 
     /** @param args jars to rewrite in place; their classes and superclasses must be on the class path */
     static int run(List<Path> args) throws IOException {

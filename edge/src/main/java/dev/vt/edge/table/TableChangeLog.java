@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * The log of changes since a table was saved in full. It is a file next to the table, with one line per change that
  * starts with the change's SHA-256.
  */
-record SavedChanges(Path file) {
-    private static final Logger log = LoggerFactory.getLogger(SavedChanges.class);
+record TableChangeLog(Path file) {
+    private static final Logger log = LoggerFactory.getLogger(TableChangeLog.class);
     private static final String ENDING = ".changes";
     private static final String TABLE = ".json";
     private static final int DIGEST = 64;
@@ -30,8 +30,8 @@ record SavedChanges(Path file) {
     private static final long MAX_BYTES = 1 << 20;
 
     /** Returns the change log of a saved table. */
-    static SavedChanges of(Path table) {
-        return new SavedChanges(
+    static TableChangeLog of(Path table) {
+        return new TableChangeLog(
                 table.resolveSibling(String.valueOf(table.getFileName()).replace(TABLE, ENDING)));
     }
 

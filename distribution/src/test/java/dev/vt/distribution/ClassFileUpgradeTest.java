@@ -8,7 +8,7 @@ import java.lang.reflect.Method;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-class OldClassesTest {
+class ClassFileUpgradeTest {
     /** Loaded from the rewritten bytes, with verification by stack maps. */
     @Test
     void aRewrittenClassIsVerifiedAndWorks() throws Exception {
@@ -17,7 +17,7 @@ class OldClassesTest {
             old = in.readAllBytes();
         }
         assertThat(ClassFile.of().parse(old).majorVersion()).isLessThan(ClassFile.JAVA_6_VERSION);
-        byte[] renewed = OldClasses.renew(old);
+        byte[] renewed = ClassFileUpgrade.renew(old);
         assertThat(ClassFile.of().parse(renewed).majorVersion()).isEqualTo(ClassFile.JAVA_8_VERSION);
         assertThat(ClassFile.of().verify(renewed)).isEmpty();
         Method[] before = CommandLine.Help.Ansi.Text.class.getDeclaredMethods();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Reads what precedes routing: the PROXY header if the peer is a trusted proxy, and the TLS ClientHello on ports that
  * are routed by server name. Used by its connection's loop.
  */
-final class Greeting {
+final class PrefaceReader {
     private static final int READ = 1 << 14;
 
     private final Connection connection;
@@ -28,7 +28,7 @@ final class Greeting {
     private @Nullable ClientHelloSniffer sniffer;
     private int received;
 
-    Greeting(Connection connection, EventLoop loop, Side client, PortTable table, boolean awaitsProxyHeader) {
+    PrefaceReader(Connection connection, EventLoop loop, Side client, PortTable table, boolean awaitsProxyHeader) {
         this.connection = connection;
         this.loop = loop;
         this.client = client;
@@ -57,7 +57,7 @@ final class Greeting {
 
     /** Reads the available bytes until the connection is routed or rejected. */
     void read() throws ErrnoException {
-        while (connection.isGreeting() && client.isReadable()) {
+        while (connection.isReadingPreface() && client.isReadable()) {
             NativeBuffer scratch = loop.scratch();
             int n = loop.sockets().read(client.fd(), scratch, FirstBytes.HEADROOM, READ);
             if (n == -Errno.EAGAIN) {
@@ -65,7 +65,7 @@ final class Greeting {
                 return;
             }
             if (n <= 0) {
-                tell(HelloKind.EOF);
+                report(HelloKind.EOF);
                 connection.reset(n == 0 ? EndReason.EOF : EndReason.CLIENT_RST);
                 return;
             }
@@ -88,7 +88,7 @@ final class Greeting {
     }
 
     void timedOut() {
-        tell(HelloKind.TIMEOUT);
+        report(HelloKind.TIMEOUT);
         connection.reset(EndReason.SNIFF_TIMEOUT);
     }
 
@@ -117,7 +117,7 @@ final class Greeting {
             kept.clear();
         }
         connection.begin();
-        if (connection.isGreeting() && received > 0) {
+        if (connection.isReadingPreface() && received > 0) {
             sniff(received);
         }
     }
@@ -143,37 +143,37 @@ final class Greeting {
     private void decide(Sniffed result, int fresh) throws ErrnoException {
         switch (result) {
             // Acknowledge immediately: the client may wait for the ACK before it sends the rest.
-            case Sniffed.More ignored -> loop.sockets().acknowledgeAtOnce(client.fd(), true);
+            case Sniffed.More ignored -> loop.sockets().setQuickAck(client.fd(), true);
             case Sniffed.Name(String name, boolean encrypted) -> {
-                tell(encrypted ? HelloKind.ECH : HelloKind.NAME);
+                report(encrypted ? HelloKind.ECH : HelloKind.NAME);
                 sniffer = null;
                 connection.sniffed(name, ((PortTable.Tls) table).byName().get(name), fresh);
             }
             case Sniffed.NoName ignored -> {
-                tell(HelloKind.NO_NAME);
+                report(HelloKind.NO_NAME);
                 sniffer = null;
                 connection.sniffed("", ((PortTable.Tls) table).withoutName().orElse(null), fresh);
             }
             case Sniffed.BadName ignored -> {
-                tell(HelloKind.BAD_NAME);
+                report(HelloKind.BAD_NAME);
                 connection.refuseName(EndReason.UNKNOWN_NAME);
             }
             case Sniffed.BadHello ignored -> {
-                tell(HelloKind.BAD_HELLO);
+                report(HelloKind.BAD_HELLO);
                 connection.refuseName(EndReason.BAD_HELLO);
             }
             case Sniffed.NotTls ignored -> {
-                tell(HelloKind.NOT_TLS);
+                report(HelloKind.NOT_TLS);
                 connection.reset(EndReason.NOT_TLS);
             }
             case Sniffed.TooBig ignored -> {
-                tell(HelloKind.TOO_BIG);
+                report(HelloKind.TOO_BIG);
                 connection.reset(EndReason.TOO_BIG);
             }
         }
     }
 
-    private void tell(HelloKind kind) {
+    private void report(HelloKind kind) {
         if (table instanceof PortTable.Tls) {
             loop.observer().sniffed(kind);
         }

@@ -13,43 +13,43 @@ import org.slf4j.LoggerFactory;
  * at shutdown and run on a dedicated thread: report not ready so that load balancers move away, stop accepting, and
  * reset the remaining connections.
  */
-final class OrderedDrain implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(OrderedDrain.class);
+final class RequestedDrain implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(RequestedDrain.class);
 
     private final Relay relay;
     private final Duration unready;
     private final Optional<Duration> limit;
     private @Nullable Thread running;
-    private volatile boolean ordered;
+    private volatile boolean requested;
 
     /**
      * @param unready the delay between the drain request and closing the listeners
      * @param limit how long open connections may continue after that; empty to use the cluster setting
      */
-    OrderedDrain(Relay relay, Duration unready, Optional<Duration> limit) {
+    RequestedDrain(Relay relay, Duration unready, Optional<Duration> limit) {
         this.relay = relay;
         this.unready = unready;
         this.limit = limit;
     }
 
     /** Returns true from the drain request until the edge listens again. */
-    boolean isOrdered() {
-        return ordered;
+    boolean isRequested() {
+        return requested;
     }
 
     /** Starts or cancels the drain. Idempotent. */
-    synchronized void want(boolean drained) {
-        if (drained == ordered) {
+    synchronized void setDraining(boolean drained) {
+        if (drained == requested) {
             return;
         }
         if (drained) {
-            ordered = true;
+            requested = true;
             running = Thread.ofPlatform().name("edge-drain").daemon().start(this::run);
         } else {
             close();
             log.info("drain cancelled, edge is accepting connections again");
             relay.resume();
-            ordered = false;
+            requested = false;
         }
     }
 

@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Adds the listeners of HTTP routes to those of L4 routes. An L4 route keeps every listener that it has. Pure. */
-final class HttpDoors {
-    private HttpDoors() {}
+final class HttpEndpoints {
+    private HttpEndpoints() {}
 
-    static Map<Door, PortTable> add(Map<Door, PortTable> l4, HttpRoutes http, int plainPort) {
+    static Map<Endpoint, PortTable> add(Map<Endpoint, PortTable> l4, HttpRoutes http, int plainPort) {
         if (http.isEmpty()) {
             return l4;
         }
-        Map<Door, PortTable> all = new HashMap<>(l4);
+        Map<Endpoint, PortTable> all = new HashMap<>(l4);
         for (int port : http.ports()) {
             add(all, new PortTable.Tls(port, RouteNames.NONE, Optional.empty()));
         }
@@ -20,8 +20,8 @@ final class HttpDoors {
         return all;
     }
 
-    private static void add(Map<Door, PortTable> all, PortTable port) {
-        all.putIfAbsent(Door.shared(port.port()), port);
-        all.putIfAbsent(Door.sharedIpv4(port.port()), port);
+    private static void add(Map<Endpoint, PortTable> all, PortTable port) {
+        all.putIfAbsent(Endpoint.shared(port.port()), port);
+        all.putIfAbsent(Endpoint.sharedIpv4(port.port()), port);
     }
 }

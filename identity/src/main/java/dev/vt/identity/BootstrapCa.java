@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * Resolves the cluster CA that a joining machine was given: a certificate file or a fingerprint. For a fingerprint, the
  * CA certificate is fetched from the server and checked before the token is sent.
  */
-public final class GivenAuthority {
+public final class BootstrapCa {
     private static final String FINGERPRINT = "sha256:";
-    private static final int WITHIN_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
-    private GivenAuthority() {}
+    private BootstrapCa() {}
 
     /**
      * @param given a file name, or {@code sha256:} and 64 hexadecimal digits
@@ -41,15 +41,15 @@ public final class GivenAuthority {
         String wanted = given.substring(FINGERPRINT.length()).toLowerCase(Locale.ROOT);
         Path file = Files.createTempFile("vt-ca-", ".pem");
         file.toFile().deleteOnExit();
-        Files.writeString(file, MemberFiles.text("CERTIFICATE", shown(server, wanted)), StandardCharsets.US_ASCII);
+        Files.writeString(file, MemberFiles.text("CERTIFICATE", fetch(server, wanted)), StandardCharsets.US_ASCII);
         return file;
     }
 
-    private static byte[] shown(ServerAddress server, String fingerprint) throws IOException {
+    private static byte[] fetch(ServerAddress server, String fingerprint) throws IOException {
         Pinned pinned = new Pinned(fingerprint);
         try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(server.host(), server.port()), WITHIN_MILLIS);
-            plain.setSoTimeout(WITHIN_MILLIS);
+            plain.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
+            plain.setSoTimeout(TIMEOUT_MILLIS);
             SSLContext tls = SSLContext.getInstance("TLSv1.3");
             tls.init(null, new TrustManager[] {pinned}, null);
             try (SSLSocket socket =
@@ -93,8 +93,7 @@ public final class GivenAuthority {
             } catch (GeneralSecurityException e) {
                 throw new CertificateException("cannot read the server's certificate chain", e);
             }
-            throw new CertificateException(
-                    "the server belongs to another cluster: its CA has a different fingerprint");
+            throw new CertificateException("the server belongs to another cluster: its CA has a different fingerprint");
         }
 
         @Override

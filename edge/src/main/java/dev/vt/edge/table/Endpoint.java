@@ -7,22 +7,22 @@ import java.util.Comparator;
  *
  * @param address an environment's dedicated IPv4 address; empty for the edge's shared listen address
  */
-public record Door(int port, String address) implements Comparable<Door> {
+public record Endpoint(int port, String address) implements Comparable<Endpoint> {
     private static final String ANY_IPV4 = "0.0.0.0";
-    private static final Comparator<Door> ORDER =
-            Comparator.comparingInt(Door::port).thenComparing(Door::address);
+    private static final Comparator<Endpoint> ORDER =
+            Comparator.comparingInt(Endpoint::port).thenComparing(Endpoint::address);
 
     /** Returns the endpoint on the shared listen address. */
-    public static Door shared(int port) {
-        return new Door(port, "");
+    public static Endpoint shared(int port) {
+        return new Endpoint(port, "");
     }
 
     /**
      * Returns the IPv4 wildcard endpoint, which covers every address without a dedicated endpoint. It serves only HTTP
      * routes.
      */
-    public static Door sharedIpv4(int port) {
-        return new Door(port, ANY_IPV4);
+    public static Endpoint sharedIpv4(int port) {
+        return new Endpoint(port, ANY_IPV4);
     }
 
     public boolean isSharedIpv4() {
@@ -34,7 +34,7 @@ public record Door(int port, String address) implements Comparable<Door> {
     }
 
     @Override
-    public int compareTo(Door other) {
+    public int compareTo(Endpoint other) {
         return ORDER.compare(this, other);
     }
 
