@@ -1,14 +1,15 @@
 /**
- * The node role, {@code vt agent}: runs what the plan says on this machine and reports what became of it (runtime.md).
+ * The node role, {@code vt agent}: runs the workloads in the node's plan and reports their status.
  *
  * <pre>
- * server ──plan──► link ──► planner ──► instance/&lt;id&gt; ──► VmDriver ──► guest
+ * server ──plan──► link ──► plan ─────► instance/&lt;id&gt; ──► boot ──► VmDriver ──► guest
  *        ◄─status── outbox ◄──────────────┤    ├─ image cache, scratch disk, tap, secrets
  *                                         └── volume/&lt;id&gt; ──► pool; snapshots, backups, restores
  *        ◄─exec, logs (dialled by the agent)───┴─ log segments
  * </pre>
  *
- * <p><b>Architecture Invariant:</b> the agent never reads a manifest and knows no database; the plan is all it is told.
+ * <p><b>Architecture Invariant:</b> the agent never reads a manifest or a database. The plan is its only source of
+ * desired state.
  */
 @NullMarked
 package dev.vt.agent;

@@ -2,7 +2,7 @@ package dev.vt.agent;
 
 import org.junit.jupiter.api.Tag;
 
-/** With containers; needs crun or runc too. */
+/** Runs the shared tests with the container driver. Also needs crun or runc. */
 @Tag("slow")
 class AgentOnContainersTest extends AgentOnVms {
     @Override

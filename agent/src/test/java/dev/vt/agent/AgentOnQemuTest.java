@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** With microVMs; needs QEMU too. */
+/** Runs the shared tests with microVMs, and tests snapshots, standby VMs and standalone VMs. Also needs QEMU. */
 @Tag("slow")
 class AgentOnQemuTest extends AgentOnVms {
     @Override
@@ -40,7 +40,10 @@ class AgentOnQemuTest extends AgentOnVms {
         return "vm";
     }
 
-    /** RT36 and §16.22: two that were restored from one snapshot share nothing that must be their own, and are reached by their own MAC. */
+    /**
+     * Two guests restored from one snapshot share no identity or randomness, and each is reachable at its own MAC
+     * address.
+     */
     @Test
     void clonesOfOneSnapshotAreTwoMachines() throws Exception {
         List<Workloads> webs = List.of(fromSnapshot(1), fromSnapshot(2), fromSnapshot(3));
@@ -77,7 +80,7 @@ class AgentOnQemuTest extends AgentOnVms {
         }
     }
 
-    /** RT34, RT37, ADR 166: its first process, its link and its scratch were made before it had a name. */
+    /** The guest's first process, link and scratch disk were created before it had an identity (ADR 166). */
     @Test
     void aRestoredGuestLooksLikeOneThatBooted() throws Exception {
         Workloads booted = fromSnapshot(1);
@@ -106,7 +109,7 @@ class AgentOnQemuTest extends AgentOnVms {
             assertThat(shell(web.id(), addresses).replace(":", "")).matches("02(.{4})(.{6})\nfe800{14}\\1fffe\\2 .*\n");
         }
 
-        // Its memory would hide for a long time that its disk is not the one it had mounted.
+        // The page cache would long hide that the disk differs from the one the guest mounted.
         shell(restored.id(), "busybox sync");
         Path scratch = directory.resolve("data/scratch/" + restored.id() + ".img");
         assertThat(HostCommand.run(List.of("debugfs", "-R", "cat /upper/etc/hostname", scratch.toString())))
@@ -117,11 +120,11 @@ class AgentOnQemuTest extends AgentOnVms {
         server.awaitStatus(missing.id(), "stopped", BOOT);
         assertThat(lines(missing.id(), "logs_missing")).anyMatch(line -> line.contains("exited code=127"));
 
-        // QEMU refuses it when the instance has the snapshot's disk already.
+        // QEMU rejects the state only after the instance has received the snapshot's disk.
         Path state = Path.of(description.toString().replace(".json", ".state"));
         byte[] stream = Files.readAllBytes(state);
         assertThat(emptyPages(stream))
-                .as("of this QEMU's stream, too, they are left out")
+                .as("empty pages are omitted from this QEMU version's stream too")
                 .isLessThan(1000);
         String hash = Digests.sha256Hex(stream);
         stream[0]++;
@@ -130,7 +133,7 @@ class AgentOnQemuTest extends AgentOnVms {
         Workloads late = fromSnapshot(4);
         server.send(Workloads.plan(NODE, 3, true, late.running(1)));
         assertThat(isRestored(late)).isFalse();
-        assertThat(agent.log()).contains("vm not restored, it boots").doesNotContain("rootfs_build_failed");
+        assertThat(agent.log()).contains("could not restore vm, booting it cold").doesNotContain("rootfs_build_failed");
         server.send(Workloads.plan(NODE, 4, true));
         Await.until(
                 "forgotten",
@@ -138,7 +141,10 @@ class AgentOnQemuTest extends AgentOnVms {
                 () -> list(directory.resolve("data/objects/instance")).isEmpty());
     }
 
-    /** Records of a migration stream that say that a page is zero, where the next says so of the next page. Those of the firmware stay. */
+    /**
+     * Counts the zero-page records in a migration stream that are followed by one for the next page. Those of the
+     * firmware remain.
+     */
     private static long emptyPages(byte[] stream) {
         ByteBuffer bytes = ByteBuffer.wrap(stream);
         int record = Long.BYTES + 1;
@@ -154,7 +160,7 @@ class AgentOnQemuTest extends AgentOnVms {
                 .start("snapshot");
     }
 
-    /** Once it is ready. */
+    /** Waits until the instance is ready and returns whether it was restored. */
     private boolean isRestored(Workloads web) {
         return server.awaitStatus(web.id(), "ready", BOOT)
                 .getTimingsJson()
@@ -162,7 +168,7 @@ class AgentOnQemuTest extends AgentOnVms {
                 .contains("restored");
     }
 
-    /** The description of the first. */
+    /** Waits for the first base snapshot and returns its description file. */
     private Path awaitSnapshot() throws Exception {
         Path templates = directory.resolve("data/vm-templates");
         Callable<Optional<String>> found = () -> names(templates, "").stream()
@@ -172,13 +178,13 @@ class AgentOnQemuTest extends AgentOnVms {
         return templates.resolve(found.call().orElseThrow());
     }
 
-    /** RT37, ADR 165: nothing of its rehearsal is left. */
+    /** The standby VM's rehearsal leaves no trace in the instance (ADR 165). */
     @Test
     void aVmThatWaitedLooksLikeOneThatBooted() throws Exception {
         agent.close();
         agent.start("memory=128Mi");
         Await.until(
-                "a VM waits",
+                "a standby VM",
                 BOOT,
                 () -> server.heartbeats.stream()
                         .anyMatch(beat -> beat.getObservedJson().toStringUtf8().contains("\"standby_waiting\":1")));
@@ -207,7 +213,7 @@ class AgentOnQemuTest extends AgentOnVms {
         }
     }
 
-    /** ADR 75: what a VM of a person wrote is there in its next run, also in one that starts from a snapshot. */
+    /** Data written by a standalone VM persists to its next run, even one restored from a snapshot (ADR 75). */
     @Test
     void aVmThatAPersonOwnsKeepsWhatItWrote() throws Exception {
         String id = "vm_" + String.format("%026d", PID);
@@ -226,7 +232,7 @@ class AgentOnQemuTest extends AgentOnVms {
         assertThat(shell(id, "cat /mine")).isEqualTo("kept\n");
         assertThat(get(web)).contains("200 OK");
 
-        // A snapshot and a clone of what runs hold what was written, though nobody synced it.
+        // A snapshot and a clone of a running VM contain data that was written but not synced.
         String cloneId = "vm_" + String.format("%026d", PID + 1);
         List<String> snapshots = List.of("snap_1");
         PlannedVm running = web.vm("db", 2);
@@ -263,7 +269,10 @@ class AgentOnQemuTest extends AgentOnVms {
         assertThat(names(directory.resolve("data/volumes/snapshots"), "vm_")).isEmpty();
     }
 
-    /** A VM with a system of its own: its serial line is its log and console, its power button stops it, its disk stays. */
+    /**
+     * A VM with its own operating system uses the serial console for logs and terminals, stops by power button, and
+     * retains its disk.
+     */
     @Test
     void aVmBootsTheDiskThatItsImageHolds() throws Exception {
         String id = "vm_" + String.format("%026d", PID + 2);
@@ -273,14 +282,14 @@ class AgentOnQemuTest extends AgentOnVms {
         Await.until(
                 "greeting", BOOT, () -> lines(id, "logs_" + System.nanoTime()).contains("hello from my own disk"));
 
-        // What cloud-init would read (ADR 103).
+        // The NoCloud data that cloud-init would read (ADR 103).
         assertThat(lines(id, "logs_told"))
                 .contains("{\"instance-id\":\"" + id + "\",\"local-hostname\":\"own\"}")
                 .anyMatch(line -> line.startsWith("{\"version\":1,") && line.contains(own.address() + "/128"));
 
         assertThat(typed(id, "echo $((6 * 7)) answers\n", "42 answers")).isTrue();
 
-        // The guest runs on without its agent, and its line is there again.
+        // The guest survives the agent, and the next agent reconnects the serial console.
         agent.kill();
         server.hellos.clear();
         agent.start();
@@ -290,7 +299,7 @@ class AgentOnQemuTest extends AgentOnVms {
         server.send(Workloads.vms(
                 NODE, 2, new PlannedVm(id, 1, 2, PlannedVm.DesiredState.STOPPED, true, 60, List.of(), null, null)));
         server.awaitVm(id, 1, "stopped", BOOT);
-        // Behind the prompt of its shell.
+        // The line follows the shell's prompt.
         assertThat(lines(id, "logs_end")).anyMatch(line -> line.endsWith("power button pressed"));
         assertThat(agent.log()).doesNotContain("guest did not stop in time");
         server.send(Workloads.vms(NODE, 3, wanted(id, 1, 3, PlannedVm.DesiredState.DELETED)));
@@ -298,7 +307,7 @@ class AgentOnQemuTest extends AgentOnVms {
         assertThat(leftovers(id)).isEmpty();
     }
 
-    /** Whether that is answered on the console; false if the console ends first. */
+    /** Types a line and returns whether the answer appears before the console closes. */
     private boolean typed(String id, String text, String answer) {
         FakeServer.ExecCall call = exec(id, "exec_" + System.nanoTime(), true, "/bin/sh");
         call.send(0x01, text.getBytes(StandardCharsets.UTF_8));

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The node's whole path with a real instance, whatever its driver: image from a registry, network device, boot, health over IPv6, exec,
- * logs, secrets, an agent that is killed and comes back, an end that leaves nothing. Needs root and a kernel bundle.
+ * End-to-end tests of a node with a real instance, for any driver: image pull, network, boot, health checks over IPv6,
+ * exec, logs, secrets, agent restart and cleanup. Needs root and a kernel bundle.
  */
 abstract class AgentOnVms {
     static final Duration BOOT = Duration.ofSeconds(90);
@@ -60,20 +60,20 @@ abstract class AgentOnVms {
     /** The name of the driver that the node offers. */
     abstract String driver();
 
-    /** Where below the agent's data and run directories it keeps its VMs. */
+    /** The subdirectory of the data and run directories that holds the driver's VMs. */
     abstract String directoryOfVms();
 
     @BeforeEach
     void start() throws Exception {
         runDir = Files.createTempDirectory(Path.of("/dev/shm"), "vt-agent");
-        Files.setPosixFilePermissions(runDir, PosixFilePermissions.fromString("rwx--x--x")); // as the command does
+        Files.setPosixFilePermissions(runDir, PosixFilePermissions.fromString("rwx--x--x")); // as vt agent run does
         server = new FakeServer();
         images = new TestImages(directory);
         server.pullToken = TestImages.TOKEN;
         Path data = Files.createDirectories(directory.resolve("data"));
         agent = new AgentProcess(data, runDir, server.address(), KernelBundles.find(), NODE, driver());
         agent.start();
-        // The first one finds out what runs VMs here before it links.
+        // The first agent runs the drivers' self-tests before it connects.
         Await.until("the agent is there", BOOT, () -> !server.hellos.isEmpty());
     }
 
@@ -139,7 +139,7 @@ abstract class AgentOnVms {
         new StockImageScenario(this).run();
     }
 
-    /** Standard output of a script. */
+    /** Runs a script in the guest and returns its standard output. */
     String shell(String id, String script) {
         FakeServer.ExecCall call = exec(id, "exec_" + System.nanoTime(), false, "/bin/sh", "-c", script);
         Await.until("exit frame", BOOT, () -> !call.text(0x11).isEmpty());
@@ -169,7 +169,10 @@ abstract class AgentOnVms {
         return server.logs.get(queryId).lines();
     }
 
-    /** Runtime.md §16.25; {@code ./dev test soak} asks for a thousand. Logs are meant to outlive their instance, and are not counted. */
+    /**
+     * Checks for leaks over many cycles; {@code ./dev test soak} runs a thousand. Logs outlive their instance by design
+     * and are not counted.
+     */
     @Test
     void instancesComeAndGoAndTheNodeDoesNotGrow() throws Exception {
         int cycles = Integer.getInteger("vt.cycles", 8);
@@ -220,7 +223,7 @@ abstract class AgentOnVms {
         return files(directory.resolve("data").toFile()) + files(runDir.toFile());
     }
 
-    /** Nor is the one base snapshot, which is made whenever the node is quiet. */
+    /** Also excludes the base snapshot, which is created in the background. */
     private static long files(File file) {
         if (file.getName().equals("logs") || file.getName().contains("template")) {
             return 0;

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole agent between a fake server and simulated VMs. */
+/** Tests a complete agent with a fake server and simulated VMs. */
 class AgentTest {
     private static final String ID = "inst_00000000000000000000000001";
 
@@ -103,7 +103,7 @@ class AgentTest {
         assertThat(stopped.getExitCode()).isZero();
     }
 
-    /** RT2, RT10: nothing is reported twice, and nothing happens to the VM. */
+    /** An agent restart reports nothing twice and does not affect the VM. */
     @Test
     void aKilledAgentsVmsRunOnAndAreAdopted() throws Exception {
         server.send(Workloads.plan(1, web().running(1)));
@@ -124,7 +124,6 @@ class AgentTest {
         assertThat(node.script.count("create", ID)).isEqualTo(1);
     }
 
-    /** RT3, RT11. */
     @Test
     void startsFromTheSavedPlanWithoutAServer() throws Exception {
         server.send(Workloads.plan(1, web().running(1)));
@@ -182,7 +181,6 @@ class AgentTest {
                 .allSatisfy(result -> assertThat(result.getRefusedReason()).isEmpty());
     }
 
-    /** RT6. */
     @Test
     void aMassStopIsHeldUntilConfirmed() {
         List<Assignment> seven = IntStream.range(0, 7)
@@ -200,7 +198,6 @@ class AgentTest {
         seven.forEach(assignment -> server.awaitStatus(assignment.instanceId(), "stopped"));
     }
 
-    /** RT7. */
     @Test
     void anAssignmentThatLacksAFieldFailsAndTheOthersRun() {
         ObjectNode plan = (ObjectNode) Json.toTree(
@@ -235,7 +232,7 @@ class AgentTest {
         assertThat(Json.parse(code.text(0x11)).path("exit_code").asInt()).isEqualTo(42);
     }
 
-    /** EX10: what the client has is not sent again, what it lacks is; then the command goes on. */
+    /** A resumed session replays only the output that the client missed, and the command continues. */
     @Test
     void aCommandWaitsForAClientThatWasCutOff() {
         server.send(Workloads.plan(1, web().running(1)));
@@ -287,7 +284,6 @@ class AgentTest {
         Await.until("stopped", () -> call.text(0x11).contains("instance_stopped"));
     }
 
-    /** EX12. */
     @Test
     void execEndsWithTheInstanceARevocationAndItsTime() {
         server.send(Workloads.plan(1, web().running(1)));
@@ -330,7 +326,6 @@ class AgentTest {
         Await.until("ended", () -> call.ended);
     }
 
-    /** secrets.md §5 and LG16. */
     @Test
     void deliversSecretsAndKeepsThemOutOfLogs() {
         server.secrets.put("secver_1", "# VT_SECRETS_V1\nTOKEN=s3cr3t-value-1\n".getBytes(UTF_8));
@@ -359,7 +354,10 @@ class AgentTest {
         assertThat(server.secretFetches).hasSize(1);
     }
 
-    /** ADR 151: where to, the plan says; the credential is a secret that stays here, so that a new agent needs no server for it. */
+    /**
+     * The plan names the destination. The credential is cached on the node, so a restarted agent needs no server for it
+     * (ADR 151).
+     */
     @Test
     void forwardsLinesAsThePlanSaysAndGoesOnWithoutAServer() throws Exception {
         List<String> got = new CopyOnWriteArrayList<>();
@@ -435,7 +433,7 @@ class AgentTest {
                                         .equals("sim")));
     }
 
-    /** Ready as soon as it listens. */
+    /** A workload that is ready as soon as it listens. */
     private static Workloads web() {
         return Workloads.of(ID).tcpHealth(8080);
     }

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** ADR 169: real microVMs that write to a disk of the host that is full. */
+/** Tests real microVMs that write to a full host disk (ADR 169). */
 class FullDiskOnQemuTest extends QemuNodeWithVolumes {
     private static final String WRITE =
             "busybox dd if=/dev/urandom bs=1M count=16 | busybox tee /data/%s | busybox md5sum; busybox sync";
@@ -36,7 +36,7 @@ class FullDiskOnQemuTest extends QemuNodeWithVolumes {
         }
     }
 
-    /** All that the node keeps is on a disk that fills up, twice; the second time its agent is killed meanwhile. */
+    /** The disk with all of the node's data fills up twice. The second time, the agent is killed meanwhile. */
     @Test
     void aGuestWaitsWhileItsNodesDiskIsFullAndLosesNothing() throws Exception {
         mountSmallDisk("data");
@@ -70,7 +70,7 @@ class FullDiskOnQemuTest extends QemuNodeWithVolumes {
                 .isEqualToIgnoringNewLines(written);
     }
 
-    /** Only the pool is full, so the agent follows its plan. */
+    /** Only the pool is full, so the agent can still apply plans. */
     @Test
     void aGuestThatIsPausedWhileItWaitsDoesNotGoOnWhenThereIsRoom() throws Exception {
         mountSmallDisk("data/volumes");
@@ -84,7 +84,7 @@ class FullDiskOnQemuTest extends QemuNodeWithVolumes {
         server.awaitStatus(one.id(), "paused", BOOT);
         long used = bytesUsed(A);
         leaveFree(8 * GIB);
-        // Three times as long as the driver takes to try again.
+        // Three times the driver's retry interval.
         assertThatThrownBy(() -> sum.get(3, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
         assertThat(bytesUsed(A)).isEqualTo(used);
 

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Cluster.md L3 and H1: whatever fails at whichever step of a live move, on either node or between them, the VM runs once, where the log says it
- * is, and nothing of it is on the other node.
+ * Injects a failure at each step of a live migration, on either node or between them. The VM must run exactly once, on
+ * the node that the event log names, and leave nothing on the other.
  */
 @Tag("slow")
 class LiveMoveTest {
@@ -39,7 +39,7 @@ class LiveMoveTest {
     @TempDir
     Path directory;
 
-    /** Two nodes, and a log that believes the first end of the move that it hears. */
+    /** Two nodes and a simulated server, which accepts the first migration result that it receives. */
     private static final class Move implements AutoCloseable {
         final MortalNode from;
         final MortalNode to;
@@ -70,7 +70,7 @@ class LiveMoveTest {
             from.server.awaitVm(VM, 1, "running", PATIENCE);
         }
 
-        /** Sends plans as a server does, until both nodes are as the log wants them. */
+        /** Sends plans like a server until both nodes have converged. */
         void run() throws IOException {
             sendPlans();
             long asked = 0;

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * RT7, RT9, RT10, storage.md §10.4: at every change of a node's state its disk refuses, its agent is killed, its machine loses power, or the file
- * is torn. Each time the rest of the node's life is as if nothing had happened.
+ * Injects a fault at every change of a node's state: a disk error, a killed agent, a power loss or a torn file. The
+ * rest of the scenario must complete normally each time.
  */
 @Tag("slow")
 class NodeLifeFaultsTest {
@@ -40,7 +40,7 @@ class NodeLifeFaultsTest {
                 }
             }
         }
-        // Eight ways for each change: every change goes wrong in one of them.
+        // There are eight cases per change, so every change gets one of the faults.
         cases.run(directory, 9);
     }
 

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An agent as a process with real microVMs, and a server that a test speaks for. Needs root, QEMU and a kernel bundle. */
+/**
+ * Base class for tests of an agent process with real microVMs and a fake server. Needs root, QEMU and a kernel bundle.
+ */
 @Tag("slow")
 abstract class QemuNodeWithVolumes {
     static final Duration BOOT = Duration.ofMinutes(2);
@@ -57,7 +59,7 @@ abstract class QemuNodeWithVolumes {
         Path data = Files.createDirectories(directory.resolve("data"));
         agent = new AgentProcess(data, runDir, server.address(), KernelBundles.find(), NODE);
         agent.start();
-        // The first one finds out what runs VMs here before it links.
+        // The first agent runs the drivers' self-tests before it connects.
         Await.until("the agent is there", BOOT, () -> !server.hellos.isEmpty());
     }
 
@@ -102,7 +104,7 @@ abstract class QemuNodeWithVolumes {
                         .strip());
     }
 
-    /** What a shell in the guest printed. */
+    /** Runs a script in the guest and returns its output. */
     String run(Workloads in, String script) {
         FakeServer.ExecCall ended = Await.value("exec in " + in.id(), Duration.ofSeconds(60), () -> {
             FakeServer.ExecCall call = startExec(in, script);

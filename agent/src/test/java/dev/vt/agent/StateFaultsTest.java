@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RT7, RT9, RT10: whatever the disk does to an agent's state, there is one VM, then none, and what was planned comes to be. */
+/**
+ * Injects disk faults into the agent's state. There must never be more than one VM, and the node must converge to the
+ * plan.
+ */
 @Tag("slow")
 class StateFaultsTest {
     private static final String ID = "inst_00000000000000000000000001";
@@ -60,7 +63,7 @@ class StateFaultsTest {
         assertThat(node.dataDir.resolve("scratch")).isEmptyDirectory();
     }
 
-    /** A full disk is no reason to give up: what a plan said meanwhile happens when there is room again. */
+    /** A full disk does not make an actor give up. The plan takes effect once there is free space again. */
     @Test
     void aDiskThatFailsForAWhileCostsNothingButTime() throws Exception {
         for (long seed = 1; seed <= 3; seed++) {
@@ -68,7 +71,7 @@ class StateFaultsTest {
             on("seed-" + seed, (server, node, disk) -> {
                 node.start();
                 Await.until("linked", () -> !server.hellos.isEmpty());
-                // More than an actor may fail for reasons of its own.
+                // More failures than the supervisor allows for other causes.
                 disk.failFor(7 + random.nextInt(3), random.nextInt(9));
                 server.send(Workloads.plan(1, Workloads.of(ID).tcpHealth(8080).running(1)));
                 becomesReadyWithOneVm(server, node);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** VMs of people on a whole agent, between a fake server and simulated VMs. */
+/** Tests standalone VMs on a complete agent with a fake server and simulated VMs. */
 class VmsTest {
     private static final String ID = "vm_00000000000000000000000001";
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -77,7 +77,7 @@ class VmsTest {
         Await.until("forgotten", () -> isEmpty("vm") && isEmpty("vm-run"));
     }
 
-    /** ADR 146: no init of ours speaks there, so the VMM says whether it runs, and its power button stops it. */
+    /** Without vt's init, the VMM reports whether the VM runs and the power button stops it (ADR 146). */
     @Test
     void aVmThatBootsTheDiskOfItsImageIsStoppedByItsPowerButton() throws Exception {
         Path disk = Files.createDirectories(directory.resolve("tree/disk")).resolve("boot.img");
@@ -92,7 +92,7 @@ class VmsTest {
         server.awaitVm(ID, 1, "stopped", PATIENCE);
         assertThat(node.script.count("pressPowerButton", ID)).isEqualTo(1);
 
-        // Switched off by its own guest, it stays off; a VMM that dies is another matter.
+        // A VM that its guest powers off stays off. One whose VMM crashes is restarted.
         plan(own.vm("own", 3));
         server.awaitVm(ID, 3, "running", PATIENCE);
         new SimDriver(node.host).pressPowerButton(ID);
@@ -117,7 +117,7 @@ class VmsTest {
         assertThat(small.getReasonCode()).isEqualTo("disk_refused");
         assertThat(small.getDetail())
                 .isEqualTo(
-                        "the image's disk has 65Mi, and the VM's only 64Mi: stop the VM, give it more with 'vt vms update --disk', and start it");
+                        "the image's disk needs 65Mi, but the VM's disk has only 64Mi: stop the VM, enlarge its disk with 'vt vms update --disk', and start it");
 
         HostCommand.run(List.of(
                 "qemu-img", "create", "-q", "-f", "qcow2", "-b", "/dev/null", "-F", "raw", disk.toString(), "1M"));
@@ -125,7 +125,7 @@ class VmsTest {
         plan(Workloads.of("vm_2").firmware("uefi").vm("other", 1));
         assertThat(server.awaitVm("vm_2", 1, "error", PATIENCE).getDetail())
                 .isEqualTo(
-                        "the image's disk, in qcow2, has a backing file: make it one file with qemu-img convert; then make a VM of the new image");
+                        "the image's disk, in qcow2, has a backing file: make it one file with qemu-img convert; then create a VM from the new image");
     }
 
     private Path imageOf(Path disk) {
@@ -135,7 +135,7 @@ class VmsTest {
         return image;
     }
 
-    /** One run after another, never two: a higher epoch ends the last run first. */
+    /** Runs never overlap: a higher epoch first ends the previous run. */
     @Test
     void aNewEpochIsAReboot() {
         plan(vm(1));
@@ -147,7 +147,6 @@ class VmsTest {
         assertThat(node.host.vmCount()).isEqualTo(1);
     }
 
-    /** H1. */
     @Test
     void anEpochThatIsOverBeginsNothing() {
         plan(vm(1));
@@ -180,7 +179,7 @@ class VmsTest {
         assertThat(node.script.count("create", ID)).isEqualTo(1);
     }
 
-    /** What ends by itself stays off, also for the next agent. */
+    /** A VM that exits stays off, even after an agent restart. */
     @Test
     void aVmThatTurnsItselfOffIsNotStartedAgain() throws Exception {
         plan(vm(1));
@@ -207,7 +206,7 @@ class VmsTest {
         server.awaitVm(ID, 2, "running", PATIENCE);
     }
 
-    /** ST10: a disk that was there is never made anew. */
+    /** A lost disk is never recreated empty. */
     @Test
     void aDiskThatIsGoneIsSaid() throws Exception {
         plan(vm(1));
@@ -220,7 +219,7 @@ class VmsTest {
         assertThat(Files.exists(disk())).isFalse();
     }
 
-    /** An agent that died while it forgot one VM, and whose disk lost what it knew of another that is there. */
+    /** The agent crashed while removing one VM's state, and the state file of another, existing VM is corrupt. */
     @Test
     void anUnreadableFileStaysOnlyWhereAVmMayBe() throws Exception {
         plan(vm(1));
@@ -234,7 +233,7 @@ class VmsTest {
         assertThat(node.host.vmCount()).isEqualTo(1);
     }
 
-    /** A server that forgot a VM does not destroy it; a start that is called off does not come later. */
+    /** A VM that is missing from the plan is not destroyed, and a cancelled start does not happen later. */
     @Test
     void onlyAPlanThatSaysSoEndsAVm() {
         plan(vm(1));
@@ -285,7 +284,7 @@ class VmsTest {
         return new PlannedVm.Operation(id, kind, snapshot, source, target);
     }
 
-    /** A snapshot of a VM that runs, what follows from it, and its end. */
+    /** Takes a snapshot of a running VM, uses it and deletes it. */
     @Test
     void whatADiskHeldIsKeptGivenBackAndGivenToOthers() throws Exception {
         plan(vm(1));
@@ -309,7 +308,7 @@ class VmsTest {
         Await.until("freed", () -> !Files.exists(node.dataDir.resolve("volumes/snapshots/" + ID)));
     }
 
-    /** What an agent left that was killed in the middle is done again as a whole, and never seen. */
+    /** An operation interrupted by a crash is repeated from the start, and its partial result is never visible. */
     @Test
     void aKilledAgentLeavesNoHalfCopy() throws Exception {
         server.acknowledging = false;
@@ -325,7 +324,7 @@ class VmsTest {
         server.acknowledging = true;
         node.start();
         assertThat(server.awaitJob("op_1", PATIENCE).getStatus())
-                .as("its end was saved: it is told again, not done again")
+                .as("the result was saved, so it is reported again and not repeated")
                 .isEqualTo("succeeded");
         assertThat(Files.exists(device("vm_2"))).isFalse();
         assertThat(Files.exists(node.dataDir.resolve("volumes/partial/vm_3.raw")))
@@ -335,7 +334,10 @@ class VmsTest {
         assertThat(read(device("vm_3"))).isEqualTo("whole");
     }
 
-    /** A VM of a template begins with its disk; what fails says why, and leaves nothing. */
+    /**
+     * A VM created from a template starts with a copy of its disk. A failure reports its reason and leaves nothing
+     * behind.
+     */
     @Test
     void aVmIsMadeOfATemplate() throws Exception {
         PlannedVm made = wanted(1, 1, DesiredState.STOPPED);

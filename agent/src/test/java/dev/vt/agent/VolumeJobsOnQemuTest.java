@@ -23,9 +23,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots and backups of volumes on a node with real microVMs: storage.md §10. */
+/** Tests volume snapshots and backups on a node with real microVMs. */
 class VolumeJobsOnQemuTest extends QemuNodeWithVolumes {
-    /** Storage.md §10.1 and §10.2 with a VM that writes: frozen, copied while it stands still, and it goes on. */
+    /** A VM that is writing is frozen, paused for the copy, and resumed. */
     @Test
     void aSnapshotOfARunningVmIsConsistent() throws Exception {
         Workloads one = writer(1).mounts(mount(A, UUID_A, "/data", false));
@@ -51,14 +51,14 @@ class VolumeJobsOnQemuTest extends QemuNodeWithVolumes {
                 .as("application consistent: a freeze leaves no journal to replay")
                 .doesNotContain("needs_recovery");
 
-        // Not kept by the plan, and its job over: freed.
+        // The plan does not list the snapshot and its job has finished, so it is deleted.
         plan(List.of(volume(A, UUID_A, GIB, Desired.PRESENT)), one.running(1));
         Await.until("freed", () -> !Files.exists(snapshot));
         plan(List.of(volume(A, UUID_A, GIB, Desired.PRESENT)));
         server.awaitStatus(one.id(), "stopped", Duration.ofSeconds(60));
     }
 
-    /** ST14 and §10.4: restic does not outlive the agent that feeds it, so half a device is never taken for a whole one. */
+    /** Restic does not outlive the agent that feeds it, so a truncated backup is never stored as complete. */
     @Test
     void aKilledAgentTakesItsBackupAlong() throws Exception {
         Path store = Files.createDirectory(directory.resolve("store"));
@@ -88,7 +88,7 @@ class VolumeJobsOnQemuTest extends QemuNodeWithVolumes {
         assertThat(server.awaitJob("bak_1", BOOT).getReasonCode()).isEqualTo("agent_restarted");
         assertThat(names(runDir.resolve("secrets"))).isEmpty();
         assertThat(list(directory.resolve("data/volumes/partial"))).isEmpty();
-        // What it left in the store, a lock among it, is in nobody's way.
+        // Its leftovers in the store, including a lock, do not block the next backup.
         job(backup("bak_2"));
         JobStatus second = server.awaitJob("bak_2", Duration.ofMinutes(4));
         assertThat(second.getReasonCode()).as("%s", agent.log()).isEmpty();

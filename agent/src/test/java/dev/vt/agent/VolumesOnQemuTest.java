@@ -15,9 +15,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Volumes in real microVMs: storage.md §3, §4 and runtime.md §16.4. */
+/** Tests volumes in real microVMs. */
 class VolumesOnQemuTest extends QemuNodeWithVolumes {
-    /** The life of a volume: made, written, detached, attached to the next instance, grown, freed. */
+    /** The lifecycle of a volume: created, written, detached, attached to the next instance, grown, deleted. */
     @Test
     void bytesOutliveTheInstanceThatWroteThem() throws Exception {
         Workloads first = writer(1).mounts(mount(A, UUID_A, "/data/a", false), mount(B, UUID_B, "/data/b", false));
@@ -31,7 +31,7 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
                 .isEqualTo("first\nsecond\n");
         assertThat(run(first, "busybox mount | busybox grep /data/"))
                 .contains("/data/a type ext4 (rw,nodev,noatime,discard)");
-        // ST4: what the guest frees is a hole again.
+        // Blocks that the guest discards become holes again.
         run(first, "busybox dd if=/dev/urandom of=/data/a/big bs=1M count=40; busybox sync");
         assertThat(bytesUsed(A)).isGreaterThan(40L << 20);
         run(first, "busybox rm /data/a/big; busybox sync");
@@ -47,7 +47,7 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
         assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device(A).toString())))
                 .doesNotContain("needs_recovery");
 
-        // The next one has them the other way round, one of them larger and one of them only to read.
+        // The next instance mounts them in reverse order, one grown and one read-only.
         Workloads second = writer(2).mounts(mount(B, UUID_B, "/srv/b", true), mount(A, UUID_A, "/srv/a", false));
         plan(
                 List.of(volume(A, UUID_A, 2 * GIB, Desired.PRESENT), volume(B, UUID_B, GIB, Desired.PRESENT)),
@@ -70,11 +70,11 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
                 "forgotten",
                 () -> list(directory.resolve("data/objects/volume")).size() == 1);
         assertThat(Files.exists(device(B)))
-                .as("RT5: an absent volume is left alone")
+                .as("a volume that is missing from the plan is left untouched")
                 .isTrue();
     }
 
-    /** RT19, RT20, ST6, ST10: each gate says which it is. */
+    /** Each check that rejects an attachment reports its own detail code. */
     @Test
     void whatMustNotBeAttachedIsNot() throws Exception {
         plan(List.of(volume(A, UUID_A, GIB, Desired.CREATE)));
@@ -91,7 +91,7 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
         awaitReason(writer(4), "path_invalid");
         server.awaitVolume(B, "error", Duration.ofSeconds(20));
 
-        // The device's lock alone.
+        // Only the device lock prevents this attachment.
         try (DiskFile held = DiskFile.read(device(A))) {
             assertThat(held.tryLock()).isTrue();
             plan(
@@ -99,17 +99,17 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
                     writer(5).mounts(mount(A, UUID_A, "/data", false)).running(1));
             awaitReason(writer(5), "busy");
         }
-        // It was nobody's fault and is over: the instance tries again.
+        // The conflict was temporary, so the instance retries.
         server.awaitStatus(writer(5).id(), "ready", BOOT);
 
-        // The node's own word: the same volume for a second instance.
+        // The agent rejects the same volume for a second instance.
         plan(
                 List.of(volume(A, UUID_A, GIB, Desired.PRESENT)),
                 writer(5).mounts(mount(A, UUID_A, "/data", false)).running(1),
                 writer(6).mounts(mount(A, UUID_A, "/data", false)).running(1));
         awaitReason(writer(6), "busy");
 
-        // What is on the device decides in the end: init looks at its UUID.
+        // The last check is init's, which compares the UUID on the device.
         plan(List.of(volume(A, UUID_A, GIB, Desired.PRESENT)));
         server.awaitVolume(A, "available", Duration.ofSeconds(60));
         HostCommand.run(List.of(
@@ -123,7 +123,7 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
         server.awaitVolume(A, "available", Duration.ofSeconds(20));
     }
 
-    /** RT2, RT10 with a disk: an agent that is killed takes no lock away, and the next one changes nothing. */
+    /** Killing the agent releases no device lock, and the next agent changes nothing. */
     @Test
     void aKilledAgentsVmKeepsItsDiskAndItsLock() throws Exception {
         Workloads one = writer(1).mounts(mount(A, UUID_A, "/data", false));
@@ -143,7 +143,7 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
         assertThat(server.volumes).isEmpty();
         assertThat(agent.log()).contains("instance adopted instance=" + one.id() + " boot=" + ready.getBootId());
 
-        // A second attachment is still refused by an agent that has only read its files.
+        // An agent that has only loaded its state files still rejects a second attachment.
         Workloads two = writer(2).mounts(mount(A, UUID_A, "/data", false));
         plan(List.of(volume(A, UUID_A, GIB, Desired.PRESENT)), one.running(1), two.running(1));
         awaitReason(two, "busy");
@@ -153,7 +153,7 @@ class VolumesOnQemuTest extends QemuNodeWithVolumes {
         assertThat(isLocked()).isFalse();
     }
 
-    /** RT36 with a volume: what a restored guest finds behind its third disk is the volume of this instance, as it is now. */
+    /** The third disk of a restored guest has the current content of this instance's volume. */
     @Test
     void aRestoredGuestHasItsVolumeToo() throws Exception {
         Workloads one = writer(1).start("snapshot").mounts(mount(A, UUID_A, "/data", false));

@@ -25,7 +25,7 @@ public final class Mailbox<M> {
         this.timeline = timeline;
     }
 
-    /** Waits while the mailbox is full; false if it is closed, which takes nothing more. */
+    /** Adds a message, blocking while the mailbox is full. Returns false if the mailbox is closed. */
     public boolean put(M message) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -39,7 +39,7 @@ public final class Mailbox<M> {
         }
     }
 
-    /** As {@link #put}; also false if the thread is interrupted, which it stays. */
+    /** Like {@link #put}, but returns false if the thread is interrupted. The interrupt flag stays set. */
     public boolean tell(M message) {
         try {
             return put(message);
@@ -50,8 +50,8 @@ public final class Mailbox<M> {
     }
 
     /**
-     * As {@link #put}, whatever interrupts the thread meanwhile: for what somebody waits for who may just have called it off. The thread stays
-     * interrupted.
+     * Like {@link #put}, but ignores interrupts. Use it for a result that the actor waits for, from a job that the
+     * actor may just have cancelled. The interrupt flag stays set.
      */
     public boolean tellSurely(M message) {
         boolean interrupted = false;
@@ -70,7 +70,7 @@ public final class Mailbox<M> {
         }
     }
 
-    /** Never waits; false if the mailbox is full or closed. */
+    /** Adds a message without blocking. Returns false if the mailbox is full or closed. */
     public boolean offer(M message) {
         lock.lock();
         try {
@@ -84,7 +84,7 @@ public final class Mailbox<M> {
         }
     }
 
-    /** Puts a message in place of the older ones it makes pointless; never waits, never refused for being full. */
+    /** Removes the obsolete messages and adds this one. Never blocks, and ignores the capacity. */
     public void replace(Predicate<M> obsolete, M message) {
         lock.lock();
         try {
@@ -95,7 +95,7 @@ public final class Mailbox<M> {
         }
     }
 
-    /** Gives back, as the next one, a message that its actor could not deal with. */
+    /** Returns a message that the actor could not handle to the head of the queue. */
     public void putBack(M message) {
         lock.lock();
         try {
@@ -106,7 +106,7 @@ public final class Mailbox<M> {
         }
     }
 
-    /** Drops messages that nobody needs any more. */
+    /** Removes the obsolete messages. */
     public void discard(Predicate<M> obsolete) {
         lock.lock();
         try {
@@ -117,7 +117,7 @@ public final class Mailbox<M> {
         }
     }
 
-    /** The next message, or empty once {@code until} has come or the mailbox is closed and drained. */
+    /** Returns the next message, or empty once {@code until} has passed or the mailbox is closed and drained. */
     public Optional<M> take(Instant until) throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -135,7 +135,10 @@ public final class Mailbox<M> {
         }
     }
 
-    /** Whether nothing more is taken in. An actor that failed does not start anew then, whatever it could not deal with: the next agent is told again. */
+    /**
+     * Returns whether the mailbox is closed. A failed actor is not restarted after that, even with unhandled messages:
+     * the next agent process receives them again.
+     */
     public boolean isClosed() {
         lock.lock();
         try {
@@ -145,7 +148,7 @@ public final class Mailbox<M> {
         }
     }
 
-    /** Whether nothing more will come: closed and drained. */
+    /** Returns whether the mailbox is closed and drained. */
     public boolean isFinished() {
         lock.lock();
         try {

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs an actor on a virtual thread and starts it again when it throws: after 100 ms · 2ⁿ, at most 30 s, with up to 25 %
- * jitter. More than five throws in five minutes end it (RT1).
+ * Runs an actor on a virtual thread and restarts it when it throws. The backoff is 100 ms · 2ⁿ, at most 30 s, with up
+ * to 25 % jitter. After more than five failures in five minutes the actor is not restarted.
  */
 public final class Supervisor {
     private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
@@ -30,15 +30,15 @@ public final class Supervisor {
         this.random = random;
     }
 
-    /** What an actor does until it returns. */
+    /** The main loop of an actor. */
     @FunctionalInterface
     public interface Body {
         void run() throws InterruptedException;
     }
 
     /**
-     * @param name for example {@code instance/inst_…}
-     * @param giveUp told, on the actor's thread, when the actor is not started again
+     * @param name the thread name, for example {@code instance/inst_…}
+     * @param giveUp called on the actor's thread when the actor will not be restarted
      */
     public Thread start(String name, Body body, Runnable giveUp) {
         return Thread.ofVirtual().name(name).start(() -> supervise(name, body, giveUp));
@@ -53,9 +53,9 @@ public final class Supervisor {
             } catch (InterruptedException e) {
                 return;
             } catch (StateFiles.StateException e) {
-                // The trouble is the disk's, and it may be full for long: an actor that was given up would leave its VM
-                // alone.
-                log.error("state cannot be kept, trying again actor={}", name, e);
+                // Disk errors do not count as failures: the disk may be full for a long time, and giving up would leave
+                // the VM unmanaged.
+                log.error("could not save state, retrying actor={}", name, e);
                 try {
                     pause(DISK_DELAY);
                 } catch (InterruptedException interrupted) {

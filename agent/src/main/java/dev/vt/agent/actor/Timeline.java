@@ -7,18 +7,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/** The clock and the only way to wait for it. Implementations are safe for any thread. */
+/** A clock with timed waits, which tests can advance. Implementations are thread-safe. */
 public interface Timeline extends InstantSource {
     Duration MAX_WAIT = Duration.ofSeconds(10);
 
     /**
-     * Waits on a condition until it is signalled, {@code until} has come, or spuriously.
+     * Waits until the condition is signalled or {@code until} has passed. May also return spuriously.
      *
-     * @param lock held by the caller, and the condition's own
+     * @param lock the lock of the condition, held by the caller
      */
     void await(Lock lock, Condition condition, Instant until) throws InterruptedException;
 
-    /** The machine's clock. */
+    /** Returns the system clock. */
     static Timeline system() {
         return new Timeline() {
             @Override
@@ -27,9 +27,9 @@ public interface Timeline extends InstantSource {
             }
 
             @Override
-            @SuppressWarnings("WaitNotInLoop") // The caller loops, as the contract says.
+            @SuppressWarnings("WaitNotInLoop") // The contract requires the caller to loop.
             public void await(Lock lock, Condition condition, Instant until) throws InterruptedException {
-                // A bound on each wait follows a clock that was stepped meanwhile; the caller looks again.
+                // Bound each wait so that the caller notices a step of the clock.
                 Instant now = instant();
                 Instant atLatest = now.plus(MAX_WAIT);
                 Duration wait = Duration.between(now, until.isBefore(atLatest) ? until : atLatest);

@@ -5,33 +5,39 @@ import java.io.OutputStream;
 import java.util.Set;
 
 /**
- * Keeps streams of bytes, encrypted, in repositories. Calls block for as long as that takes, on a platform thread that is the engine's until
- * they return; different repositories may be used at once.
+ * Stores byte streams in encrypted repositories. Calls block until the work is done and must run on a platform thread.
+ * Different repositories may be used concurrently.
  */
 public interface BackupEngine {
     /**
-     * Stores a stream under a tag. The repository is made if there is none.
+     * Stores a stream under a tag, creating the repository if necessary.
      *
-     * @param bytes to be read to its end
-     * @param length how many there are: any other number is {@code TRUNCATED}, and nothing is stored
-     * @throws BackupException the repository may hold an untagged or partial object, never one that {@link #restore} takes for whole
+     * @param bytes the stream, which is read to its end
+     * @param length the expected length; any other length fails with {@code TRUNCATED} and stores nothing
+     * @throws BackupException on failure; the repository may hold an untagged or partial object, but never one that
+     *     {@link #restore} treats as complete
      */
     Stored backup(Repository repository, String tag, InputStream bytes, long length, Cancellation cancellation);
 
     /**
-     * Writes out what was stored under a tag.
+     * Writes the stream stored under a tag to {@code bytes}.
      *
-     * @throws BackupException {@code BACKUP_NOT_USABLE} if there is nothing
+     * @throws BackupException {@code BACKUP_NOT_USABLE} if the tag does not exist
      */
     void restore(Repository repository, String tag, OutputStream bytes, Cancellation cancellation);
 
     /**
-     * Frees what is stored under these tags, if anything is. Backups and restores of the repository wait meanwhile.
+     * Deletes the streams stored under these tags, if any. Blocks backups and restores of the repository meanwhile.
      *
-     * @throws BackupException {@code STORE_CREDENTIALS} if the store lets nothing be deleted, {@code STORE_BUSY} if somebody reads
+     * @throws BackupException {@code STORE_CREDENTIALS} if the store forbids deletion, {@code STORE_BUSY} if the
+     *     repository is being read
      */
     void forget(Repository repository, Set<String> tags, Cancellation cancellation);
 
-    /** @param addedBytes what the repository became larger by */
+    /**
+     * The result of a backup.
+     *
+     * @param addedBytes how much the repository grew
+     */
     record Stored(long addedBytes) {}
 }

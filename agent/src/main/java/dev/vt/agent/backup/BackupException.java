@@ -3,27 +3,27 @@ package dev.vt.agent.backup;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A backup was not made, or not read back. */
+/** Thrown when a backup or restore fails. */
 public final class BackupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Why; its name in lower case is the reason code of storage.md §5 or §6. */
+    /** The cause of the failure. The name in lower case is the reason code reported to servers. */
     public enum Problem {
         STORE_UNREACHABLE,
         STORE_CREDENTIALS,
         STORE_FULL,
-        /** Somebody else has locked the repository. */
+        /** Another process has locked the repository. */
         STORE_BUSY,
-        /** What was to be stored could not be read. */
+        /** The source could not be read. */
         READ_FAILED,
         ENGINE_FAILED,
-        /** Not as many bytes as there should be. */
+        /** The stream did not have the expected length. */
         TRUNCATED,
-        /** The repository does not open with this key. */
+        /** The key does not open the repository. */
         KEY_UNAVAILABLE,
-        /** There is no such backup in the repository. */
+        /** The backup does not exist in the repository. */
         BACKUP_NOT_USABLE,
-        /** What was read back could not be written. */
+        /** The restored data could not be written. */
         WRITE_FAILED;
 
         public String code() {

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Tells a thread that works, and what it works with, to end. Safe for any thread. */
+/** A cancellation signal for a job and the processes that it runs. Thread-safe. */
 public final class Cancellation {
     private final List<Runnable> hooks = new ArrayList<>();
     private boolean cancelled;
 
-    /** Runs the hooks that are registered now; only once. */
+    /** Runs the registered hooks. Only the first call has an effect. */
     public void cancel() {
         List<Runnable> told;
         synchronized (this) {
@@ -28,7 +28,9 @@ public final class Cancellation {
         return cancelled;
     }
 
-    /** Waits at most so long; whether it is cancelled then. An interrupt counts as that. */
+    /**
+     * Waits up to {@code limit} for cancellation and returns whether it happened. An interrupt counts as cancellation.
+     */
     boolean await(Duration limit) {
         CountDownLatch told = new CountDownLatch(1);
         try (Registration _ = onCancel(told::countDown)) {
@@ -39,7 +41,7 @@ public final class Cancellation {
         }
     }
 
-    /** Something to end on {@link #cancel}; at once if that was before. */
+    /** Registers a hook for {@link #cancel}. Runs it immediately if already cancelled. */
     public Registration onCancel(Runnable hook) {
         synchronized (this) {
             if (!cancelled) {
@@ -55,7 +57,7 @@ public final class Cancellation {
         hooks.remove(hook);
     }
 
-    /** Undoes {@link #onCancel}. */
+    /** A registered hook. Closing it unregisters the hook. */
     public interface Registration extends AutoCloseable {
         @Override
         void close();

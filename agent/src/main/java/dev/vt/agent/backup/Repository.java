@@ -5,18 +5,18 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * One volume's backups and the key to them. Wiped by whoever got it.
+ * The location and password of one volume's backup repository. The receiver must call {@link #wipe}.
  *
- * @param path within the store; lower-case words between slashes
- * @param password of the repository, owned by this record
+ * @param path the path within the store: lower-case words separated by slashes
+ * @param password the repository password, owned by this record
  */
 public record Repository(BackupStore store, String path, byte[] password) {
     private static final Pattern PATH = Pattern.compile("[0-9a-z_]{1,64}(/[0-9a-z_]{1,64}){0,7}");
 
-    /** @throws IllegalArgumentException if the path could lead elsewhere */
+    /** @throws IllegalArgumentException if the path could escape the store */
     public Repository {
         if (!PATH.matcher(path).matches()) {
-            throw new IllegalArgumentException("not a repository's path");
+            throw new IllegalArgumentException("invalid repository path");
         }
     }
 

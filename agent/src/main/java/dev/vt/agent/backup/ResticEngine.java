@@ -18,19 +18,25 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Backups by restic 0.14 or newer: one repository per volume, one snapshot of one file per backup, found by its tag. Stock restic and the
- * repository's password are enough to read it.
+ * A backup engine that runs restic 0.14 or newer. Each volume has one repository, and each backup is a tagged snapshot
+ * of one file. Stock restic and the repository password are enough to read a backup.
  */
 public final class ResticEngine implements BackupEngine {
     private static final String FILE = "volume.raw";
     private static final int BUFFER = 1 << 20;
-    /** For calls that move no volume. Restic itself tries a store that does not answer, or refuses, for a quarter of an hour. */
+    /**
+     * The timeout for commands that transfer no volume data. Without it, restic retries an unreachable or refusing
+     * store for 15 minutes.
+     */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** What is not freed by then is freed with the next backup. */
+    /** The timeout for pruning. The next backup prunes the remainder. */
     private static final Duration PRUNES_WITHIN = Duration.ofMinutes(30);
 
-    /** Longer than that, and than the 30 minutes after which restic takes the lock of another host for stale. */
+    /**
+     * How long to wait for a locked repository: longer than pruning, and than the 30 minutes after which restic
+     * considers another host's lock stale.
+     */
     private static final Duration UNLOCKED_WITHIN = Duration.ofMinutes(35);
 
     private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
@@ -39,7 +45,7 @@ public final class ResticEngine implements BackupEngine {
     private final String binary;
     private final Duration patience;
 
-    /** @param memory a directory on a tmpfs, closed to others; made before the first call */
+    /** @param memory a private directory on a tmpfs; must exist before the first call */
     public ResticEngine(Path memory) {
         this(memory, "restic", PATIENCE);
     }
@@ -50,7 +56,7 @@ public final class ResticEngine implements BackupEngine {
         this.patience = patience;
     }
 
-    /** Removes the keys of what an agent that died was doing. Called before the first job. */
+    /** Removes key files left by a crashed agent. Must be called before the first job. */
     public void removeKeys() {
         if (!Files.isDirectory(memory)) {
             return;
@@ -60,7 +66,7 @@ public final class ResticEngine implements BackupEngine {
                     .toList()
                     .forEach(DurableFiles::deleteTree);
         } catch (IOException e) {
-            throw new UncheckedIOException("keys of unfinished backups could not be removed", e);
+            throw new UncheckedIOException("could not remove the keys of unfinished backups", e);
         }
     }
 
@@ -75,7 +81,10 @@ public final class ResticEngine implements BackupEngine {
         }
     }
 
-    /** Repeats what finds the repository locked, which restic says before it has moved a byte. */
+    /**
+     * Retries while the repository is locked. This is safe because restic reports the lock before it transfers any
+     * data.
+     */
     private static void inTurn(ResticSession session, Cancellation cancellation, Runnable work) {
         long begin = System.nanoTime();
         while (true) {
@@ -93,7 +102,10 @@ public final class ResticEngine implements BackupEngine {
         }
     }
 
-    /** Of an agent that died: restic removes only locks whose owner is gone. What stays shows in the next call. */
+    /**
+     * Removes locks left by a crashed agent. Restic removes only locks whose owner has exited. A failure here shows in
+     * the next command.
+     */
     private static void removeStaleLocks(ResticSession session) {
         session.run(List.of("unlock"));
     }
@@ -112,11 +124,14 @@ public final class ResticEngine implements BackupEngine {
         }
         ResticSession.Ended made = session.run(List.of("init"));
         if (made.status() != 0) {
-            throw session.failure("make the repository", made);
+            throw session.failure("create the repository", made);
         }
     }
 
-    /** ST14: restic hears the end of the stream only when every byte has been read. */
+    /**
+     * Pipes the stream to restic. Closes its input only after every byte has been read, so that a truncated stream is
+     * never stored as complete.
+     */
     private static JsonNode feed(ResticSession session, String tag, InputStream bytes, long length) {
         List<String> command =
                 List.of("backup", "--json", "--stdin", "--stdin-filename", FILE, "--tag", tag, "--host", "vt");
@@ -156,11 +171,11 @@ public final class ResticEngine implements BackupEngine {
         if (find(session, tag).stream()
                         .noneMatch(snapshot -> snapshot.path("id").asText().startsWith(snapshotId))
                 || snapshotId.isEmpty()) {
-            throw new BackupException(Problem.ENGINE_FAILED, "the repository does not list what was stored");
+            throw new BackupException(Problem.ENGINE_FAILED, "the repository does not list the new snapshot");
         }
         ResticSession.Ended listed = session.run(List.of("ls", "--json", snapshotId));
         if (listed.status() != 0) {
-            throw session.failure("list what was stored", listed);
+            throw session.failure("list the new snapshot", listed);
         }
         Optional<Long> stored = listed.lines()
                 .filter(node -> node.path("path").asText().equals("/" + FILE))
@@ -171,7 +186,7 @@ public final class ResticEngine implements BackupEngine {
         }
     }
 
-    /** Oldest first. */
+    /** Returns the snapshots with this tag, oldest first. */
     private static List<JsonNode> find(ResticSession session, String tag) {
         return snapshots(session, List.of("--tag", tag));
     }
@@ -197,7 +212,7 @@ public final class ResticEngine implements BackupEngine {
 
     private static String snapshotId(ResticSession session, String tag) {
         if (!exists(session)) {
-            throw new BackupException(Problem.BACKUP_NOT_USABLE, "there is no repository");
+            throw new BackupException(Problem.BACKUP_NOT_USABLE, "the repository does not exist");
         }
         List<JsonNode> snapshots = find(session, tag);
         if (snapshots.isEmpty()) {
@@ -221,13 +236,13 @@ public final class ResticEngine implements BackupEngine {
             if (ids.isEmpty()) {
                 return;
             }
-            // Packs that are still mostly in use are not worth being written again each day.
+            // Avoid rewriting packs every day that are still mostly in use.
             List<String> command = new ArrayList<>(List.of("forget", "--prune", "--max-unused", "20%"));
             command.addAll(ids);
             try (ResticProcess restic = session.start(command)) {
                 ResticSession.Ended ended = restic.finishWithin(PRUNES_WITHIN);
                 if (ended.status() != 0) {
-                    throw session.failure("free what was pruned", ended);
+                    throw session.failure("prune expired backups", ended);
                 }
             }
         }
@@ -259,7 +274,7 @@ public final class ResticEngine implements BackupEngine {
         try {
             return Json.parse(line.getBytes(java.nio.charset.StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
-            throw new BackupException(Problem.ENGINE_FAILED, "restic printed no JSON", e);
+            throw new BackupException(Problem.ENGINE_FAILED, "restic's output is not valid JSON", e);
         }
     }
 }

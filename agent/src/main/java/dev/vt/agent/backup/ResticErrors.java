@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What restic means by what it prints. Up to 0.16 its exit codes tell no two failures apart, so its words have to; pure, and the only place
- * that knows them.
+ * Classifies restic's error output. Up to version 0.16 restic has one exit code for all failures, so the text must be
+ * matched. This is the only class that knows that text.
  */
 final class ResticErrors {
     private record Sign(Problem problem, List<String> words) {}
 
-    /** The first that fits. */
+    /** The first match wins. */
     private static final List<Sign> SIGNS = List.of(
             new Sign(Problem.STORE_BUSY, List.of("repository is already locked")),
             new Sign(Problem.KEY_UNAVAILABLE, List.of("wrong password or no key found", "no key could be found")),
@@ -68,13 +68,19 @@ final class ResticErrors {
         return Problem.ENGINE_FAILED;
     }
 
-    /** Whether there is no repository, as opposed to one that does not open: restic asks the same question of a store that is away. */
+    /**
+     * Returns whether the repository does not exist, as opposed to failing to open. Restic prints the same question for
+     * an unreachable store.
+     */
     static boolean saysThereIsNone(String printed) {
         return problem(printed) == Problem.ENGINE_FAILED
                 && printed.contains("Is there a repository at the following location");
     }
 
-    /** Whether it asks again a store that does not know its credential, or gives it no right. */
+    /**
+     * Returns whether restic is retrying a request that the store rejected for an unknown credential or missing
+     * permissions.
+     */
     static boolean saysThatItIsRefused(String printed) {
         return printed.contains("retrying after") && problem(printed) == Problem.STORE_CREDENTIALS;
     }

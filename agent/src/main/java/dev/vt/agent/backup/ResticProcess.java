@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of restic. Owned by the thread that started it, which must outlive it; two virtual threads read what it prints. A cancellation kills
- * it, and that ends every call here.
+ * A running restic process. The thread that started it owns it and must outlive it; two virtual threads read its
+ * output. Cancellation kills the process, which makes every pending call return.
  */
 final class ResticProcess implements AutoCloseable {
     private static final int MAX_OUTPUT = 1 << 20;
@@ -35,12 +35,12 @@ final class ResticProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Before anything can take the end of its input for the end of the stream. */
+    /** Kills the process, so that it cannot mistake a closed input for the end of the stream. */
     void kill() {
         process.destroyForcibly();
     }
 
-    /** @return false if it does not read any more: it has ended, and {@link #finish} says how */
+    /** @return false if the process has exited; {@link #finish} returns its status */
     boolean write(byte[] bytes, int count) {
         output();
         try {
@@ -53,7 +53,7 @@ final class ResticProcess implements AutoCloseable {
         }
     }
 
-    /** @return how many bytes it printed into the buffer, −1 at their end; then {@link #finish} says how it ended */
+    /** @return the number of bytes read, or −1 at the end of the output; {@link #finish} then returns the status */
     int read(byte[] buffer) {
         try {
             return process.getInputStream().read(buffer);
@@ -64,12 +64,15 @@ final class ResticProcess implements AutoCloseable {
         }
     }
 
-    /** Ends its input and waits for its end, however long it works. */
+    /** Closes the input and waits for the process to exit, with no practical time limit. */
     ResticSession.Ended finish() {
         return finish(Duration.ofDays(7), () -> false);
     }
 
-    /** For what moves no volume. A store that refuses is not asked again and again for as long: it will not think otherwise. */
+    /**
+     * Like {@link #finish}, for commands that transfer no volume data. Fails early if the store rejects the
+     * credentials, because retries cannot help.
+     */
     ResticSession.Ended finishWithin(Duration limit) {
         return finish(limit, () -> ResticErrors.saysThatItIsRefused(errors.soFar()));
     }
@@ -82,11 +85,11 @@ final class ResticProcess implements AutoCloseable {
             Duration waited = Duration.ofNanos(System.nanoTime() - begin);
             if (isHopeless.getAsBoolean() || waited.compareTo(limit) >= 0) {
                 process.destroyForcibly();
-                // What it tried again and again says why; silence says that nobody answers.
+                // The retry messages give the cause. No message means that the store does not respond.
                 Problem said = ResticErrors.problem(errors.text());
                 throw new BackupException(
                         said == Problem.ENGINE_FAILED ? Problem.STORE_UNREACHABLE : said,
-                        "restic did not end in " + waited.toSeconds() + " s: " + errors.text());
+                        "restic did not finish in " + waited.toSeconds() + " s: " + errors.text());
             }
         }
         return new ResticSession.Ended(process.exitValue(), output().text(), errors.text());
@@ -96,7 +99,7 @@ final class ResticProcess implements AutoCloseable {
         try (OutputStream input = process.getOutputStream()) {
             input.flush();
         } catch (IOException e) {
-            // It ended without reading all; its exit code says why.
+            // The process exited without reading all input; its exit code gives the cause.
             awaitLastWords();
         }
     }
@@ -111,7 +114,7 @@ final class ResticProcess implements AutoCloseable {
         }
     }
 
-    /** After its pipe broke: what does not end now never will. */
+    /** Waits briefly for the process to exit after its pipe broke, then kills it. */
     private void awaitLastWords() {
         if (!awaitEnd(LAST_WORDS)) {
             process.destroyForcibly();
@@ -133,9 +136,9 @@ final class ResticProcess implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    /** The end of what a program prints, read to its end so that the program never waits. */
+    /** The tail of an output stream of the process. The stream is drained so that the process never blocks. */
     private static final class Printed {
-        /** Guarded by itself. */
+        /** Guarded by its own monitor. */
         private final StringBuilder text = new StringBuilder();
 
         private final Thread reader;
@@ -157,7 +160,7 @@ final class ResticProcess implements AutoCloseable {
                 }
             } catch (IOException e) {
                 synchronized (text) {
-                    text.append("(output broke off: ").append(e.getMessage()).append(')');
+                    text.append("(output truncated: ").append(e.getMessage()).append(')');
                 }
             }
         }

@@ -19,12 +19,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * One repository while it is worked with: its key in a file on a tmpfs, gone with the session (ST12), and how restic is called. Owned by the
- * platform thread that works: restic is killed by the kernel when that thread ends, so an agent that dies cannot make it take a stream that
- * broke off for whole.
+ * Runs restic commands against one repository. The key is in a file on a tmpfs until the session is closed.
+ *
+ * <p>Owned by the job's platform thread. The kernel kills restic when that thread exits, so a crash of the agent cannot
+ * make restic store a truncated stream as complete.
  */
 final class ResticSession implements AutoCloseable {
-    /** Of the directories with keys. */
+    /** The name prefix of the directories that hold keys. */
     static final String PREFIX = "restic";
 
     private final String binary;
@@ -35,16 +36,16 @@ final class ResticSession implements AutoCloseable {
     private final List<String> options = new ArrayList<>(List.of("--no-cache"));
 
     /**
-     * A restic that has ended.
+     * The result of a restic command.
      *
-     * @param output its standard output, unless that was read meanwhile; at most the last 1 MiB
+     * @param output the last 1 MiB of standard output, unless the caller streamed it
      */
     record Ended(int status, String output, String errors) {
         Stream<JsonNode> lines() {
             return output.lines().filter(line -> !line.isBlank()).map(ResticEngine::parse);
         }
 
-        /** The last message of a type. */
+        /** Returns the last JSON message of a type. */
         Optional<JsonNode> lastLine(String type) {
             List<String> lines = output.lines()
                     .filter(line -> line.contains("\"" + type + "\""))
@@ -61,15 +62,15 @@ final class ResticSession implements AutoCloseable {
     }
 
     /**
-     * @param patience for calls that move no volume
-     * @param memory on a tmpfs; the key goes nowhere else
+     * @param patience the timeout for commands that transfer no volume data
+     * @param memory a directory on a tmpfs; the key is written nowhere else
      */
     static ResticSession open(
             String binary, Duration patience, Path memory, Repository repository, Cancellation cancellation) {
         try {
             String type = Files.getFileStore(memory).type();
             if (!type.equals("tmpfs") && !type.equals("ramfs")) {
-                throw new BackupException(Problem.KEY_UNAVAILABLE, "there is no tmpfs to keep the key on");
+                throw new BackupException(Problem.KEY_UNAVAILABLE, "no tmpfs is available to store the repository key");
             }
             Path directory = Files.createTempDirectory(
                     memory, PREFIX, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
@@ -82,7 +83,7 @@ final class ResticSession implements AutoCloseable {
                 throw e;
             }
         } catch (IOException e) {
-            throw new BackupException(Problem.KEY_UNAVAILABLE, "the key could not be put on a tmpfs", e);
+            throw new BackupException(Problem.KEY_UNAVAILABLE, "could not write the repository key to the tmpfs", e);
         }
     }
 
@@ -103,11 +104,11 @@ final class ResticSession implements AutoCloseable {
         }
     }
 
-    /** Never made here: what is not mounted would be filled instead. */
+    /** Never creates the directory: if it is an unmounted mount point, backups would fill the local disk. */
     private static Path directoryOf(BackupStore store) {
         String path = store.path();
         if (path == null || !Path.of(path).isAbsolute() || !Files.isDirectory(Path.of(path))) {
-            throw new BackupException(Problem.STORE_UNREACHABLE, "the store's directory is not there");
+            throw new BackupException(Problem.STORE_UNREACHABLE, "the backup store's directory does not exist");
         }
         return Path.of(path);
     }
@@ -125,7 +126,7 @@ final class ResticSession implements AutoCloseable {
         String keyId = store.accessKeyId();
         String key = store.secretAccessKey();
         if (keyId == null || key == null) {
-            throw new BackupException(Problem.STORE_CREDENTIALS, "the store came without a credential");
+            throw new BackupException(Problem.STORE_CREDENTIALS, "the backup store has no credentials");
         }
         environment.put("AWS_ACCESS_KEY_ID", keyId);
         environment.put("AWS_SECRET_ACCESS_KEY", key);
@@ -144,7 +145,7 @@ final class ResticSession implements AutoCloseable {
         return file;
     }
 
-    /** Runs restic to its end, which comes soon, for it moves no volume. */
+    /** Runs a short command that transfers no volume data. */
     Ended run(List<String> arguments) {
         try (ResticProcess restic = start(arguments)) {
             return restic.finishWithin(patience);
@@ -166,11 +167,11 @@ final class ResticSession implements AutoCloseable {
         }
     }
 
-    /** What restic printed names paths and requests, never the key. */
+    /** Builds the exception for a failed command. Restic's output contains paths and requests, but never the key. */
     BackupException failure(String what, Ended ended) {
         return new BackupException(
                 ResticErrors.problem(ended.errors()),
-                "could not " + what + ": restic ended with " + ended.status() + ": " + ended.errors());
+                "could not " + what + ": restic exited with status " + ended.status() + ": " + ended.errors());
     }
 
     @Override

@@ -1,9 +1,9 @@
 /**
- * Backups of devices in a store away from this node (storage.md §5): a {@link dev.vt.agent.backup.BackupEngine} takes one stream of bytes in
- * and gives the same one back. It knows neither volumes nor plans.
+ * Backups of devices to a remote store. A {@link dev.vt.agent.backup.BackupEngine} stores and returns byte streams; it
+ * knows nothing of volumes or plans.
  *
- * <p>The engine is restic, run as a program. Its key lies in a file on a tmpfs while it runs (ST12); it is killed, not told the end, if what it
- * is fed breaks off (ST14), and with the agent that runs it.
+ * <p>The engine runs restic as a child process. The key is in a file on a tmpfs while restic runs. Restic is killed if
+ * its input fails or the agent exits, so it never stores a truncated stream as complete.
  */
 @NullMarked
 package dev.vt.agent.backup;

@@ -37,18 +37,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * From the plan to {@code started} on this node, cold, from a snapshot and in a VM that waits, by phase (runtime.md §14): the agent's own path with tap, scratch
- * disk and a warm image, one instance at a time, 1 vCPU and 256 MiB. A phase is the time since the mark before it. Then what an idle VM of
- * 128 MiB takes of the host's memory.
+ * Measures the time from plan to {@code started}, by phase, for cold boots, snapshot restores and standby VMs, and then
+ * the host memory used by an idle 128 MiB VM.
+ *
+ * <p>It uses the agent's real start path with a tap, a scratch disk and a cached image, and starts one instance at a
+ * time with 1 vCPU and 256 MiB. The duration of a phase is the time since the previous mark.
  */
 final class BootBench implements AutoCloseable {
     private static final long MEMORY = 256L << 20;
     private static final long SMALL_MEMORY = 128L << 20;
-    /** What an instance has unless its manifest says otherwise. */
+    /** The default scratch disk size of an instance. */
     private static final long SCRATCH = 4L << 30;
 
     private static final Duration START = Duration.ofMinutes(3);
-    /** The last of a series runs so long: the start of a workload that dies at once is no start. */
+    /** The last instance of a series must run this long, to prove that the workload does not exit immediately. */
     private static final Duration STAYS = Duration.ofSeconds(2);
 
     private static final List<String> PHASES =
@@ -86,7 +88,7 @@ final class BootBench implements AutoCloseable {
                         new OneImage(setup.image()),
                         Timeline.system(),
                         server -> {
-                            throw new IOException("no server here");
+                            throw new IOException("the benchmark has no server");
                         },
                         () -> {},
                         Map::of));
@@ -94,16 +96,16 @@ final class BootBench implements AutoCloseable {
         agent.network().orElseThrow().apply(network(), ++cursor);
     }
 
-    /** Ends the VM of a measurement that was interrupted, too: an agent's VMs outlive it. */
+    /** Also stops the VM of an interrupted measurement, which would otherwise outlive the agent. */
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();
         try {
             agent.instances().absentExcept(Set.of());
             String id = "inst_%026d".formatted(instances);
-            await("the end of the last VM", () -> !record(id).has("phase") || isStopped(id));
+            await("the last VM to stop", () -> !record(id).has("phase") || isStopped(id));
         } catch (IOException e) {
-            throw new UncheckedIOException("a VM of the measurement may be left", e);
+            throw new UncheckedIOException("a benchmark VM may still be running", e);
         } catch (InterruptedException e) {
             interrupted = true;
         } finally {
@@ -119,27 +121,27 @@ final class BootBench implements AutoCloseable {
     }
 
     /**
-     * What to measure with.
+     * The parameters of a benchmark run.
      *
-     * @param image root file system (squashfs) with {@code /bin/sleep}
-     * @param data empty, on a disk
-     * @param run empty, on a tmpfs; other users may pass through
-     * @param starts of each kind
+     * @param image a squashfs root file system with {@code /bin/sleep}
+     * @param data an empty directory on a disk
+     * @param run an empty directory on a tmpfs that other users can traverse
+     * @param starts the number of starts of each kind
      */
     record Setup(Path bundle, String driver, Path image, Path data, Path run, int starts) {}
 
-    /** @return what an idle VM of 128 MiB takes of the host's memory, in bytes */
+    /** @return the host memory used by an idle 128 MiB VM, in bytes */
     static long run(Setup setup, Consumer<BootFigures> each) throws IOException, InterruptedException {
         long idle;
         try {
             try (BootBench bench = new BootBench(setup, List.of())) {
-                bench.measure("cold", 1); // reads the programs from disk
+                bench.measure("cold", 1); // warms the page cache
                 each.accept(BootFigures.of("cold", bench.measure("cold", setup.starts())));
                 idle = bench.idleMemory();
                 if (setup.driver().equals("container")) {
-                    return idle; // has no snapshots
+                    return idle; // containers have no snapshots
                 }
-                bench.measure("snapshot", 1); // the cold boot behind which the snapshot is made
+                bench.measure("snapshot", 1); // this cold boot triggers the snapshot
                 bench.awaitSnapshot(setup.bundle());
                 each.accept(BootFigures.of("snapshot", bench.measure("snapshot", setup.starts())));
             }
@@ -148,7 +150,7 @@ final class BootBench implements AutoCloseable {
                 each.accept(BootFigures.of("standby", bench.measure("standby", setup.starts())));
             }
         } finally {
-            boolean interrupted = Thread.interrupted(); // else its commands would not run
+            boolean interrupted = Thread.interrupted(); // clear the flag so that the commands run
             HostNetwork.release("node_bench", network().address(), DEVICE, setup.run());
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -163,7 +165,7 @@ final class BootBench implements AutoCloseable {
             String id = "inst_%026d".formatted(++instances);
             boolean standby = start.equals("standby");
             if (standby) {
-                await("a VM that waits", () -> agent.standbys().counts().waiting() > 0);
+                await("a standby VM", () -> agent.standbys().counts().waiting() > 0);
             }
             begin(id, standby ? "snapshot" : start, MEMORY);
             JsonNode marks = awaitMarks(id);
@@ -195,7 +197,7 @@ final class BootBench implements AutoCloseable {
         await("stopped", () -> isStopped(id));
     }
 
-    /** Once nothing is added to it any more. */
+    /** Returns the resident memory of an idle VM once it stops growing. */
     private long idleMemory() throws IOException, InterruptedException {
         String id = "inst_%026d".formatted(++instances);
         begin(id, "cold", SMALL_MEMORY);
@@ -212,7 +214,10 @@ final class BootBench implements AutoCloseable {
         return resident;
     }
 
-    /** What init did, by its own clock: each step since the one before it, from the first after the guest had its identity or kernel. */
+    /**
+     * Returns the duration of each step of init, by the guest's clock. The first mark (identity or kernel) is the
+     * origin.
+     */
     private static Map<String, Long> guestSteps(JsonNode marks) {
         Map<String, Long> at = new LinkedHashMap<>();
         marks.properties().stream()
@@ -243,7 +248,7 @@ final class BootBench implements AutoCloseable {
     private void requireNotEnded(String id) throws IOException {
         if (Set.of("stopped", "failed").contains(record(id).path("phase").asText())) {
             throw new IOException(
-                    "the workload has ended by itself, so nothing is measured; does /bin/sleep of the image run?");
+                    "the workload exited, so nothing was measured; check that /bin/sleep in the image runs");
         }
     }
 
@@ -251,7 +256,7 @@ final class BootBench implements AutoCloseable {
         return record(id).path("boot").path("marks");
     }
 
-    /** What the agent has saved of it; it replaces the file whole. */
+    /** Reads the instance's state file, which the agent replaces atomically. */
     private JsonNode record(String id) throws IOException {
         Path file = data.resolve("objects").resolve("instance").resolve(id + ".json");
         return Files.exists(file) ? Json.parse(Files.readAllBytes(file)) : Json.object();
@@ -290,7 +295,7 @@ final class BootBench implements AutoCloseable {
         }
     }
 
-    /** A node alone: no peers, and nobody to keep away from. */
+    /** Returns the network of a single node without peers or policies. */
     private static NodeNetwork network() {
         return new NodeNetwork(
                 "fd00:7674:b::/64",
@@ -328,7 +333,7 @@ final class BootBench implements AutoCloseable {
                 new WorkloadSpec.Boot(driver, null, start));
     }
 
-    /** A cache that is always warm. */
+    /** An image cache that always returns the same image. */
     private record OneImage(Path path) implements ImageCache {
         @Override
         public RootFilesystem rootfs(ImageRequest request, RegistryCredentials credentials) {

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long starts of one kind took, by phase.
+ * The timings of one kind of start, by phase.
  *
  * @param start {@code cold}, {@code snapshot} or {@code standby}
- * @param restored how many of them came from a snapshot, as their guests say
- * @param load of the machine when they were over, over a minute
+ * @param restored the number of guests that reported a restore from a snapshot
+ * @param load the one-minute load average after the last start
  */
 record BootFigures(String start, int starts, long restored, String load, Map<String, Quantiles> phases) {
-    /** In milliseconds, each a time that was measured (nearest rank). */
+    /** Nearest-rank percentiles, in milliseconds. */
     record Quantiles(long p50, long p95, long p99) {
         static Quantiles of(List<Long> millis) {
             List<Long> sorted = millis.stream().sorted().toList();
@@ -29,7 +29,7 @@ record BootFigures(String start, int starts, long restored, String load, Map<Str
         }
     }
 
-    /** @param starts of each the milliseconds by phase */
+    /** @param starts for each start, the milliseconds by phase */
     static BootFigures of(String start, List<Map<String, Long>> starts) throws IOException {
         Map<String, Quantiles> phases = new LinkedHashMap<>();
         for (String phase : starts.getFirst().keySet()) {

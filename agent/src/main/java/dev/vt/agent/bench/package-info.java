@@ -1,4 +1,4 @@
-/** {@code vt bench}: measures what a node's agent does, by the agent's own path, without a server. */
+/** {@code vt bench}: benchmarks of the agent's real code paths, without a server. */
 @NullMarked
 package dev.vt.agent.bench;
 

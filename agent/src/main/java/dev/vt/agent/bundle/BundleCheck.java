@@ -18,22 +18,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a bundle may be booted (RT15): {@code bundle.sig} is the Ed25519 signature (RFC 8032) of {@code bundle.json}, whose hashes of the
- * files the drivers compare at first use. Reads a few kilobytes and keeps nothing, so a key that is removed counts at once. Thread-safe.
+ * Checks whether a kernel bundle may be booted. {@code bundle.sig} must be the Ed25519 signature (RFC 8032) of
+ * {@code bundle.json}; the drivers verify the file hashes in it at first use. Each check reads a few kilobytes and
+ * caches nothing, so removing a key takes effect immediately. Thread-safe.
  */
 final class BundleCheck {
     private static final Logger log = LoggerFactory.getLogger(BundleCheck.class);
 
-    /** Its name in lower case is what people are shown. */
+    /** The result of a check. Users see the name in lower case. */
     enum State {
         READY,
         MISSING,
         UNSIGNED,
-        /** No key of this node has signed it as it is, under this name. */
+        /** No key on this node has signed this content under this name. */
         SIGNATURE_REJECTED,
-        /** Its init does not speak this agent's protocol (RT22). */
+        /** The bundle's init does not support this agent's guest protocol. */
         INIT_PROTOCOL,
-        /** A file is not there, or not all of it. */
+        /** A file is missing or has the wrong size. */
         INCOMPLETE;
 
         String word() {
@@ -43,7 +44,7 @@ final class BundleCheck {
 
     private final Path keys;
 
-    /** @param keys a directory of public keys, {@code *.pub} in PEM (RFC 8410); need not exist */
+    /** @param keys a directory of {@code *.pub} public keys in PEM (RFC 8410); need not exist */
     BundleCheck(Path keys) {
         this.keys = keys;
     }
@@ -61,13 +62,13 @@ final class BundleCheck {
                     ? ofSigned(bundle, Json.parse(text))
                     : State.SIGNATURE_REJECTED;
         } catch (IOException | IllegalArgumentException e) {
-            log.debug("kernel bundle not read bundle={}", bundle.getFileName(), e);
+            log.debug("could not read kernel bundle bundle={}", bundle.getFileName(), e);
             return State.INCOMPLETE;
         }
     }
 
     private static State ofSigned(Path bundle, JsonNode description) throws IOException {
-        // Else an old bundle with a known hole could stand in for a new one.
+        // Otherwise an old, vulnerable bundle could be passed off as a new one.
         if (!description.path("name").asText().equals(String.valueOf(bundle.getFileName()))) {
             return State.SIGNATURE_REJECTED;
         }

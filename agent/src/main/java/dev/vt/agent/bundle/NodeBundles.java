@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The kernel bundles of this node, and how the cluster's default has booted lately (RT18). Thread-safe. */
+/**
+ * The kernel bundles on this node, and the recent boot results of the cluster's default bundle. Servers use those
+ * results to roll back a default that does not boot. Thread-safe.
+ */
 public final class NodeBundles implements NodeServices.Kernels {
     private static final Logger log = LoggerFactory.getLogger(NodeBundles.class);
     private static final Pattern NAME = Pattern.compile(NodePlan.KERNEL_BUNDLE_NAME);
@@ -34,14 +37,15 @@ public final class NodeBundles implements NodeServices.Kernels {
     private final Path own;
     private final BundleCheck check;
     private final InstantSource clock;
-    /** Of the cluster's default, oldest first; guarded by this. */
+    /** Recent boots of the cluster's default bundle, oldest first. Guarded by {@code this}. */
     private final Deque<Boot> boots = new ArrayDeque<>();
 
     private volatile Optional<String> wanted = Optional.empty();
 
     /**
-     * @param own absolute; trusted as the agent's program is. Others are directories beside it
-     * @param keys the directory of those that may sign others
+     * @param own the absolute path of the agent's own bundle, which is trusted like the agent binary; other bundles are
+     *     sibling directories
+     * @param keys the directory of public keys that may sign other bundles
      */
     public NodeBundles(Path own, Path keys, InstantSource clock) {
         this.own = own;
@@ -49,7 +53,7 @@ public final class NodeBundles implements NodeServices.Kernels {
         this.clock = clock;
     }
 
-    /** @param name of the cluster's default; absent: each node boots its own */
+    /** @param name the cluster's default bundle; if absent, each node boots its own */
     public synchronized void desire(Optional<String> name) {
         if (!name.equals(wanted)) {
             log.info("default kernel bundle changed bundle={}", name.orElse("own"));
@@ -58,7 +62,10 @@ public final class NodeBundles implements NodeServices.Kernels {
         }
     }
 
-    /** The node's own where the named one may not be booted: a node that lacks the newest kernel goes on working. */
+    /**
+     * Falls back to the node's own bundle if the named one cannot be booted, so a node without the newest kernel keeps
+     * working.
+     */
     @Override
     public Path bundle(Optional<String> name) {
         return name.or(() -> wanted)
@@ -88,13 +95,13 @@ public final class NodeBundles implements NodeServices.Kernels {
         }
     }
 
-    /** Why the cluster's default is not booted here, for people; empty if it is, or there is none. */
+    /** Returns a message explaining why this node does not boot the cluster's default bundle, if that is the case. */
     public Optional<String> problem() {
         return wanted.filter(name -> state(name) != State.READY)
                 .map(name -> name + ": " + state(name).word() + "; guests boot " + name(own));
     }
 
-    /** For a heartbeat. */
+    /** Returns the bundle status for the heartbeat. */
     public ObjectNode observed() {
         ObjectNode out = recentBoots().put("in_use", name(bundle(Optional.empty())));
         ObjectNode states = out.putObject("bundles");
@@ -121,7 +128,7 @@ public final class NodeBundles implements NodeServices.Kernels {
                     .limit(MAX_LISTED)
                     .toList();
         } catch (IOException e) {
-            log.warn("kernel bundles not listed", e);
+            log.warn("could not list kernel bundles", e);
             return List.of();
         }
     }

@@ -1,8 +1,9 @@
 /**
- * Which kernel bundle new guests boot (runtime.md §6, ADR 160).
+ * Selection of the kernel bundle that new guests boot (ADR 160).
  *
- * <p>A node has its own, the one that its agent was started with, and whatever its administrator put beside it. The cluster may name one of those. It
- * is booted only if a key on this node has signed it, for a bundle has programs that the host runs as root. Nothing here downloads or deletes one.
+ * <p>A node has the bundle that its agent was started with, and any bundles that the administrator installed next to
+ * it. The cluster may name one of those as the default. It is booted only if a key on this node has signed it, because
+ * a bundle contains programs that the host runs as root. This package never downloads or deletes a bundle.
  */
 @NullMarked
 package dev.vt.agent.bundle;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * A few small files as a file system that everybody reads: ISO 9660 (ECMA-119), with one directory and names in lower case, which the standard
- * does not have and all systems take. The same files are always the same bytes.
+ * Builds an ISO 9660 (ECMA-119) image of a few small files in one directory. Names are in lower case, which the
+ * standard forbids but all systems accept. The output is deterministic.
  */
 final class IsoImage {
     private static final int SECTOR = 2048;
@@ -18,20 +18,20 @@ final class IsoImage {
     private static final int DIRECTORY = 20;
     private static final int FILES = 21;
     private static final int PATHS_BYTES = 10;
-    /** Of a directory's record without its name. */
+    /** The length of a directory record, excluding the name. */
     private static final int RECORD = 33;
 
     private static final byte IS_DIRECTORY = 2;
     private static final String SELF = "\0";
     private static final String PARENT = "\1";
-    /** The beginning of 1970, as years since 1900, month, day, hour, minute, second and zone. */
+    /** The Unix epoch as years since 1900, month, day, hour, minute, second and time zone. */
     private static final byte[] EPOCH = {70, 1, 1, 0, 0, 0, 0};
 
     private IsoImage() {}
 
     /**
-     * @param label in capitals
-     * @param files by name; as many as one sector has place for: about 40
+     * @param label the volume label, in upper case
+     * @param files contents by name; the directory must fit in one sector, which holds about 40
      */
     static byte[] of(String label, SortedMap<String, byte[]> files) {
         int sectors =
@@ -65,7 +65,10 @@ final class IsoImage {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** ECMA-119 §8.4. What is not said is spaces in texts, and the digit 0 in dates. */
+    /**
+     * Writes the primary volume descriptor (ECMA-119 section 8.4). Unset text fields are spaces, and unset dates are
+     * the digit 0.
+     */
     private static void descriptor(ByteBuffer out, String label, int sectors) {
         out.put((byte) 1).put(ascii("CD001")).put((byte) 1).put((byte) 0);
         text(out, "", 32);
@@ -100,7 +103,7 @@ final class IsoImage {
                 .putShort((short) 1);
     }
 
-    /** ECMA-119 §9.1. */
+    /** Writes a directory record (ECMA-119 section 9.1). */
     private static void record(ByteBuffer out, String name, int sector, int length, byte flags) {
         int bytes = RECORD + name.length() + (name.length() + 1) % 2;
         int begin = out.position();
@@ -112,7 +115,7 @@ final class IsoImage {
         out.put((byte) name.length()).put(ascii(name)).position(begin + bytes);
     }
 
-    /** A number in little-endian, and once more in big-endian. */
+    /** Writes a number in little-endian and then in big-endian order. */
     private static void both(ByteBuffer out, int number) {
         out.putInt(Integer.reverseBytes(number)).putInt(number);
     }

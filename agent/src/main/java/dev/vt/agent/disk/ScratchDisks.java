@@ -15,14 +15,14 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * Scratch disks: a sparse ext4 file per instance, made anew for each boot and removed after it (RT34). No journal: nothing on
- * it outlives the boot. All of one size begin as the same bytes, so a start writes those instead of running {@code mke2fs}.
+ * Creates the scratch disks of instances: sparse ext4 files that last for one boot and therefore have no journal. All
+ * empty disks of one size are identical, so a start copies a template instead of running {@code mke2fs}.
  */
 public final class ScratchDisks implements NodeServices.Scratch {
     private static final int SIZES = 8;
 
     private final Path directory;
-    /** By size, the least recently used first. */
+    /** Templates by size, least recently used first. */
     private final Map<Long, EmptyDisk> templates = new LinkedHashMap<>(SIZES, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -61,7 +61,7 @@ public final class ScratchDisks implements NodeServices.Scratch {
         }
     }
 
-    /** Sizes are few: one per process type, nearly always the default. */
+    /** There are few sizes: one per process type, and nearly always the default. */
     private synchronized EmptyDisk template(long bytes) throws IOException {
         EmptyDisk known = templates.get(bytes);
         if (known == null) {
@@ -76,7 +76,7 @@ public final class ScratchDisks implements NodeServices.Scratch {
         StateFiles.delete(file(instanceId));
     }
 
-    /** Removes disks of instances that are not known any more. */
+    /** Removes the disks of all other instances. */
     public void retainOnly(Set<String> instanceIds) {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {

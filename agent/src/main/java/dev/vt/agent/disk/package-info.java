@@ -1,4 +1,4 @@
-/** Disks the agent makes for VMs. */
+/** Temporary disks that the agent creates for one boot of a VM: scratch disks and ISO images. */
 @NullMarked
 package dev.vt.agent.disk;
 

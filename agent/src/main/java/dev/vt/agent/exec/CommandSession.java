@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A command in a guest. Its output goes through a {@link SessionOutput}, put there by the thread that {@link #run runs} it; each connection of
- * a client has a thread that takes it out and one that brings input.
+ * An exec session that runs a command in a guest. The thread that calls {@link #run} copies the command's output to a
+ * {@link SessionOutput}. Each client connection has one thread for output and one for input.
  */
 final class CommandSession implements NodeSession {
     private static final Logger log = LoggerFactory.getLogger(CommandSession.class);
@@ -33,7 +33,7 @@ final class CommandSession implements NodeSession {
     private volatile @Nullable ExecSession guest;
     private volatile Instant lastTraffic;
     private final AtomicLong bytesIn = new AtomicLong();
-    /** A client has the exit frame. */
+    /** Whether a client has received the exit frame. */
     private boolean served;
 
     CommandSession(OpenExec request, Optional<GuestChannel> channel, ServerCall first, Timeline timeline) {
@@ -79,7 +79,7 @@ final class CommandSession implements NodeSession {
                             request.getStdin()),
                     OPEN_TIMEOUT);
         } catch (ChannelException e) {
-            log.warn("exec not opened exec={} detail={}", request.getExecId(), e.detail(), e);
+            log.warn("could not open exec session exec={} detail={}", request.getExecId(), e.detail(), e);
             end(e.kind() == ChannelException.Kind.STREAM_RESET ? e.detail() : "instance_stopped");
             return;
         }
@@ -103,7 +103,7 @@ final class CommandSession implements NodeSession {
         }
     }
 
-    /** A client that is away may still fetch the end of its command. */
+    /** Waits out the resume grace period, so that a disconnected client can still fetch the command's last output. */
     private synchronized void watch() throws InterruptedException {
         while (!served && request.getResumeGraceS() > 0 && !waitedEnough()) {
             wait(LOOK_MS);
@@ -120,7 +120,7 @@ final class CommandSession implements NodeSession {
         serve(call, output.attach(receivedBytes), true);
     }
 
-    /** One connection of a client, until it is gone or has the exit frame. */
+    /** Serves one client connection until it drops or has received the exit frame. */
     private void serve(ServerCall call, SessionOutput.Replay replay, boolean again) {
         AtomicBoolean ended = new AtomicBoolean();
         Thread input = Thread.ofVirtual()
@@ -133,7 +133,7 @@ final class CommandSession implements NodeSession {
             for (byte[] frame = output.take(replay.reader()); frame != null; frame = output.take(replay.reader())) {
                 if (frame[0] == ExecFrames.EXIT) {
                     call.exit(frame);
-                    // The server ends its half once it has the frame, and dies without.
+                    // The server half-closes once it has the frame. If it crashes first, the call fails instead.
                     if (request.getResumeGraceS() > 0) {
                         input.join(OPEN_TIMEOUT);
                     }
@@ -147,14 +147,14 @@ final class CommandSession implements NodeSession {
             }
             call.cancel();
         } catch (IOException e) {
-            log.debug("exec call cut exec={}", request.getExecId(), e);
+            log.debug("exec call disconnected exec={}", request.getExecId(), e);
             clientGone(replay.reader());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** @return whether the server ended the call in order */
+    /** @return whether the server closed the call cleanly */
     private boolean bringInput(ServerCall call, int reader) {
         try {
             ExecSession to = awaitGuest();
@@ -167,9 +167,9 @@ final class CommandSession implements NodeSession {
             }
             return true;
         } catch (ChannelException e) {
-            log.debug("guest gone exec={}", request.getExecId(), e);
+            log.debug("guest disconnected exec={}", request.getExecId(), e);
         } catch (IOException e) {
-            log.debug("exec call cut exec={}", request.getExecId(), e);
+            log.debug("exec call disconnected exec={}", request.getExecId(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -178,7 +178,7 @@ final class CommandSession implements NodeSession {
         return false;
     }
 
-    /** Pings and whatever else clients and servers tell each other stay between them. */
+    /** Forwards input and control frames to the guest. Pings and other frames between client and server are dropped. */
     private void pass(byte[] frame, ExecSession to, WindowSize window) throws InterruptedException {
         if (ExecFrames.isInput(frame)) {
             to.send(frame);
@@ -190,7 +190,7 @@ final class CommandSession implements NodeSession {
         }
     }
 
-    /** Null if there will be none. */
+    /** Waits for the guest's session. Returns null if it will not be opened. */
     private synchronized @Nullable ExecSession awaitGuest() throws InterruptedException {
         while (guest == null && !output.isFinished()) {
             wait(LOOK_MS);
@@ -198,7 +198,7 @@ final class CommandSession implements NodeSession {
         return guest;
     }
 
-    /** Without a client nobody reads, so the command ends, unless it may wait for another (EX10, EX11). */
+    /** Ends the command when its client disconnects, unless the session can be resumed. */
     private void clientGone(int reader) {
         if (output.detach(reader, timeline.instant()) && request.getResumeGraceS() == 0) {
             end("client_disconnect");

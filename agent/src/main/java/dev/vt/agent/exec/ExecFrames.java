@@ -5,12 +5,12 @@ import dev.vt.kernel.Json;
 import java.util.Arrays;
 import java.util.List;
 
-/** The frames of exec-and-logs.md §2, as far as a node makes or looks at them. */
+/** Builds and inspects the exec protocol frames that a node handles. */
 final class ExecFrames {
     static final byte EXIT = 0x11;
     private static final byte STDIN = 0x01;
     private static final byte CONTROL = 0x10;
-    /** The command was not started, or its end is not known. */
+    /** The exit code if the command did not start or its result is unknown. */
     private static final int NOT_RUN = 125;
 
     private ExecFrames() {}
@@ -19,7 +19,7 @@ final class ExecFrames {
         return of(EXIT, Json.object().put("exit_code", NOT_RUN).put("reason", reason));
     }
 
-    /** The exit frame with what went through the session; one that is no JSON stays as it is. */
+    /** Adds the session's byte counts to an exit frame. A frame that is not JSON is returned unchanged. */
     static byte[] counted(byte[] exit, long bytesIn, long bytesOut) {
         try {
             return Json.parse(Arrays.copyOfRange(exit, 1, exit.length)) instanceof ObjectNode message
@@ -52,7 +52,7 @@ final class ExecFrames {
         return frame;
     }
 
-    /** Whether this is a control frame of one of these types. */
+    /** Returns whether this is a control frame of one of these types. */
     static boolean isControl(byte[] frame, String... types) {
         if (frame.length == 0 || frame[0] != CONTROL) {
             return false;

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts and ends sessions; each runs on virtual threads of its own. Safe for any thread. */
+/** Starts and ends exec sessions. Each session runs on its own virtual threads. Thread-safe. */
 public final class ExecRelay {
     private static final Logger log = LoggerFactory.getLogger(ExecRelay.class);
     private static final int MAX_SESSIONS = 256;
@@ -21,13 +21,13 @@ public final class ExecRelay {
     private final Timeline timeline;
     private final Map<String, NodeSession> sessions = new ConcurrentHashMap<>();
 
-    /** @param guests the channel of an instance or a VM whose workload runs, by its id */
+    /** @param guests looks up the channel of a running instance or VM by id */
     public ExecRelay(Function<String, Optional<GuestChannel>> guests, Timeline timeline) {
         this.guests = guests;
         this.timeline = timeline;
     }
 
-    /** Dials back on its own thread; whatever happens, the server gets one exit frame. */
+    /** Calls the server back on a new thread. The server always receives exactly one exit frame. */
     public void open(OpenExec request, NodePlaneBlockingV2Stub plane) {
         Thread.ofVirtual().name("exec/" + request.getExecId()).start(() -> {
             try {
@@ -53,7 +53,7 @@ public final class ExecRelay {
             call.exit(ExecFrames.exit("killed"));
             return;
         }
-        log.info("exec begins exec={} instance={} ports={}", id, request.getInstanceId(), request.getPortsList());
+        log.info("exec started exec={} instance={} ports={}", id, request.getInstanceId(), request.getPortsList());
         try {
             session.run();
         } finally {
@@ -65,7 +65,7 @@ public final class ExecRelay {
     private void resume(OpenExec request, ServerCall call) throws IOException {
         NodeSession session = sessions.get(request.getExecId());
         if (session == null) {
-            // It waited long enough, or this agent has started anew.
+            // The grace period has expired, or the agent has restarted.
             call.exit(ExecFrames.exit("client_disconnect"));
             return;
         }
@@ -73,7 +73,7 @@ public final class ExecRelay {
         session.resume(call, request.getReceivedBytes());
     }
 
-    /** Ends a session within two seconds (EX12). */
+    /** Ends a session within two seconds. */
     public void revoke(String execId, String endReason) {
         NodeSession session = sessions.get(execId);
         if (session != null) {

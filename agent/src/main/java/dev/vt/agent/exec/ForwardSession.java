@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connections to ports of a guest ({@code vt port-forward}, ADR 89). The thread that {@link #run runs} it takes frames; each connection has
- * two threads, one for each direction.
+ * An exec session that forwards connections to ports of a guest ({@code vt port-forward}, ADR 89). The thread that
+ * calls {@link #run} reads frames. Each connection has two threads, one per direction.
  */
 final class ForwardSession implements NodeSession {
-    /** Of the 64 streams that a guest's channel has (RT23). */
+    /** Half of the 64 streams of a guest channel. */
     static final int PLACES = 32;
 
     private static final Logger log = LoggerFactory.getLogger(ForwardSession.class);
@@ -59,9 +59,9 @@ final class ForwardSession implements NodeSession {
                 }
             }
         } catch (IOException e) {
-            log.debug("forward call cut exec={}", request.getExecId(), e);
+            log.debug("forward call disconnected exec={}", request.getExecId(), e);
         } catch (IllegalArgumentException e) {
-            log.warn("a client broke the protocol exec={} detail={}", request.getExecId(), e.getMessage());
+            log.warn("client violated the tunnel protocol exec={} detail={}", request.getExecId(), e.getMessage());
         } finally {
             tunnel.lost();
             end("client_disconnect");
@@ -97,17 +97,17 @@ final class ForwardSession implements NodeSession {
         }
     }
 
-    /** One direction, and its end; a cut ends both, also where the other one waits. */
+    /** Copies one direction and then closes it. An error closes both directions, even if the other one is blocked. */
     private void copy(InputStream from, OutputStream to, TunnelStream stream, ByteChannelPair guest) {
         try (to) {
             from.transferTo(to);
         } catch (IOException e) {
-            log.debug("a forwarded connection was cut exec={}", request.getExecId(), e);
+            log.debug("forwarded connection failed exec={}", request.getExecId(), e);
             stream.reset("reset");
             try {
                 guest.close();
             } catch (IOException gone) {
-                log.debug("the guest's end was gone exec={}", request.getExecId(), gone);
+                log.debug("could not close the guest connection exec={}", request.getExecId(), gone);
             }
         }
     }

@@ -1,13 +1,13 @@
 package dev.vt.agent.exec;
 
-/** A session on this node. Safe for any thread. */
+/** An exec or port-forward session on this node. Thread-safe. */
 interface NodeSession {
-    /** Runs until the session is over. */
+    /** Runs until the session ends. */
     void run();
 
-    /** A client that was cut off is back, through this call; returns when it is gone again, or the session over. */
+    /** Attaches a reconnected client. Returns when it disconnects again or the session ends. */
     void resume(ServerCall call, long receivedBytes);
 
-    /** Ends it, if it has not ended, and tells its client why. */
+    /** Ends the session, if it is still open, and sends the reason to the client. */
     void end(String reason);
 }

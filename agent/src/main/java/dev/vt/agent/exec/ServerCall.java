@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** The stream that a session has to a server. One thread reads, any may write; a write blocks while the server does not take it (EX8). */
+/**
+ * The gRPC stream between a session and a server. One thread reads and any thread may write. Writes block under
+ * backpressure.
+ */
 final class ServerCall {
     private final BlockingClientCall<ExecFromNode, ExecToNode> call;
     private boolean ended;
@@ -19,14 +22,14 @@ final class ServerCall {
         this.call = call;
     }
 
-    /** Dials back to the server that asked. */
+    /** Opens the stream to the server that requested the session. */
     static ServerCall dial(NodePlaneBlockingV2Stub plane, String execId) throws IOException {
         ServerCall dialled = new ServerCall(plane.exec());
         dialled.write(ExecFromNode.newBuilder().setExecId(execId).build());
         return dialled;
     }
 
-    /** @throws IOException if the server is gone */
+    /** @throws IOException if the connection to the server is lost */
     void send(byte[] frame) throws IOException {
         write(ExecFromNode.newBuilder().setFrame(ByteString.copyFrom(frame)).build());
     }
@@ -38,13 +41,13 @@ final class ServerCall {
         try {
             call.write(message);
         } catch (StatusException e) {
-            throw new IOException("the server is gone", e);
+            throw new IOException("lost the connection to the server", e);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
     }
 
-    /** Sends the exit frame, after which nothing comes; harmless if one was sent. */
+    /** Sends the exit frame and half-closes the stream. Idempotent. */
     synchronized void exit(byte[] frame) throws IOException {
         if (!ended) {
             send(frame);
@@ -54,24 +57,24 @@ final class ServerCall {
     }
 
     /**
-     * The server's next frame; null once it has ended the session.
+     * Returns the server's next frame, or null once it has closed the session.
      *
-     * @throws IOException if it is gone without a word
+     * @throws IOException if the connection is lost
      */
     byte @Nullable [] read() throws IOException {
         try {
             ExecToNode message = call.read();
             return message == null ? null : message.getFrame().toByteArray();
         } catch (StatusException e) {
-            throw new IOException("the server is gone", e);
+            throw new IOException("lost the connection to the server", e);
         } catch (InterruptedException e) {
             throw interrupted(e);
         }
     }
 
-    /** Ends the stream, whatever is on its way. */
+    /** Cancels the stream, discarding frames in flight. */
     void cancel() {
-        call.cancel("the session goes on elsewhere", null);
+        call.cancel("the session was resumed on another call", null);
     }
 
     private static InterruptedIOException interrupted(InterruptedException e) {

@@ -7,16 +7,21 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command wrote, on its way to a client that may be cut off and come back (EX10). One thread puts, one at a time takes; a new reader
- * takes the place of the one before. Nothing that was put is lost: while nobody takes, {@link #put} waits, and with it the command (EX8).
+ * Buffers a command's output for a client that may disconnect and resume. There is one writer and one reader at a time;
+ * a new reader replaces the previous one. No output is dropped: when the buffer is full, {@link #put} blocks, and so
+ * does the command.
  */
 final class SessionOutput {
-    /** On its way to a client that is there. */
+    /** The buffer size while a client is connected. */
     static final int WINDOW = 128 * 1024;
-    /** Kept for a client that is away, and kept of what was sent: it may not have arrived. */
+    /** The buffer size while the client is disconnected, and the amount of sent output retained for replay. */
     static final int RING = 1024 * 1024;
 
-    /** @param end how many bytes of output there were after this frame */
+    /**
+     * One frame of output.
+     *
+     * @param end the offset in the output after this frame
+     */
     private record Piece(byte[] frame, long end) {
         long start() {
             return end - bytes();
@@ -28,10 +33,10 @@ final class SessionOutput {
     }
 
     /**
-     * What a client that came back gets.
+     * The result of attaching a client.
      *
-     * @param reader to take with
-     * @param missed bytes that are gone
+     * @param reader the token to pass to {@link #take}
+     * @param missed the number of bytes that can no longer be replayed
      */
     record Replay(int reader, long replayed, long missed) {}
 
@@ -47,12 +52,12 @@ final class SessionOutput {
     private byte @Nullable [] exit;
     private boolean closed;
 
-    /** @param kept whether a client may come back */
+    /** @param kept whether a client may resume the session */
     SessionOutput(boolean kept) {
         this.kept = kept;
     }
 
-    /** Adds a frame of output; waits while there is too much, unless {@link #close closed}. */
+    /** Adds a frame of output. Blocks while the buffer is full, unless it is {@link #close closed}. */
     synchronized void put(byte[] frame) throws InterruptedException {
         while (!closed && exit == null && waitingBytes >= (away && kept ? RING : WINDOW)) {
             wait();
@@ -66,9 +71,9 @@ final class SessionOutput {
     }
 
     /**
-     * The last frame; only the first counts.
+     * Sets the exit frame. Only the first call has an effect.
      *
-     * @param bytesIn that came to the command, told with it
+     * @param bytesIn the number of input bytes that the command received, reported in the frame
      */
     synchronized void finish(byte[] exitFrame, long bytesIn) {
         if (exit == null) {
@@ -81,7 +86,10 @@ final class SessionOutput {
         return exit != null;
     }
 
-    /** The next frame for this reader, the exit frame last and again for each reader; null once another took its place or all is over. */
+    /**
+     * Returns the next frame for this reader. The exit frame comes last, and every reader gets it. Returns null once
+     * the reader is replaced or the buffer is closed.
+     */
     synchronized byte @Nullable [] take(int by) throws InterruptedException {
         while (by == reader && !closed && waiting.isEmpty() && exit == null) {
             wait();
@@ -105,7 +113,7 @@ final class SessionOutput {
         return piece.frame();
     }
 
-    /** A client is there, which has so many bytes of all output; the reader before gets no more. */
+    /** Attaches a client that has already received this many bytes, replacing the previous reader. */
     synchronized Replay attach(long received) {
         while (!sent.isEmpty() && sent.getLast().end() > received) {
             Piece piece = sent.removeLast();
@@ -132,7 +140,7 @@ final class SessionOutput {
         return new Piece(rest, piece.end());
     }
 
-    /** This reader's client is gone. False if another has come already. */
+    /** Detaches a reader whose client disconnected. Returns false if it was already replaced. */
     synchronized boolean detach(int by, Instant now) {
         if (by != reader) {
             return false;
@@ -144,12 +152,12 @@ final class SessionOutput {
         return true;
     }
 
-    /** Since when no client is there; null while one is, and before the first. */
+    /** Returns when the client disconnected, or null while one is connected and before the first one. */
     synchronized @Nullable Instant awaySince() {
         return awaySince;
     }
 
-    /** Nobody will take any more. */
+    /** Releases all blocked threads; no more output will be read. */
     synchronized void close() {
         closed = true;
         notifyAll();

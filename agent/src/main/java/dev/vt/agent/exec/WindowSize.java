@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells a guest the size of its client's terminal, at most 30 times a second and the last one always (EX7): who drags a window sends a size
- * for each step, and a program draws its whole screen for each.
+ * Sends terminal size changes to a guest, at most 30 times a second and always including the last one. Dragging a
+ * window produces many sizes, and a program redraws its whole screen for each.
  */
 final class WindowSize {
     private static final Logger log = LoggerFactory.getLogger(WindowSize.class);

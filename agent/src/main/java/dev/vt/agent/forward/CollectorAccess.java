@@ -29,13 +29,13 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node shows a collector, and whom it believes to be one: variables of the environment that the configuration names, each of which may be missing
- * (ADR 151).
+ * The credentials and trusted CAs for a log collector. They are optional secrets of the environment that the
+ * configuration names (ADR 151).
  *
  * <pre>
- * NAME_HEADERS      Header: value, a line each; for OTLP
- * NAME_CLIENT_PEM   certificate with its chain, and its key in PKCS #8
- * NAME_CA_PEM       authorities, instead of the system's
+ * NAME_HEADERS      one "Header: value" per line; for OTLP
+ * NAME_CLIENT_PEM   client certificate, its chain, and its key in PKCS #8
+ * NAME_CA_PEM       CA certificates that replace the system's
  * </pre>
  */
 final class CollectorAccess {
@@ -46,7 +46,7 @@ final class CollectorAccess {
     private final String name;
     private final Map<String, byte[]> values;
 
-    /** @param values by variable; not kept in another form for longer than a connection */
+    /** @param values secret values by name; parsed copies last no longer than one connection */
     CollectorAccess(String name, Map<String, byte[]> values) {
         this.name = name;
         this.values = Map.copyOf(values);
@@ -57,7 +57,7 @@ final class CollectorAccess {
         return value == null ? Optional.empty() : Optional.of(new String(value, StandardCharsets.ISO_8859_1));
     }
 
-    /** Sent with each request. */
+    /** Returns the headers to send with each request. */
     Map<String, String> headers() throws IOException {
         Map<String, String> out = new TreeMap<>();
         for (String line : value("_HEADERS")
@@ -67,7 +67,7 @@ final class CollectorAccess {
                 .toList()) {
             Matcher header = HEADER.matcher(line.strip());
             if (!header.matches()) {
-                throw new IOException("the headers for the log collector " + name + " have a line that is none");
+                throw new IOException("the headers for the log collector " + name + " contain a line that is not in the form 'Name: value'");
             }
             out.put(header.group(1), header.group(2));
         }
@@ -84,7 +84,7 @@ final class CollectorAccess {
         }
     }
 
-    /** Null for those of the system. */
+    /** Returns null to use the system's CAs. */
     private TrustManager @Nullable [] authorities() throws IOException, GeneralSecurityException {
         Optional<String> pem = value("_CA_PEM");
         if (pem.isEmpty()) {

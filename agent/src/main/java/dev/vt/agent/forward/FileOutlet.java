@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Lines of JSON in a file, {@code NAME.ndjson}. When it is full it becomes {@code NAME.ndjson.1}, that one {@code .2}, and so on; the oldest goes. Whoever
- * collects them has so long.
+ * Writes records as JSON lines to {@code NAME.ndjson}. A full file is rotated to {@code NAME.ndjson.1}, then
+ * {@code .2}, and so on. The oldest file is deleted, whether or not it has been collected.
  */
 final class FileOutlet implements LogOutlet {
     static final long FULL = 64L << 20;
@@ -49,13 +49,13 @@ final class FileOutlet implements LogOutlet {
         }
     }
 
-    /** A crash may have left half a line; it comes again. */
+    /** Truncates a partial line left by a crash. That record is sent again. */
     private static void cut(FileChannel channel) throws IOException {
         long size = channel.size();
         ByteBuffer tail = ByteBuffer.allocate((int) Math.min(size, TORN));
         long begin = size - tail.capacity();
         while (tail.hasRemaining() && channel.read(tail, begin + tail.position()) >= 0) {
-            // Until it is full.
+            // Read until the buffer is full.
         }
         int end = tail.position();
         while (end > 0 && tail.get(end - 1) != '\n') {

@@ -2,7 +2,7 @@ package dev.vt.agent.forward;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
-/** What a gap is to readers who know only lines. */
+/** Renders a gap record as text, for collectors that accept only lines. */
 final class Gaps {
     private Gaps() {}
 

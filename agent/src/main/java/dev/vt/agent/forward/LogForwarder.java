@@ -21,14 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the lines of all instances of this node to one collector, each at least once. Reads what is stored, at the collector's pace; so a
- * collector that is away for a while misses nothing that is still kept, and is told of the rest by a gap. Runs on one thread.
+ * Sends the logs of all instances on this node to one collector, at least once. It reads stored logs at the collector's
+ * pace, so after an outage the collector receives everything that is still retained and a gap record for the rest. Runs
+ * on one thread.
  */
 final class LogForwarder {
     private static final Logger log = LoggerFactory.getLogger(LogForwarder.class);
     private static final Duration SHORTEST = Duration.ofMillis(200);
     private static final Duration LONGEST = Duration.ofSeconds(30);
-    /** Of a collector that asks for a pause; longer ones would cost lines, which are not kept for ever. */
+    /** The longest {@code Retry-After} to honour. Longer pauses would lose lines to retention. */
     private static final Duration MAX_ASKED = Duration.ofMinutes(5);
 
     private static final Duration SAVE = Duration.ofSeconds(1);
@@ -45,8 +46,8 @@ final class LogForwarder {
     private volatile boolean failing;
 
     /**
-     * @param name for people
-     * @param file remembers what has arrived
+     * @param name the destination's name
+     * @param file the checkpoint file, which records what has been delivered
      */
     LogForwarder(String name, LogStore store, LogOutlet.Opener outlets, Path file) {
         this.name = name;
@@ -60,17 +61,17 @@ final class LogForwarder {
         return name;
     }
 
-    /** Whether the collector does not take lines now. */
+    /** Returns whether delivery to the collector is currently failing. */
     boolean isFailing() {
         return failing;
     }
 
-    /** Records handed over since the agent started; some perhaps twice. */
+    /** Returns the number of records sent since the agent started, including repeats. */
     long sent() {
         return sent.get();
     }
 
-    /** Lines that never arrive: retention took them first, or the collector refused them. */
+    /** Returns the number of lines that retention deleted before delivery or that the collector rejected. */
     long lost() {
         return lost.get();
     }
@@ -80,7 +81,7 @@ final class LogForwarder {
         store.losses().add(LogLosses.Where.FORWARDER, records);
     }
 
-    /** Until it is interrupted. */
+    /** Runs until interrupted. */
     void run() throws InterruptedException {
         Duration pause = SHORTEST;
         Map<String, String> from = saved();
@@ -99,7 +100,7 @@ final class LogForwarder {
                 }
             } catch (IOException | UncheckedIOException e) {
                 if (!failing) {
-                    log.warn("logs cannot be forwarded, trying again collector={}", name, e);
+                    log.warn("could not forward logs, retrying collector={}", name, e);
                 }
                 failing = true;
                 asked = asked(e);
@@ -119,7 +120,7 @@ final class LogForwarder {
         return a.compareTo(b) < 0 ? a : b;
     }
 
-    /** {@code boot_id:seq} of the last record that has arrived, by instance. */
+    /** Reads the checkpoint: {@code boot_id:seq} of the last delivered record, by instance. */
     private Map<String, String> saved() {
         Map<String, String> out = new TreeMap<>();
         StateFiles.read(file, Json::parse)
@@ -132,9 +133,9 @@ final class LogForwarder {
         private final LogOutlet outlet;
         private final List<ObjectNode> batch = new ArrayList<>();
         private int batchCharacters;
-        /** Handed over; as {@link #saved}. */
+        /** The positions sent so far, in the format of {@link #saved}. */
         private final Map<String, String> passed;
-        /** Handed over as of the last look; the next one finds that it has arrived. */
+        /** The positions sent as of the last check. They count as delivered if the next check succeeds. */
         private Map<String, String> before;
 
         private Map<String, String> arrived;
@@ -154,7 +155,7 @@ final class LogForwarder {
             this.saved = from;
         }
 
-        /** Until there are other instances. */
+        /** Follows the logs until the set of instances changes. */
         void follow() throws IOException, InterruptedException {
             flush();
             instances = store.instances();
@@ -185,7 +186,7 @@ final class LogForwarder {
         @Override
         public void reading() {}
 
-        /** Asked between records, and each second while there are none. */
+        /** Called between records, and once a second while idle. */
         @Override
         public boolean isCancelled() {
             long now = System.nanoTime();
@@ -247,7 +248,7 @@ final class LogForwarder {
         private void works() {
             worked = true;
             if (failing) {
-                log.info("logs are forwarded again collector={}", name);
+                log.info("log forwarding resumed collector={}", name);
                 failing = false;
             }
         }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One forwarder for each destination of the plan. Thread-safe. */
+/** Runs one {@link LogForwarder} for each log destination in the plan. Thread-safe. */
 public final class LogForwarders implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogForwarders.class);
     private static final Duration SETTLED = Duration.ofSeconds(5);
@@ -40,7 +40,7 @@ public final class LogForwarders implements AutoCloseable {
     private final Map<NodePlan.LogForwarder, Running> running = new HashMap<>();
     private Set<String> unusable = Set.of();
 
-    /** @param directory remembers what has arrived, and has the files that are written */
+    /** @param directory holds the checkpoints and the output of file destinations */
     public LogForwarders(LogStore store, Path directory, NodeServices.Secrets secrets, Supervisor supervisor) {
         this.store = store;
         this.directory = directory;
@@ -48,7 +48,10 @@ public final class LogForwarders implements AutoCloseable {
         this.supervisor = supervisor;
     }
 
-    /** Starts and stops what has changed. One that goes elsewhere under the same name goes on with what has not arrived. */
+    /**
+     * Starts and stops forwarders to match the plan. A destination that changes but keeps its name resumes from its
+     * checkpoint.
+     */
     public synchronized void desire(List<NodePlan.LogForwarder> wanted) {
         running.entrySet().removeIf(each -> {
             boolean gone = !wanted.contains(each.getKey());
@@ -63,7 +66,7 @@ public final class LogForwarders implements AutoCloseable {
                 try {
                     running.put(each, start(LogDestination.parse(each.destination()), each.secretsVersionId()));
                 } catch (IllegalArgumentException e) {
-                    log.error("a destination of logs is unknown to this agent destination={}", each.destination());
+                    log.error("unsupported log destination destination={}", each.destination());
                     refused.add(each.destination().replaceFirst("=.*", ""));
                 }
             }
@@ -74,7 +77,7 @@ public final class LogForwarders implements AutoCloseable {
     private Running start(LogDestination to, @Nullable String version) {
         LogForwarder forwarder = new LogForwarder(
                 to.name(), store, losses -> open(to, version, losses), directory.resolve(to.name() + ".json"));
-        log.info("logs are forwarded collector={} protocol={} host={}", to.name(), to.protocol(), to.host());
+        log.info("log forwarding started collector={} protocol={} host={}", to.name(), to.protocol(), to.host());
         return new Running(to, forwarder, supervisor.start("log-forwarder/" + to.name(), forwarder::run, () -> {}));
     }
 
@@ -103,11 +106,11 @@ public final class LogForwarders implements AutoCloseable {
                 Arrays.fill(file, (byte) 0);
             }
         } catch (SecretsUnavailableException e) {
-            throw new IOException("there are no credentials for the log collector " + name, e);
+            throw new IOException("could not get the credentials for the log collector " + name, e);
         }
     }
 
-    /** Those whose copies must stay on this node. */
+    /** Returns the secret versions that running forwarders use. */
     public synchronized Set<String> secretVersions() {
         return running.keySet().stream()
                 .flatMap(each -> Stream.ofNullable(each.secretsVersionId()))
@@ -121,7 +124,7 @@ public final class LogForwarders implements AutoCloseable {
         return line;
     }
 
-    /** Names of those whose lines wait, because their collector takes none or this agent does not know how to reach it. */
+    /** Returns the names of the destinations that are failing or that this agent does not support. */
     public synchronized Set<String> failing() {
         Set<String> out = running.values().stream()
                 .map(Running::forwarder)
@@ -132,7 +135,7 @@ public final class LogForwarders implements AutoCloseable {
         return out;
     }
 
-    /** For the heartbeat: how many records each has handed over, and how many never arrive. */
+    /** Returns the sent and lost counts of each forwarder, for the heartbeat. */
     public synchronized ObjectNode observed() {
         ObjectNode out = Json.object();
         running.values()
@@ -142,7 +145,9 @@ public final class LogForwarders implements AutoCloseable {
         return out;
     }
 
-    /** Waits for its end: its successor reads what it wrote down, and its credentials are wiped. */
+    /**
+     * Waits for the forwarder to exit, because its successor reads its checkpoint, and then releases its credentials.
+     */
     private void stop(Running each) {
         end(each);
         secrets.release(NodePlan.LogForwarder.holder(each.to().name()));

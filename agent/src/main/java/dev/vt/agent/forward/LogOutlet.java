@@ -6,24 +6,25 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** One connection to a collector. Used by its forwarder's thread alone. */
+/** A connection to a log collector. Used only by its forwarder's thread. */
 interface LogOutlet extends Closeable {
     /**
-     * Hands over records, in order. May block for as long as the collector takes them; one that takes nothing for long is an error.
+     * Sends records in order. May block while the collector reads them, but fails if it stalls.
      *
-     * @throws IOException if they may not have arrived: they are sent again over another connection
+     * @throws IOException if they may not have been delivered; they are then sent again on a new connection
      */
     void send(List<ObjectNode> records) throws IOException, InterruptedException;
 
     /**
-     * How long ago something was sent that has arrived, if {@link #check} says nothing else; zero where {@link #send} waits for an answer.
+     * Returns the time after which sent records count as delivered if {@link #check} succeeds. Zero if {@link #send}
+     * waits for an acknowledgement.
      */
     Duration settled();
 
-    /** @throws IOException if what was sent last is perhaps lost */
+    /** @throws IOException if the most recently sent records may be lost */
     void check() throws IOException;
 
-    /** The collector wants to be left alone for a while. */
+    /** Thrown when the collector asks the sender to back off. */
     final class BusyException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -34,20 +35,20 @@ interface LogOutlet extends Closeable {
             this.wait = wait;
         }
 
-        /** Zero if it did not say for how long. */
+        /** Returns the requested delay, or zero if the collector gave none. */
         Duration asked() {
             return wait;
         }
     }
 
-    /** Makes a connection. */
+    /** Opens a connection. */
     @FunctionalInterface
     interface Opener {
-        /** @param losses told of records that the collector refuses for good */
+        /** @param losses notified of records that the collector rejects permanently */
         LogOutlet open(Losses losses) throws IOException;
     }
 
-    /** Counts what never arrives. */
+    /** Counts records that will never be delivered. */
     @FunctionalInterface
     interface Losses {
         void lost(long records);

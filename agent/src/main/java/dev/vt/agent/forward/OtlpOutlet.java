@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * OTLP/HTTP with JSON. A batch has arrived when the collector says so. One that it calls malformed is halved until the record is found that it will
- * not have; that one is left out and said as a gap. Everything else that is no success is tried again: a wrong token costs time, and no lines.
+ * Sends records by OTLP/HTTP with JSON encoding. A batch is delivered once the collector acknowledges it. A batch
+ * rejected as malformed is bisected to find the offending record, which is replaced by a gap. All other failures are
+ * retried, so a wrong token delays lines but loses none.
  */
 final class OtlpOutlet implements LogOutlet {
     private static final Logger log = LoggerFactory.getLogger(OtlpOutlet.class);
@@ -36,7 +37,7 @@ final class OtlpOutlet implements LogOutlet {
     private final HttpRequest.Builder request;
     private final Losses losses;
 
-    /** @param answer how long one batch may take */
+    /** @param answer the timeout for one batch */
     OtlpOutlet(LogDestination to, CollectorAccess access, Duration answer, Losses losses) throws IOException {
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT);
@@ -51,12 +52,12 @@ final class OtlpOutlet implements LogOutlet {
                     .timeout(answer)
                     .header("Content-Type", "application/json");
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("a destination was checked when it was parsed", e);
+            throw new IllegalStateException("invalid URI from a validated log destination", e);
         }
         try {
             access.headers().forEach(request::header);
         } catch (IllegalArgumentException e) {
-            // Without the cause: it quotes the header.
+            // Omit the cause, which quotes the header.
             throw new IOException("a header for the log collector " + to.name() + " cannot be sent");
         }
     }
@@ -73,17 +74,17 @@ final class OtlpOutlet implements LogOutlet {
             ObjectNode refused = records.getFirst();
             losses.lost(1);
             log.warn(
-                    "a log record is refused by the collector instance={} seq={}",
+                    "the collector rejected a log record instance={} seq={}",
                     refused.path("instance_id").asText(),
                     refused.path("seq").asLong());
             if (refused.has("seq")) {
-                // Whether it takes this or not: there is no more to say.
+                // If the gap is rejected too, there is nothing else to send.
                 boolean _ = takes(List.of(gap(refused)));
             }
         }
     }
 
-    /** False if the collector will never take them as they are. */
+    /** Posts a batch. Returns false if the collector rejects it permanently. */
     private boolean takes(List<ObjectNode> records) throws IOException, InterruptedException {
         HttpResponse<byte[]> answer = client.send(
                 request.copy()
@@ -95,20 +96,20 @@ final class OtlpOutlet implements LogOutlet {
             return false;
         }
         if (status == TOO_MANY_REQUESTS || status == UNAVAILABLE) {
-            throw new BusyException("the collector answers with status " + status, askedFor(answer));
+            throw new BusyException("the collector responded with status " + status, askedFor(answer));
         }
         if (status < OK || status >= MULTIPLE_CHOICES) {
-            throw new IOException("the collector answers with status " + status);
+            throw new IOException("the collector responded with status " + status);
         }
         long rejected = rejected(answer.body());
         if (rejected > 0) {
             losses.lost(rejected);
-            log.warn("the collector left log records out records={}", rejected);
+            log.warn("the collector rejected part of a batch records={}", rejected);
         }
         return true;
     }
 
-    /** {@code Retry-After} in seconds, RFC 9110 section 10.2.3; a date is taken for nothing said. */
+    /** Parses {@code Retry-After} in seconds (RFC 9110 section 10.2.3). A date is ignored. */
     private static Duration askedFor(HttpResponse<?> answer) {
         return answer.headers()
                 .firstValue("retry-after")
@@ -117,7 +118,7 @@ final class OtlpOutlet implements LogOutlet {
                 .orElse(Duration.ZERO);
     }
 
-    /** Of a partial success; it does not say which. */
+    /** Returns the number of records rejected in a partial success. The response does not identify them. */
     private static long rejected(byte[] body) {
         try {
             JsonNode answer = body.length == 0 ? Json.object() : Json.parse(body);

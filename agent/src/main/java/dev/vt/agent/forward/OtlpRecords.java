@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Records as OTLP's {@code ExportLogsServiceRequest}, in the JSON form of protobuf: 64-bit numbers are texts. An instance's boot is a resource,
- * named by OpenTelemetry's conventions where there are some. Pure.
+ * Converts records to OTLP's {@code ExportLogsServiceRequest} in protobuf JSON, where 64-bit numbers are strings. Each
+ * boot of an instance is a resource, with OpenTelemetry's conventional attribute names where they exist.
  */
 final class OtlpRecords {
     private static final int INFO = 9;
@@ -55,7 +55,7 @@ final class OtlpRecords {
         ArrayNode attributes = Json.array();
         if (record.has("line")) {
             out.put("severityNumber", INFO);
-            // What is not UTF-8 is base64 in both.
+            // Both formats use base64 for data that is not UTF-8.
             out.putObject("body")
                     .put(
                             text(record, "encoding").equals("base64") ? "bytesValue" : "stringValue",

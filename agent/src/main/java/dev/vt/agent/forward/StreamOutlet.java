@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records one after another over TCP, with or without TLS. The collector says nothing: what was sent a while ago on a connection that still holds has
- * arrived.
+ * Sends records over TCP, with or without TLS. The protocol has no acknowledgements, so records count as delivered if
+ * the connection is still open some time later.
  */
 final class StreamOutlet implements LogOutlet {
     private static final Logger log = LoggerFactory.getLogger(StreamOutlet.class);
@@ -34,7 +34,7 @@ final class StreamOutlet implements LogOutlet {
     private final Duration settled;
     private final Duration stall;
 
-    /** @param stall a batch that takes longer is not being read */
+    /** @param stall the write timeout for one batch */
     StreamOutlet(
             LogDestination to,
             CollectorAccess access,
@@ -50,7 +50,7 @@ final class StreamOutlet implements LogOutlet {
             plain.connect(new InetSocketAddress(to.host(), to.port()), CONNECT_MS);
             plain.setSoTimeout(CONNECT_MS);
             this.socket = to.tls() ? secure(plain, to, access) : plain;
-            // That nothing comes is how the collector is known to be there.
+            // The liveness check is a read that times out.
             socket.setSoTimeout(1);
             this.in = socket.getInputStream();
             this.out = new BufferedOutputStream(socket.getOutputStream(), 64 << 10);
@@ -63,7 +63,7 @@ final class StreamOutlet implements LogOutlet {
     private static Socket secure(Socket plain, LogDestination to, CollectorAccess access) throws IOException {
         SSLSocket socket = (SSLSocket) access.tls().getSocketFactory().createSocket(plain, to.host(), to.port(), true);
         SSLParameters parameters = socket.getSSLParameters();
-        // The name in the certificate must be the collector's (RFC 6125).
+        // The certificate must match the collector's host name (RFC 6125).
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
         socket.startHandshake();
@@ -85,17 +85,17 @@ final class StreamOutlet implements LogOutlet {
         }
     }
 
-    /** A blocked write has no limit of its own. */
+    /** Closes the socket if a write stalls, because socket writes have no timeout. */
     private void closeUnless(CountDownLatch written) {
         try {
             if (!written.await(stall.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.warn("a log collector reads nothing, the connection is closed seconds={}", stall.toSeconds());
+                log.warn("log collector stopped reading, closing the connection seconds={}", stall.toSeconds());
                 socket.close();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException e) {
-            log.debug("a log collector's connection was not closed", e);
+            log.debug("could not close the connection to a log collector", e);
         }
     }
 
@@ -111,7 +111,7 @@ final class StreamOutlet implements LogOutlet {
                 throw new IOException("the collector closed the connection");
             }
         } catch (SocketTimeoutException alive) {
-            log.trace("the collector is there", alive);
+            log.trace("the collector's connection is still open", alive);
         }
     }
 

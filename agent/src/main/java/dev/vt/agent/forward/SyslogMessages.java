@@ -5,9 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** Records as syslog messages (RFC 5424), each behind its length (RFC 6587 §3.4.1). Pure. */
+/** Converts records to syslog messages (RFC 5424) with octet-counting framing (RFC 6587 section 3.4.1). */
 final class SyslogMessages {
-    /** Facility user; severities as other runtimes give them to the two streams. */
+    /** The user facility. The severities of stdout and stderr match those of other container runtimes. */
     private static final int USER = 1 << 3;
 
     private static final int ERROR = 3;
@@ -15,7 +15,7 @@ final class SyslogMessages {
     private static final int NOTICE = 5;
     private static final int INFORMATIONAL = 6;
 
-    /** An element of our own needs an enterprise's number; this one is for everybody's examples (RFC 5612). */
+    /** A custom SD-ID needs an enterprise number; 32473 is reserved for documentation (RFC 5612). */
     private static final String ELEMENT = "vt@32473";
 
     private static final int MAX_HOST = 255;
@@ -62,7 +62,7 @@ final class SyslogMessages {
                 : line.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Printable ASCII without spaces; a dash for nothing. */
+    /** Returns a header field: printable ASCII without spaces, or a dash if empty. */
     private static String name(ObjectNode record, String member, int most) {
         String text = record.path(member).asText().replaceAll("[^!-~]", "_");
         return text.isEmpty() ? "-" : text.substring(0, Math.min(most, text.length()));

@@ -1,14 +1,14 @@
 /**
- * Lines of workloads leave this node for collectors (exec-and-logs.md §7): as OTLP, syslog, lines of JSON over TCP, or a file that is rotated. Where
- * to, the cluster's configuration says, and which environment's secrets prove this node there (ADR 151).
+ * Forwarding of workload logs to collectors, as OTLP, syslog, JSON lines over TCP, or rotated files. The cluster
+ * configuration names the destinations and the environment whose secrets hold the credentials (ADR 151).
  *
  * <pre>
- * log segments ─► LogReader ─► {@link dev.vt.agent.forward.LogForwarder} ─► {@link dev.vt.agent.forward.LogOutlet} ─► collector
- *                                        └─► log-forwarders/NAME.json: what has arrived
+ * log segments ─► LogReader ─► LogForwarder ─► LogExporter ─► collector
+ *                                   └─► log-forwarders/NAME.json: delivery checkpoint
  * </pre>
  *
- * <p><b>Architecture Invariant:</b> nothing here is between a workload and its log: a forwarder reads what is stored (and redacted, LG16), as slowly as
- * its collector takes it, and holds one batch.
+ * <p><b>Architecture Invariant:</b> forwarding never slows a workload. A forwarder reads stored, already redacted logs
+ * at its collector's pace and buffers one batch.
  */
 @NullMarked
 package dev.vt.agent.forward;

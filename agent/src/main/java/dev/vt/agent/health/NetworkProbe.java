@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens a connection to the instance, and for HTTP asks once: 200 to 399 is healthy, no redirect is followed, at most 64 KiB are
- * read. If the connection is refused, the guest is asked whether the port is bound to loopback. Stateless.
+ * Runs TCP and HTTP health checks against an instance. An HTTP check sends one request, follows no redirects, reads at
+ * most 64 KiB, and passes on status 200 to 399. If the connection is refused, the probe asks the guest whether the port
+ * is bound to loopback. Stateless.
  */
 public final class NetworkProbe implements NodeServices.Probe {
     private static final Logger log = LoggerFactory.getLogger(NetworkProbe.class);
@@ -30,7 +31,7 @@ public final class NetworkProbe implements NodeServices.Probe {
 
     private final boolean overlay;
 
-    /** @param overlay whether instances have an overlay address; else the guest's init connects for us */
+    /** @param overlay whether instances have an overlay address; if not, the probe connects through the guest's init */
     public NetworkProbe(boolean overlay) {
         this.overlay = overlay;
     }
@@ -103,7 +104,7 @@ public final class NetworkProbe implements NodeServices.Probe {
         return isHealthy(statusLine(input)) ? Optional.empty() : Optional.of("status");
     }
 
-    /** The first line of the answer; the rest is nobody's business. */
+    /** Reads the status line and ignores the rest of the response. */
     private static String statusLine(InputStream input) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int i = 0; i < MAX_ANSWER; i++) {

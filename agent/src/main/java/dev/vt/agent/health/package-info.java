@@ -1,4 +1,4 @@
-/** Probes from the node to a workload's overlay address (RT30). */
+/** Health probes from the node to a workload's overlay address. */
 @NullMarked
 package dev.vt.agent.health;
 

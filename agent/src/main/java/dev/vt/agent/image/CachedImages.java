@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Root file systems from the node's cache. Safe for any thread: the cache shares one pull and one build per digest between
- * all that wait, and an interrupted waiter leaves the others alone.
+ * Provides root file systems from the node's image cache. Thread-safe: concurrent requests for a digest share one pull
+ * and one build, and interrupting one caller does not affect the others.
  */
 public final class CachedImages implements NodeServices.Images {
-    /** Failures of one host, after which the next one is tried. */
+    /** Failures after which the next registry host is tried. */
     private static final Set<ImageFailure> ELSEWHERE = EnumSet.of(
             ImageFailure.NETWORK,
             ImageFailure.TIMEOUT,
@@ -28,16 +28,16 @@ public final class CachedImages implements NodeServices.Images {
             ImageFailure.UNTRUSTED_CERTIFICATE,
             ImageFailure.TLS);
 
-    /** Failures that the answer of a server may have prevented. */
+    /** Failures that credentials or settings from a server might have prevented. */
     private static final Set<ImageFailure> NEEDS_SERVER =
             EnumSet.of(ImageFailure.AUTH, ImageFailure.PRIVATE_ADDRESS, ImageFailure.UNTRUSTED_CERTIFICATE);
 
     private final ImageCache cache;
     private final Credentials credentials;
 
-    /** Asks the servers how to pull an image. */
+    /** Fetches the credentials and settings for a pull from the servers. */
     public interface Credentials {
-        /** Empty if no server answers. */
+        /** Returns empty if no server responds. */
         Optional<ImagePull> forPull(String repository, String instanceId) throws InterruptedException;
     }
 
@@ -65,7 +65,10 @@ public final class CachedImages implements NodeServices.Images {
         }
     }
 
-    /** The code, then cause and fix of a failed pull. A final failure has the code alone: the restart policy compares it. */
+    /**
+     * Returns the detail code, followed by the cause and fix of a failed pull. A permanent failure has only the code,
+     * because the restart policy matches on it.
+     */
     private static String detail(ImageException e) {
         ImageFailure failure = e.failure();
         if (!failure.retryable() || !failure.reason().equals(ImageFailure.NETWORK.reason())) {
@@ -75,7 +78,7 @@ public final class CachedImages implements NodeServices.Images {
                 + e.fix().map(fix -> "; fix: " + fix).orElse("");
     }
 
-    /** From the first host that has it. */
+    /** Pulls from the first host that has the image. */
     private RootFilesystem rootfs(String orgId, WorkloadSpec.Image image, ImagePull pull) throws InterruptedException {
         ImageException first = null;
         for (String repository : pull.repositories(image.repository())) {
@@ -95,7 +98,7 @@ public final class CachedImages implements NodeServices.Images {
 
     @Override
     public void pin(String instanceId, WorkloadSpec.Image image) {
-        // A name that is no digest has nothing to keep; the boot says what is wrong with it.
+        // An invalid digest has nothing to pin; the boot reports the error.
         if (OciDigest.isValid(image.digest())) {
             cache.pin(instanceId, image.digest());
         }

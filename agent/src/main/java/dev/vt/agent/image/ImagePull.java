@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How to pull one image, as a server decided. Held in memory for the duration of the pull only.
+ * The credentials and route for pulling one image, as provided by a server. Held in memory only during the pull.
  *
- * @param hosts registries that have the image, in the order in which to try them; empty: the one in the image's name
+ * @param hosts the registries to try, in order; if empty, the one in the image name
  */
 public record ImagePull(RegistryCredentials credentials, RegistryRoute route, List<String> hosts) {
-    /** If no server answers: the image may be cached, or public. */
+    /** Used if no server responds: the image may be cached or public. */
     public static final ImagePull WITHOUT_SERVER = new ImagePull(
             RegistryCredentials.anonymous(),
             new RegistryRoute(false, RegistryTrust.SYSTEM, AddressGuard.publicOnly(List.of())),
@@ -27,7 +27,7 @@ public record ImagePull(RegistryCredentials credentials, RegistryRoute route, Li
         hosts = List.copyOf(hosts);
     }
 
-    /** @param server {@code host:port} at which this node reached the server that answered */
+    /** @param server the {@code host:port} at which this node reached the responding server */
     public static ImagePull of(RegistryCredentialsResponse answer, String server) {
         Set<String> hosts = new LinkedHashSet<>();
         if (answer.getServerPort() > 0) {
@@ -55,7 +55,7 @@ public record ImagePull(RegistryCredentials credentials, RegistryRoute route, Li
                         answer.getUsername(), answer.getPassword().toByteArray());
     }
 
-    /** @param named {@code host[:port]/path} as in the workload */
+    /** @param named the workload's repository, {@code host[:port]/path} */
     List<String> repositories(String named) {
         String path = named.substring(named.indexOf('/'));
         return hosts.isEmpty()

@@ -1,4 +1,4 @@
-/** Root file systems for instances: asks a server for credentials, the cache for the image. */
+/** Root file systems for instances: fetches pull credentials from a server and the image from the cache. */
 @NullMarked
 package dev.vt.agent.image;
 

@@ -4,7 +4,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/** Work that is done while something else is, and that nothing is left of after {@link #close}. */
+/**
+ * A task that runs on its own virtual thread, in parallel with the caller. It has finished when {@link #close} returns.
+ */
 final class Beside implements AutoCloseable {
     private final FutureTask<@Nullable Void> task;
 
@@ -12,14 +14,14 @@ final class Beside implements AutoCloseable {
         this.task = task;
     }
 
-    /** @param work ends in bounded time by itself */
+    /** @param work must finish in bounded time */
     static Beside begin(String name, Runnable work) {
         FutureTask<@Nullable Void> task = new FutureTask<>(work, null);
         Thread.ofVirtual().name(name).start(task);
         return new Beside(task);
     }
 
-    /** Waits for its end, and throws what it threw. */
+    /** Waits for the task and rethrows its exception, if any. */
     void await() throws InterruptedException {
         try {
             task.get();
@@ -27,11 +29,14 @@ final class Beside implements AutoCloseable {
             if (e.getCause() instanceof RuntimeException failed) {
                 throw failed;
             }
-            throw new IllegalStateException("work beside a start broke", e.getCause());
+            throw new IllegalStateException("background task failed", e.getCause());
         }
     }
 
-    /** Waits for its end, even if interrupted; a failure nobody awaited comes after another one. */
+    /**
+     * Waits for the task, even if interrupted. Ignores its failure, because a caller that skipped {@link #await} is
+     * already handling another one.
+     */
     @Override
     public void close() {
         boolean interrupted = false;

@@ -10,18 +10,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One boot of an instance: a VM and what came with it.
+ * The persisted state of one boot of an instance. Times are in milliseconds since the epoch.
  *
- * @param bootId new for each
- * @param number 1 for the instance's first on this node
- * @param hostBootId of the host, to tell a crash of the VMM from a reboot of the machine (RT11)
- * @param beganMs when the agent began it, in milliseconds since 1970: the zero of all marks
- * @param startedMs when the guest said that the workload runs
- * @param readyMs since when it is ready without a break
- * @param stopMs when the stop signal was, or is to be, sent
- * @param restart whether the stop under way is the node's own, to be followed by another boot
- * @param outcome how the workload ended, known before its VM is gone
- * @param marks milliseconds since {@code beganMs}, by name (runtime.md §14)
+ * @param bootId unique for each boot
+ * @param number 1 for the instance's first boot on this node
+ * @param hostBootId the host's boot id, which distinguishes a VMM crash from a host reboot
+ * @param beganMs when the agent started the boot; the origin of all marks
+ * @param startedMs when the guest reported that the workload is running
+ * @param readyMs since when the workload has been continuously ready
+ * @param stopMs when the stop signal was or will be sent
+ * @param restart whether the node initiated the current stop in order to boot again
+ * @param outcome how the workload ended; known before the VM exits
+ * @param marks milliseconds since {@code beganMs}, by boot phase
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -40,7 +40,7 @@ record Boot(
         marks = Map.copyOf(marks);
     }
 
-    /** An {@link Outcome} in the object file. */
+    /** The form of an {@link Outcome} in the state file. */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record SavedOutcome(
@@ -68,9 +68,10 @@ record Boot(
     }
 
     /**
-     * How it ended, once its VM has. A guest that said so was there to say it; in a container the host also counts what the guest survived.
+     * Returns the outcome after the VM has exited. The guest's own report takes precedence, because in a container the
+     * host also counts OOM kills that the guest survived.
      *
-     * @param hostOom whether the host ended something of it for memory
+     * @param hostOom whether the host's OOM killer killed one of the VM's processes
      */
     Outcome end(boolean hostOom) {
         SavedOutcome told = outcome;
@@ -82,17 +83,17 @@ record Boot(
                 : new Outcome.PlatformFailure("exited", "vmm_exited");
     }
 
-    /** Zero if it is not ready. */
+    /** Returns how long the workload has been ready, or zero if it is not. */
     Duration readyFor(Instant now) {
         return readyMs == null ? Duration.ZERO : Duration.ofMillis(now.toEpochMilli() - readyMs);
     }
 
-    /** When the stop signal was, or is to be, sent: at once if nothing else is known. */
+    /** Returns when the stop signal was or will be sent; {@code now} if no time is set. */
     Instant stopAt(Instant now) {
         return stopMs == null ? now : Instant.ofEpochMilli(stopMs);
     }
 
-    /** The first mark of a name wins. */
+    /** Adds a mark, unless one with that name exists. */
     Boot marked(String name, long nowMs) {
         if (marks.containsKey(name)) {
             return this;

@@ -4,26 +4,26 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.runtime.DriverFacts;
 import java.time.Duration;
 
-/** How long the steps of a boot may take (RT21). A guest that is emulated gets more time for each. */
+/** The timeouts for the steps of a boot. Emulated guests get longer ones. */
 final class BootDeadlines {
     private BootDeadlines() {}
 
-    /** From the start of the VM to the guest's first word. */
+    /** The timeout from VM start to the guest's hello. */
     static Duration hello(DriverFacts facts) {
         return of(facts, 5, 60);
     }
 
-    /** Until the guest has accepted its config. */
+    /** The timeout for the guest to accept its configuration. */
     static Duration config(DriverFacts facts) {
         return of(facts, 10, 60);
     }
 
-    /** Each of both, of a guest that only goes on from a snapshot. */
+    /** The timeout for each of hello and configuration when the guest is restored from a snapshot. */
     static Duration restored(DriverFacts facts) {
         return of(facts, 2, 10);
     }
 
-    /** From the accepted config to {@code started}. */
+    /** The timeout from accepted configuration to {@code started}. */
     static Duration started(DriverFacts facts, WorkloadSpec workload) {
         long prestart = workload.process().prestart().stream()
                 .mapToLong(WorkloadSpec.Prestart::timeoutS)

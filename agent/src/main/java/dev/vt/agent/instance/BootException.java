@@ -2,7 +2,7 @@ package dev.vt.agent.instance;
 
 import org.jspecify.annotations.Nullable;
 
-/** A step of a boot failed with a reason and detail of runtime.md §4. */
+/** Thrown when a step of a boot fails. Carries the reason code and detail to report. */
 public final class BootException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -27,18 +27,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The slow way from an assignment to a configured guest, on a virtual thread of its own; also reopens the channel of a guest
- * that already runs. Ends with exactly one of {@link Listener#booted} and {@link Listener#failed}, and never cleans up: the
- * actor does, when the job has ended.
+ * Boots a VM and configures its guest, or reopens the channel to a running guest, on its own virtual thread. Ends with
+ * exactly one call of {@link Listener#booted} or {@link Listener#failed}. It never cleans up; the instance's actor does
+ * that after the job has ended.
  */
 final class BootJob {
     private static final Logger log = LoggerFactory.getLogger(BootJob.class);
     private static final Duration REOPEN_DEADLINE = Duration.ofSeconds(10);
     private static final Duration LET_GO = Duration.ofSeconds(5);
 
-    /** Details of {@code driver_start_failed} that a bad kernel bundle causes. */
+    /** The details of {@code driver_start_failed} that a faulty kernel bundle can cause. */
     private static final Set<String> OF_THE_BUNDLE = Set.of("kernel_bundle", "api", "handshake", "init_protocol");
-    /** A smaller guest may be too small for any kernel, and no tenant shall be able to set a cluster's back. */
+    /**
+     * Boots of smaller guests do not count for a bundle. They may be too small for any kernel, and a tenant must not be
+     * able to trigger a rollback of the cluster's kernel.
+     */
     private static final long BOOTS_ANY_BUNDLE = 128L << 20;
 
     private final NodeServices node;
@@ -52,16 +55,16 @@ final class BootJob {
     private volatile boolean channelLost;
     private @Nullable Thread thread;
 
-    /** Told on the job's thread. */
+    /** Receives the job's progress and result, on the job's thread. */
     interface Listener {
-        /** A step is done (runtime.md §14). */
+        /** Called when a boot phase completes. */
         void reached(BootJob job, String mark);
 
         void booted(BootJob job, GuestChannel channel);
 
         void failed(BootJob job, Outcome outcome);
 
-        /** What the guest's channel talks to; asked once, before it is opened. */
+        /** Returns the receiver of the guest channel's events. Called before the channel is opened. */
         GuestEvents events(BootJob job);
     }
 
@@ -81,7 +84,7 @@ final class BootJob {
                 .start(this::run);
     }
 
-    /** Interrupts it; it still ends with a message. */
+    /** Interrupts the job. It still reports a result to its listener. */
     void cancel() {
         cancelled.set(true);
         Thread running = thread;
@@ -90,7 +93,7 @@ final class BootJob {
         }
     }
 
-    /** After {@link #cancel}: waits until it has ended, but not for long. */
+    /** Waits a few seconds for a cancelled job to exit. */
     void awaitEnd() {
         Thread running = thread;
         if (running != null) {
@@ -106,7 +109,10 @@ final class BootJob {
         return cancelled.get();
     }
 
-    /** The channel this job opened has ended; its owner may learn so before it learns of the channel. */
+    /**
+     * Records that the channel opened by this job was lost. The owner may learn of the loss before it receives the
+     * channel.
+     */
     void markChannelLost() {
         channelLost = true;
     }
@@ -173,7 +179,7 @@ final class BootJob {
         String id = spec.instanceId();
         WorkloadSpec.Boot wanted = spec.boot();
         if (wanted != null && wanted.driver() != null && !wanted.driver().equals(driver.name())) {
-            throw new BootException("driver_start_failed", "device", null); // this node does not offer it any more
+            throw new BootException("driver_start_failed", "device", null); // this node no longer offers the driver
         }
         WorkloadSpec.Secrets secrets = spec.secrets();
         if (secrets != null && secrets.required() && secrets.versionId() == null) {
@@ -214,9 +220,9 @@ final class BootJob {
             return restored.get();
         }
         if (snapshot.isPresent()) {
-            // The driver has let go of everything; the tap must belong to whom it names now.
+            // The driver has released everything, and the tap must belong to the uid that it assigns next.
             nics = machine.nics();
-            node.scratch().create(id, spec.resources().scratchBytes()); // it may be the snapshot's by now
+            node.scratch().create(id, spec.resources().scratchBytes()); // the restore may have changed the disk
             vm = machine.vmSpec(disks, nics);
         }
         try (Beside network = openNetwork(vm)) {
@@ -237,12 +243,12 @@ final class BootJob {
             return machine.attachVolumes();
         } finally {
             if (!spec.mounts().isEmpty()) {
-                reached("volumes"); // a refusal is timed too
+                reached("volumes"); // failures are timed too
             }
         }
     }
 
-    /** A machine that waits for an instance like this; without volumes, which it has no place for. */
+    /** Takes a matching standby VM, if any. Standby VMs have no slots for volumes. */
     private Optional<StandbyVms.Standby> standby() {
         return wantsSnapshot() && spec.mounts().isEmpty()
                 ? node.standbys()
@@ -254,7 +260,7 @@ final class BootJob {
                 : Optional.empty();
     }
 
-    /** While the VMM starts, which takes longer. */
+    /** Enables the network in parallel with the slower start of the VMM. */
     private Beside openNetwork(VmSpec vm) {
         return Beside.begin("network/" + vm.id(), () -> {
             if (!vm.nics().isEmpty()) {
@@ -265,13 +271,16 @@ final class BootJob {
 
     private boolean wantsSnapshot() {
         WorkloadSpec.Boot boot = spec.boot();
-        // A restored guest learns the MAC of one interface.
+        // A restored guest can be given the MAC address of only one interface.
         return boot != null
                 && boot.start().equals("snapshot")
                 && spec.network().joined().isEmpty();
     }
 
-    /** Empty if it did not work out: nothing is left of it, and nobody but the log and a counter learns (RT37). */
+    /**
+     * Restores the VM from a snapshot. On failure, removes the VM, logs and counts the failure, and returns empty so
+     * that the caller boots cold.
+     */
     private Optional<GuestChannel> restored(BaseSnapshot snapshot, VmSpec vm, GuestConfig config, DriverFacts facts)
             throws InterruptedException {
         try (Beside network = openNetwork(vm)) {
@@ -289,7 +298,7 @@ final class BootJob {
         }
     }
 
-    /** As {@link #restored}, with a machine that is there already. */
+    /** Like {@link #restored}, but takes over a standby VM. */
     private Optional<GuestChannel> fromStandby(
             StandbyVms.Standby standby, List<VmSpec.Disk> disks, GuestConfig config, DriverFacts facts)
             throws InterruptedException {
@@ -327,14 +336,14 @@ final class BootJob {
 
     private void rethrowIfFinal(Exception e) throws InterruptedException {
         if (e instanceof ChannelException refused && refused.kind() == ChannelException.Kind.CONFIG_INVALID) {
-            throw refused; // a cold guest would not take it either
+            throw refused; // a cold-booted guest would reject it too
         }
         if (cancelled.get()) {
             throw new InterruptedException("cancelled while restoring");
         }
     }
 
-    /** Lets a restored machine run, and makes its guest the instance's. */
+    /** Resumes a restored VM and gives its guest the instance's identity and configuration. */
     private GuestChannel named(BaseSnapshot snapshot, VmSpec vm, GuestConfig config, DriverFacts facts)
             throws IOException, InterruptedException {
         Duration deadline = BootDeadlines.restored(facts);

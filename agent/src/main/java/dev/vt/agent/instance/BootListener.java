@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what jobs and guests say, on the threads of jobs and channels, into messages to their instance. What would only hold the instance up
- * goes past it: log lines, metrics and secrets.
+ * Converts events from boot jobs and guest channels into messages to the instance's actor. Log lines, metrics and
+ * secret requests bypass the actor so that they do not delay it. Called on the threads of jobs and channels.
  */
 final class BootListener implements BootJob.Listener {
     private static final Duration FLOOD_REST = Duration.ofMillis(100);
@@ -35,7 +35,7 @@ final class BootListener implements BootJob.Listener {
         this.state = state;
     }
 
-    /** The newest of any boot. */
+    /** Returns the newest metrics of any boot. */
     Optional<GuestMetrics> metrics() {
         return Optional.ofNullable(metrics);
     }
@@ -93,8 +93,8 @@ final class BootListener implements BootJob.Listener {
         public void log(List<LogRecord> records) {
             LogOrigin origin = LogOrigin.of(state.record().workload(), node.nodeId());
             if (!node.logs().append(origin, opener.bootId(), records, confirmsLog())) {
-                // Most of what comes next would be refused, too: the guest drops it at less cost to others. A task
-                // waits.
+                // Most of the next lines would exceed the rate too, and it is cheaper for the guest to drop them. A
+                // task blocks instead.
                 LockSupport.parkNanos(FLOOD_REST.toNanos());
             }
         }

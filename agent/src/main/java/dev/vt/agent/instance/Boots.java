@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The boots of one instance, one at a time: each is begun or adopted, told what its job and its guest say, and ended. When, says
- * {@link InstanceActor}, whose thread uses it; any thread may ask for {@link #metrics}.
+ * Starts, adopts and ends the boots of one instance, one at a time, and applies the events of the boot job and the
+ * guest. {@link InstanceActor} decides when. Used by the actor's thread; any thread may call {@link #metrics}.
  */
 final class Boots {
     private static final Logger log = LoggerFactory.getLogger(Boots.class);
@@ -67,22 +67,22 @@ final class Boots {
         return listener.metrics();
     }
 
-    /** The full boot under way; while there is one, nobody else touches the VM. */
+    /** Returns the running boot job. While there is one, nothing else touches the VM. */
     Optional<BootJob> job() {
         return Optional.ofNullable(job);
     }
 
-    /** When a guest that has not started its workload is given up. */
+    /** Returns the deadline for the guest to start its workload. */
     Instant startedBy() {
         return startedBy;
     }
 
-    /** When the VM of this boot was seen to have ended. */
+    /** Returns when this boot's VM was seen to exit. */
     Optional<Instant> vmExitedAt() {
         return Optional.ofNullable(vmExitedAt);
     }
 
-    /** The actor starts, maybe anew: what it knew of a job and a VM is of before. */
+    /** Clears the job and VM state when the actor starts or restarts. */
     void reset() {
         vmExitedAt = null;
         job = null;
@@ -115,7 +115,7 @@ final class Boots {
         next.start();
     }
 
-    /** Takes over a VM that is there; its channel is reopened first of all. */
+    /** Adopts an existing VM and reopens its channel. */
     void adopt(Boot boot) {
         InstanceRecord known = state.record();
         log.info("instance adopted instance={} boot={} phase={}", id, boot.bootId(), known.phase());
@@ -127,7 +127,7 @@ final class Boots {
         }
         startedBy = now().plus(BootDeadlines.started(driver().selfTest(), known.workload()));
         if (known.phase().isRunning()) {
-            // The last agent may not have come to say it.
+            // The previous agent process may have exited before it notified the volumes.
             node.volumes().started(id);
             health.begin(now());
         }
@@ -237,7 +237,7 @@ final class Boots {
         health.begin(now());
     }
 
-    /** The VM has ended, or must: nothing of it stays, then the restart policy decides. */
+    /** Ends the boot: removes the VM and its resources, then applies the restart policy. */
     void end() {
         InstanceRecord known = state.record();
         Boot boot = known.requireBoot();

@@ -12,19 +12,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a system that we did not make is told of itself: the files of the disk that cloud-init calls NoCloud, and that other programs read, too
- * (ADR 103). All of it is JSON, which is YAML. Pure.
+ * Builds the files of a cloud-init NoCloud disk, which configures a guest that boots its own operating system (ADR
+ * 103). The content is JSON, which is valid YAML.
  */
 final class CloudInit {
     static final String LABEL = "CIDATA";
 
-    /** As for its first start, so that a network that it joined or left is there at its next. Of lower rank than what the image says. */
+    /**
+     * Makes cloud-init apply the network configuration on every boot, so that joining or leaving a network takes
+     * effect. The image's own settings take precedence.
+     */
     private static final String AT_EACH_START =
             "#cloud-config\n{\"updates\": {\"network\": {\"when\": [\"boot-new-instance\", \"boot\"]}}}\n";
 
     private CloudInit() {}
 
-    /** @param nics of the machine: {@code eth0}, then one for each network that it joined */
+    /** @param nics the VM's interfaces: {@code eth0}, then one for each joined network */
     static SortedMap<String, byte[]> files(WorkloadSpec spec, List<VmSpec.Nic> nics) {
         return new TreeMap<>(Map.of(
                 "meta-data", Json.bytes(identity(spec)),
@@ -43,7 +46,10 @@ final class CloudInit {
         return out;
     }
 
-    /** In version 1: version 2 calls a gateway of IPv6 in ways that some systems warn of, and others do not know. */
+    /**
+     * Uses network configuration version 1. In version 2, each way to set an IPv6 gateway is deprecated on some systems
+     * and unknown on others.
+     */
     private static ObjectNode network(WorkloadSpec.Network network, List<VmSpec.Nic> nics) {
         ObjectNode out = Json.object().put("version", 1);
         ArrayNode devices = out.putArray("config");

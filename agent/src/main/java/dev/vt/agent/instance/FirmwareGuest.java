@@ -32,17 +32,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A guest without an init of ours, seen from outside: its serial line is its log and its terminal, its power button stops it, and its VMM says
- * whether it runs. One virtual thread reads the line, another waits for the end; any thread may call.
+ * The channel to a guest that runs without vt's init. The serial console serves as its log and terminal, the power
+ * button stops it, and the VMM reports whether it runs. One virtual thread reads the console and another waits for the
+ * VM to exit. Thread-safe.
  */
 final class FirmwareGuest implements GuestChannel {
     private static final Logger log = LoggerFactory.getLogger(FirmwareGuest.class);
     private static final int LINE_BYTES = 16 << 10;
     private static final int CHUNK = 4096;
-    /** Chunks that a terminal may be behind; what is more is lost to it, as with every serial line. */
+    /** The number of chunks buffered for a terminal. Further output is dropped, as on any serial line. */
     private static final int BEHIND = 64;
 
-    /** What a new terminal begins with, so that a prompt that waits is seen. */
+    /** The amount of recent output replayed to a new terminal, so that a pending prompt is visible. */
     private static final int SCREEN_BYTES = 2048;
 
     private static final int TERMINALS = 16;
@@ -94,7 +95,7 @@ final class FirmwareGuest implements GuestChannel {
                 }
             }
         } catch (IOException e) {
-            log.debug("a serial line was cut vm={}", vmId, e);
+            log.debug("serial console disconnected vm={}", vmId, e);
         }
     }
 
@@ -102,7 +103,7 @@ final class FirmwareGuest implements GuestChannel {
         try {
             events.status(new GuestStatus.Started(Map.of()));
             while (open.get() && !driver.awaitExit(vmId, LOOK)) {
-                // It runs.
+                // The VM is still running.
             }
             if (open.get()) {
                 reader.join(LOOK);
@@ -115,7 +116,7 @@ final class FirmwareGuest implements GuestChannel {
         } finally {
             close();
             events.lost(
-                    new ChannelException(Kind.CLOSED, "closed", "the VM has ended, or nobody looks any more", null));
+                    new ChannelException(Kind.CLOSED, "closed", "the VM has exited or the channel was closed", null));
         }
     }
 
@@ -124,7 +125,7 @@ final class FirmwareGuest implements GuestChannel {
         return new GuestHello(0, 0, "", vmId, bootId, true, false, 0);
     }
 
-    /** By the power button: what the guest makes of it is its own business. Who waits longer than the grace kills it. */
+    /** Presses the power button, which the guest may ignore. The caller kills the VM after the grace period. */
     @Override
     public void stop(Duration grace) {
         try {
@@ -134,11 +135,11 @@ final class FirmwareGuest implements GuestChannel {
         }
     }
 
-    /** The guest's serial line, which all terminals share; what they would run is not asked. */
+    /** Attaches a terminal to the serial console, which all terminals share. The requested command is ignored. */
     @Override
     public ExecSession openExec(ExecRequest request, Duration timeout) {
         if (!request.tty() || !open.get()) {
-            throw refused("not_running", "nobody in this guest runs commands for us");
+            throw refused("not_running", "this guest has no vt init and cannot run commands");
         }
         if (terminals.size() >= TERMINALS) {
             throw refused("busy", "too many terminals");
@@ -158,7 +159,7 @@ final class FirmwareGuest implements GuestChannel {
 
     @Override
     public ByteChannelPair openForward(int port, Duration timeout) {
-        throw refused("refused", "nobody in this guest connects for us");
+        throw refused("refused", "this guest has no vt init and cannot forward ports");
     }
 
     @Override
@@ -171,7 +172,7 @@ final class FirmwareGuest implements GuestChannel {
         return false;
     }
 
-    // What only an init of ours understands.
+    // The following operations need vt's init.
 
     @Override
     public void configure(GuestConfig config, Duration timeout) {}
@@ -218,12 +219,12 @@ final class FirmwareGuest implements GuestChannel {
             try {
                 line.close();
             } catch (IOException e) {
-                throw new UncheckedIOException("a serial line could not be closed", e);
+                throw new UncheckedIOException("could not close the serial console", e);
             }
         }
     }
 
-    /** One client's view of the line. One thread may send while another receives. */
+    /** One client's session on the serial console. One thread may send while another receives. */
     private final class Terminal implements ExecSession {
         private final LinkedBlockingQueue<byte[]> frames = new LinkedBlockingQueue<>(BEHIND + 1);
         private boolean ended;
@@ -248,7 +249,7 @@ final class FirmwareGuest implements GuestChannel {
         @Override
         public void send(byte[] frame) {
             if (frame.length == 0) {
-                throw new IllegalArgumentException("an empty frame");
+                throw new IllegalArgumentException("empty frame");
             }
             if (frame[0] == CONTROL && isEnd(frame)) {
                 close();
@@ -256,7 +257,7 @@ final class FirmwareGuest implements GuestChannel {
                 try {
                     line.output().write(frame, 1, frame.length - 1);
                 } catch (IOException e) {
-                    throw new ChannelException(Kind.LOST, "lost", "the serial line is gone", e);
+                    throw new ChannelException(Kind.LOST, "lost", "the serial console is disconnected", e);
                 }
             }
         }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a workload and its image into what init needs: names become numbers, defaults become values. Pure. */
+/** Builds the configuration for a guest's init from a workload and its image, resolving names and applying defaults. */
 final class GuestConfigs {
     private static final String DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
@@ -89,13 +89,13 @@ final class GuestConfigs {
         return number == Signals.TERM ? null : number;
     }
 
-    /** People call a VM by its name, which its process type is; an instance has none. */
+    /** Returns the VM's name (stored as its process type) for a standalone VM, and the id for an instance. */
     static String hostname(WorkloadSpec spec) {
         String name = spec.envId().isEmpty() ? spec.processType() : spec.instanceId();
         return name.replace('_', '-').toLowerCase(Locale.ROOT);
     }
 
-    /** In the order of the devices. */
+    /** Returns the volumes in device order. */
     private static List<GuestConfig.Volume> volumes(WorkloadSpec spec) {
         return spec.mounts().stream()
                 .sorted(Comparator.comparing(WorkloadSpec.Mount::volumeId))
@@ -123,7 +123,10 @@ final class GuestConfigs {
         return argv;
     }
 
-    /** Later ones win: defaults, the image's variables, {@code PORT}, the workload's. Init adds secrets last. */
+    /**
+     * Merges environment variables in rising precedence: defaults, the image's, {@code PORT}, the workload's. Init adds
+     * secrets last.
+     */
     private static Map<String, String> vars(WorkloadSpec spec, ImageConfig image, UserTable.Resolved user) {
         Map<String, String> vars = new TreeMap<>();
         vars.put("PATH", DEFAULT_PATH);

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The channel to the guest of one instance. One that is lost is opened again, by a job that holds nothing up, after delays that double. Used by
- * the instance's thread; any thread may ask for {@link #channel}.
+ * Holds the channel to an instance's guest, and reopens it in the background with exponential backoff when it is lost.
+ * Used by the instance's thread; any thread may call {@link #channel}.
  */
 final class GuestLink {
     private static final Logger log = LoggerFactory.getLogger(GuestLink.class);
@@ -20,12 +20,20 @@ final class GuestLink {
     private static final State DOWN = new State.Down(Instant.MAX);
 
     private sealed interface State {
-        /** @param reopenAt {@link Instant#MAX}: not before somebody says so */
+        /**
+         * No channel is open.
+         *
+         * @param reopenAt when to reopen it; {@link Instant#MAX} if not scheduled
+         */
         record Down(Instant reopenAt) implements State {}
 
         record Reopening(BootJob job) implements State {}
 
-        /** @param opener names the channel when it is lost */
+        /**
+         * The channel is open.
+         *
+         * @param opener the job that opened it, which identifies it in loss notifications
+         */
         record Up(GuestChannel channel, BootJob opener) implements State {}
     }
 
@@ -35,37 +43,37 @@ final class GuestLink {
     private Duration delay = FIRST_DELAY;
     private boolean stopSent;
 
-    /** @param reopenings makes a job, not yet started, that opens the channel of the guest that runs now */
+    /** @param reopenings creates an unstarted job that opens the channel of the running guest */
     GuestLink(String instanceId, Supplier<BootJob> reopenings) {
         this.instanceId = instanceId;
         this.reopenings = reopenings;
     }
 
-    /** The channel, if it works now. */
+    /** Returns the channel if it is open. */
     Optional<GuestChannel> channel() {
         return state instanceof State.Up(GuestChannel channel, BootJob _) && channel.isOpen()
                 ? Optional.of(channel)
                 : Optional.empty();
     }
 
-    /** Whether there is a channel; it may be lost without anybody having said so yet. */
+    /** Returns whether there is a channel. It may have been lost without a notification yet. */
     boolean isUp() {
         return state instanceof State.Up;
     }
 
-    /** The guest answers from now on: if there is no channel, one is opened at once. */
+    /** Schedules an immediate reopen if there is no channel. */
     void reopenNow(Instant now) {
         if (state instanceof State.Down) {
             state = new State.Down(now);
         }
     }
 
-    /** After the delay of the last try. */
+    /** Schedules a reopen after the current backoff. */
     void reopenLater(Instant now) {
         state = new State.Down(now.plus(delay));
     }
 
-    /** When {@link #reopenIfDue} has something to do. */
+    /** Returns when {@link #reopenIfDue} next has work. */
     Instant nextReopen() {
         return state instanceof State.Down(Instant at) ? at : Instant.MAX;
     }
@@ -94,7 +102,7 @@ final class GuestLink {
         stopSent = false;
     }
 
-    /** False if it was not this channel, but one before it. */
+    /** Handles a lost channel. Returns false if it was an earlier channel. */
     boolean lost(BootJob opener) {
         if (state instanceof State.Up(GuestChannel _, BootJob current) && current == opener) {
             state = DOWN;
@@ -103,7 +111,7 @@ final class GuestLink {
         return false;
     }
 
-    /** Asks the guest to stop, once on each channel: what was said on one that is lost may not have arrived. */
+    /** Asks the guest to stop, once per channel, because a request on a lost channel may not have arrived. */
     void stop(Duration grace) {
         if (!stopSent && state instanceof State.Up(GuestChannel channel, BootJob _)) {
             stopSent = true;
@@ -115,7 +123,7 @@ final class GuestLink {
         }
     }
 
-    /** Closes the channel, and opens no other by itself; one that is being opened still comes. */
+    /** Closes the channel without scheduling a reopen. A reopen in progress still completes. */
     void close() {
         switch (state) {
             case State.Down _ -> state = DOWN;
@@ -127,7 +135,10 @@ final class GuestLink {
         }
     }
 
-    /** As {@link #close}; also ends what is opening a channel, so that it takes nothing again of what its instance gives back. */
+    /**
+     * Like {@link #close}, but also cancels a reopen in progress, so that it cannot reacquire resources that the
+     * instance is releasing.
+     */
     void end() {
         if (state instanceof State.Reopening(BootJob job)) {
             state = DOWN;

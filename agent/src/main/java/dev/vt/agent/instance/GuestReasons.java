@@ -3,7 +3,9 @@ package dev.vt.agent.instance;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reasons a guest may give for a failed boot; anything else is a hostile guest's invention (RT25). */
+/**
+ * Sanitizes the failure reason and detail that a guest reports. Guests are untrusted, so unknown values are replaced.
+ */
 final class GuestReasons {
     private static final Set<String> KNOWN = Set.of(
             "driver_start_failed",

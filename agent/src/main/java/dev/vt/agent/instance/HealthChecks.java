@@ -11,11 +11,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the workload of one instance is ready, from when it runs (RT30). Each probe has a thread of its own, one at a time; its answer comes
- * back as a message, and {@link HealthTracker} says what the answers amount to. Used by the instance's thread.
+ * Determines whether a running workload is ready. Probes run one at a time on their own threads and return their
+ * results as messages, which {@link HealthTracker} evaluates. Used by the instance's thread.
  *
- * <p>A boot stays {@code STARTING} until it is ready for the first time; until then failed probes only set the reported reason. A workload
- * without a health check is ready once it has run for two seconds and its declared ports accept connections, and is not probed again.
+ * <p>A boot stays {@code STARTING} until it is ready for the first time; until then failed probes only set the reported
+ * reason. A workload without a health check is ready once it has run for two seconds and its declared ports accept
+ * connections, and is not probed again.
  */
 final class HealthChecks {
     private static final Duration READY_UNCHECKED = Duration.ofSeconds(2);
@@ -27,7 +28,7 @@ final class HealthChecks {
 
     private final NodeServices.Probe probe;
     private final Mailbox<Message> mailbox;
-    /** Null: nothing runs that an answer could be about. */
+    /** Null while no workload is running. */
     private @Nullable HealthTracker tracker;
 
     private @Nullable NotReady lastFailure;
@@ -39,7 +40,7 @@ final class HealthChecks {
         this.mailbox = mailbox;
     }
 
-    /** The workload runs, or was found running. */
+    /** Starts probing a workload that has started or was adopted. */
     void begin(Instant now) {
         tracker = HealthTracker.from(now);
         lastFailure = null;
@@ -51,12 +52,12 @@ final class HealthChecks {
         tracker = null;
     }
 
-    /** The VM stood still: the probes that it missed say nothing about it. */
+    /** Schedules an immediate probe after the VM was paused. */
     void probeNow(Instant now) {
         nextProbe = now;
     }
 
-    /** What has to pass now: the health check, or a connection to each declared port. */
+    /** Returns the checks that must pass: the health check, or a connection to each declared port. */
     private static List<WorkloadSpec.Health> checks(InstanceRecord known) {
         WorkloadSpec spec = known.workload();
         if (spec.health() != null) {
@@ -78,14 +79,14 @@ final class HealthChecks {
         return started == null ? Instant.MAX : Instant.ofEpochMilli(started).plus(time);
     }
 
-    /** When a workload is ready that only needs to stay alive; never if it has something to pass, or is ready. */
+    /** Returns when a starting workload without checks becomes ready; {@link Instant#MAX} for any other workload. */
     static Instant readyUnchecked(InstanceRecord known) {
         return known.phase() == Phase.STARTING && checks(known).isEmpty()
                 ? afterStart(known, READY_UNCHECKED)
                 : Instant.MAX;
     }
 
-    /** When {@link #probeIfDue} has something to do. */
+    /** Returns when {@link #probeIfDue} next has work. */
     Instant nextProbe(InstanceRecord known) {
         if (probing || checks(known).isEmpty()) {
             return Instant.MAX;
@@ -121,7 +122,7 @@ final class HealthChecks {
         return Optional.empty();
     }
 
-    /** Takes in the answer of a probe. Returns the record with the phase and reason that follow from it, which may be unchanged. */
+    /** Applies a probe result. Returns the record with the resulting phase and reason, which may be unchanged. */
     InstanceRecord judge(Message.Probed probed, InstanceRecord known, Instant now) {
         probing = false;
         HealthTracker before = tracker;
@@ -170,7 +171,7 @@ final class HealthChecks {
                 || (why.reason().equals(NotReady.LISTENS_ON_LOOPBACK) && !now.isBefore(afterStart(known, YOUNG)));
     }
 
-    /** Young workloads listen soon: they are looked at quickly, so that ready follows closely. */
+    /** Probes a newly started workload more often, so that readiness is detected promptly. */
     private static Duration startingInterval(WorkloadSpec.Health check, Boot boot, Instant now) {
         Long started = boot.startedMs();
         boolean young = started == null || now.toEpochMilli() - started < YOUNG.toMillis();
@@ -179,7 +180,10 @@ final class HealthChecks {
         return wanted.compareTo(interval) <= 0 ? wanted : interval;
     }
 
-    /** Unhealthy for so long that only another boot can help. Until a boot is first ready, only the start-up timeout counts. */
+    /**
+     * Returns whether the workload has been unhealthy long enough to restart it. Until a boot is first ready, only the
+     * start-up timeout applies.
+     */
     boolean isHopeless(InstanceRecord known, Instant now) {
         WorkloadSpec.Health check = known.workload().health();
         HealthTracker current = tracker;
@@ -194,7 +198,7 @@ final class HealthChecks {
         return Boolean.FALSE.equals(current.healthy()) && !now.isBefore(afterStart(known, timeout));
     }
 
-    /** Of the last probe that failed. */
+    /** Returns the cause of the last failed probe. */
     NotReady failure() {
         return Objects.requireNonNullElse(lastFailure, new NotReady(NotReady.HEALTHCHECK_FAILED, ""));
     }

@@ -6,10 +6,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns probe results into health (RT30): {@code success} hits in a row make it healthy, {@code failure} misses in a row
- * unhealthy; misses within {@code grace_s} of the start do not count. Immutable.
+ * The health of a workload, derived from probe results. It becomes healthy after {@code success} consecutive passes and
+ * unhealthy after {@code failure} consecutive failures. Failures within {@code grace_s} of the start are ignored.
+ * Immutable.
  *
- * @param healthy unknown until enough probes agree
+ * @param healthy null until a threshold is reached
  * @param unhealthySince when it became unhealthy
  */
 record HealthTracker(
@@ -42,7 +43,7 @@ record HealthTracker(
         return new HealthTracker(started, 0, count, false, now);
     }
 
-    /** Unhealthy for 3 × failure × interval: the node restarts the instance. */
+    /** Returns whether the workload has been unhealthy for 3 × failure × interval, after which the node restarts it. */
     boolean isHopeless(Health health, Instant now) {
         Instant since = unhealthySince;
         return since != null

@@ -10,14 +10,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance has been through on this node.
+ * The restart counters and last failure of an instance on this node.
  *
- * @param restarts boots after the first
- * @param retries counted against {@code max_retries}
- * @param exponent of the next delay
- * @param ends when boots ended unasked, in milliseconds since 1970, newest last, within the crash loop window
- * @param reason of the last end; empty if there was none
- * @param nextAttemptMs when to boot again, in milliseconds since 1970
+ * @param restarts the number of boots after the first
+ * @param retries the number of restarts counted against {@code max_retries}
+ * @param exponent the exponent of the next backoff
+ * @param ends the times of unrequested exits within the crash loop window, in milliseconds since the epoch, newest last
+ * @param reason the reason code of the last exit; empty if there was none
+ * @param nextAttemptMs when to boot again, in milliseconds since the epoch
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -68,17 +68,17 @@ record History(
         return new History(restarts, retries, exponent, ends, reason, detail, exitCode, null);
     }
 
-    /** A boot begins: the last failure stays visible until it is over (runtime.md §4). */
+    /** Counts a new boot. The last failure stays visible until the instance recovers. */
     History restarted() {
         return new History(restarts + 1, retries, exponent, ends, reason, detail, exitCode, null);
     }
 
-    /** The instance is ready: nothing is wrong with it any more. */
+    /** Clears the last failure because the instance is ready. */
     History recovered() {
         return new History(restarts, retries, exponent, ends, "", "", null, null);
     }
 
-    /** The plan changed: old failures no longer hold it back. */
+    /** Resets the backoff and retry count because the plan changed. */
     History rearmed() {
         return new History(restarts, 0, 0, List.of(), reason, detail, exitCode, null);
     }

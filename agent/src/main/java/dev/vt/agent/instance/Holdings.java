@@ -7,8 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one instance holds on its node: its image and secrets from its first day here to its last, whoever put them there, and what each boot
- * takes until that boot is over. All of it may be taken, and given back, twice. Used by the instance's thread.
+ * The node resources that one instance holds: its image and secrets for its whole life on this node, and the VM,
+ * volumes, network, scratch disk and memory of the current boot. Acquiring and releasing are idempotent. Used by the
+ * instance's thread.
  */
 final class Holdings {
     private static final Logger log = LoggerFactory.getLogger(Holdings.class);
@@ -21,7 +22,9 @@ final class Holdings {
         this.node = node;
     }
 
-    /** Before any line of its log is taken: lines are redacted by what the instance uses (LG16). */
+    /**
+     * Pins the image and registers the secrets. Must precede the first log line, because redaction uses those secrets.
+     */
     void take(WorkloadSpec workload) {
         node.images().pin(instanceId, workload.image());
         WorkloadSpec.Secrets secrets = workload.secrets();
@@ -30,7 +33,7 @@ final class Holdings {
         }
     }
 
-    /** The boot is over, or must be: its VM goes, and then what was made for it. */
+    /** Destroys the VM, then releases the resources of its boot. */
     void releaseBoot(WorkloadSpec workload) {
         try {
             node.driver(instanceId, workload).destroy(instanceId);
@@ -38,14 +41,14 @@ final class Holdings {
             log.error("vm could not be removed instance={}", instanceId, e);
         }
         if (node.driver(instanceId, workload).state(instanceId).phase() == VmState.Phase.ABSENT) {
-            node.volumes().release(instanceId); // not before: a VM that may live may write
+            node.volumes().release(instanceId); // not earlier: a live VM could still write
         }
         node.network().detach(instanceId);
         node.scratch().delete(instanceId);
         node.memory().release(instanceId);
     }
 
-    /** It will not boot again. */
+    /** Releases the image and secrets of an instance that will not boot again. */
     void releaseForGood() {
         node.images().unpin(instanceId);
         node.secrets().release(instanceId);

@@ -22,18 +22,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives one instance, on its own virtual thread: {@link #advance} looks at what is wanted and what is, and does the next
- * thing, until nothing is left to do before a message or a deadline.
+ * Drives the lifecycle of one instance on its own virtual thread. {@link #advance} compares desired and actual state
+ * and takes one step; when no step is possible, the actor waits for a message or a deadline.
  */
 final class InstanceActor {
     private static final Logger log = LoggerFactory.getLogger(InstanceActor.class);
-    /** Edges learn within this time that an instance drains (scheduler.md §4). */
+    /** The time that edges need to learn that an instance is draining. */
     private static final Duration EDGES_NOTICE = Duration.ofSeconds(2);
 
     private static final Duration STOP_MARGIN = Duration.ofSeconds(2);
     private static final Duration LAST_STATUS = Duration.ofSeconds(1);
     private static final Duration ANSWER = Duration.ofSeconds(5);
-    /** Marks of a VM that came running from another node; its boot here begins when it began to stand still. */
+    /**
+     * Boot marks of a live-migrated VM. Its boot on this node starts at the moment that it was paused on the source.
+     */
     static final String ARRIVED = "arrived";
 
     private static final String WENT_ON = "went_on";
@@ -60,24 +62,27 @@ final class InstanceActor {
         this.link = boots.link();
     }
 
-    /** The newest desire replaces older ones, never waits (runtime.md §1). */
+    /** Sets the desired state, replacing older ones in the mailbox. Never blocks. */
     void desire(Assignment assignment) {
         mailbox.replace(
                 m -> m instanceof Message.Desire old && old.assignment().generation() <= assignment.generation(),
                 new Message.Desire(assignment));
     }
 
-    /** Takes effect after all that it was told so far, which {@link #record} may not show yet. Never waits. */
+    /**
+     * Removes the instance from the plan. Takes effect after all queued messages, which {@link #record} may not reflect
+     * yet. Never blocks.
+     */
     void absent() {
         mailbox.replace(Message.Absent.class::isInstance, new Message.Absent());
     }
 
-    /** A snapshot for others to look at. */
+    /** Returns the current state. Any thread may call. */
     InstanceRecord record() {
         return state.record();
     }
 
-    /** The guest's channel, if it is open; exec sessions are its owner's guests. */
+    /** Returns the guest's channel if it is open. Callers borrow it and must not close it. */
     Optional<GuestChannel> channel() {
         return link.channel();
     }
@@ -86,17 +91,20 @@ final class InstanceActor {
         return boots.metrics();
     }
 
-    /** Holds the VM still; it goes on at the time given, or when the instance shall stop, at the latest. */
+    /** Pauses the VM. It resumes at {@code until} at the latest, or earlier if the instance must stop. */
     Optional<Standstill.Hold> pause(Instant until) throws InterruptedException {
         return ask(answer -> new Message.Pause(until, answer), Optional.empty());
     }
 
-    /** @return whether it stood still until now */
+    /** @return whether the VM stayed paused until this call */
     boolean resume(Standstill.Hold hold) throws InterruptedException {
         return ask(answer -> new Message.Resume(hold, answer), false);
     }
 
-    /** What stands still here does so until {@link #stay} or {@link #leave}, whatever becomes of this agent. False if that is not certain. */
+    /**
+     * Persists that the VM stays paused until {@link #stay} or {@link #leave}, even across an agent restart. Returns
+     * false if that is not certain.
+     */
     boolean part() throws InterruptedException {
         return ask(Message.Part::new, false);
     }
@@ -105,7 +113,7 @@ final class InstanceActor {
         mailbox.put(new Message.Stay());
     }
 
-    /** Another node has its VM: nothing of it stays here. False if it could not be proven gone. */
+    /** Removes the VM after it has moved to another node. Returns false if its removal could not be confirmed. */
     boolean leave() throws InterruptedException {
         return ask(Message.Leave::new, false);
     }
@@ -118,22 +126,24 @@ final class InstanceActor {
         try {
             return answer.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            log.warn("instance did not answer", e);
+            log.warn("instance actor did not respond", e);
             return otherwise;
         }
     }
 
-    /** Whether the plan and the servers are done with it, and its file is gone. */
+    /**
+     * Returns whether the instance has left the plan, its last status is acknowledged and its state file is deleted.
+     */
     boolean isForgotten() {
         return finished;
     }
 
-    /** Lets go: the VM stays as it is (RT2). */
+    /** Stops the actor and leaves the VM running. */
     void close() {
         mailbox.close();
     }
 
-    /** The actor failed too often (RT1): the instance fails; its VM is left as it is. */
+    /** Marks the instance as failed after the actor failed too often. The VM is left as it is. */
     void giveUp() {
         History history = record().history().ended(new PlatformFailure("driver_start_failed", "agent_internal"));
         state.save(record().withHistory(history.withNoAttempt()).withPhase(Phase.FAILED));
@@ -141,7 +151,7 @@ final class InstanceActor {
 
     void run() throws InterruptedException {
         if (mailbox.isClosed()) {
-            return; // it failed, and was closed before it could start anew
+            return; // closed before the supervisor could restart it
         }
         try {
             new Recovery(node, state, boots).run();
@@ -157,7 +167,7 @@ final class InstanceActor {
                     try {
                         handle(message.get());
                     } catch (StateFiles.StateException e) {
-                        // It is said once, and the disk's trouble passes.
+                        // The message is not sent again, so retry it once the disk recovers.
                         mailbox.putBack(message.get());
                         throw e;
                     }
@@ -187,7 +197,7 @@ final class InstanceActor {
         return node.timeline().instant();
     }
 
-    /** Does the next thing; false if there is none now. */
+    /** Takes the next step. Returns false if none is possible now. */
     private boolean advance() {
         InstanceRecord known = record();
         if (boots.job().isPresent()) {
@@ -285,7 +295,9 @@ final class InstanceActor {
         return false;
     }
 
-    /** It goes on when it is wanted to, and also to be stopped: a guest that is held still cannot end in order. */
+    /**
+     * Resumes the VM when it should run, and also when it should stop, because a paused guest cannot shut down cleanly.
+     */
     private boolean advancePaused(InstanceRecord known, Instant now) {
         if (known.wantsToPause()) {
             return false;
@@ -294,7 +306,7 @@ final class InstanceActor {
         Boot boot = known.requireBoot();
         if (boot.marks().containsKey(ARRIVED) && !boot.marks().containsKey(WENT_ON)) {
             boot = boot.marked(WENT_ON, now().toEpochMilli());
-            log.info("moved vm goes on vm={} pause_ms={}", id, boot.marks().get(WENT_ON));
+            log.info("moved vm resumed vm={} pause_ms={}", id, boot.marks().get(WENT_ON));
         }
         state.save(known.withBoot(boot).withPhase(Phase.READY));
         link.reopenNow(now);
@@ -324,7 +336,7 @@ final class InstanceActor {
         return false;
     }
 
-    /** It is final, whatever the plan says (scheduler K2); only its file is left to go. */
+    /** {@code STOPPED} is final regardless of the plan. Only the state file remains to be deleted. */
     private boolean advanceStopped(InstanceRecord known) {
         if (!known.named() && known.acknowledged()) {
             log.info("instance forgotten instance={}", id);
@@ -362,7 +374,7 @@ final class InstanceActor {
         }
         boolean newer = wanted.generation() > known.desired().generation();
         if (known.phase() == Phase.BACKOFF && known.history().detail().equals("servers_unreachable")) {
-            // A plan came, so a server is there: what waited for one goes on now.
+            // A new plan means that a server is reachable, so retry immediately.
             known = known.withHistory(known.history().withNextAttempt(now()));
             state.save(known);
         }
@@ -436,7 +448,7 @@ final class InstanceActor {
             state.save(record().withPhase(Phase.PAUSED));
             return;
         }
-        log.warn("vm went with its machine while it moved, it boots anew vm={}", id);
+        log.warn("vm was lost during migration, booting it again vm={}", id);
         boots.cleanUp();
         state.save(record().withPhase(Phase.ALLOCATED));
     }
@@ -453,13 +465,13 @@ final class InstanceActor {
         return gone;
     }
 
-    /** When to look again if nothing happens. */
+    /** Returns when to wake up if no message arrives. */
     private Instant deadline() {
         InstanceRecord known = record();
         if (boots.job().isPresent() || known.phase() == Phase.MOVING) {
             return Instant.MAX;
         }
-        // A guest that stands still answers nobody: its channel waits until it goes on.
+        // A paused guest cannot respond, so its channel is reopened only after it resumes.
         Instant reopen = known.phase().standsStill() ? Instant.MAX : link.nextReopen();
         Instant next = min(min(reopen, standstill.until()), lastStatusBy());
         return switch (known.phase()) {
@@ -476,7 +488,7 @@ final class InstanceActor {
         };
     }
 
-    /** Until when the channel of a VM that has ended may still bring how it ended. */
+    /** Returns how long to wait for the final status on the channel of a VM that has exited. */
     private Instant lastStatusBy() {
         return boots.vmExitedAt().map(at -> at.plus(LAST_STATUS)).orElse(Instant.MAX);
     }

@@ -19,11 +19,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one boot of an instance takes of its node (memory, disks, taps, a kernel), and the {@link VmSpec} made of it. One thread uses it. It gives
- * nothing back: whoever owns the instance does.
+ * Acquires the memory, disks, taps and kernel for one boot of an instance and builds its {@link VmSpec}. Used by one
+ * thread. It releases nothing; the instance's owner does.
  */
 final class InstanceMachine {
-    /** Of a VM: ids of the volumes it was given, between spaces. */
+    /** The VM label that lists the ids of its volumes, separated by spaces. */
     static final String VOLUMES_LABEL = "volumes";
 
     private final NodeServices node;
@@ -39,7 +39,7 @@ final class InstanceMachine {
         this.bootId = bootId;
     }
 
-    /** Of guest and VMM; VMs that wait make room. */
+    /** Reserves memory for the guest and the VMM, evicting standby VMs if necessary. */
     void takeMemory() {
         long bytes = spec.resources().memoryBytes() + driver.selfTest().overheadBytes();
         String id = spec.instanceId();
@@ -49,7 +49,9 @@ final class InstanceMachine {
         }
     }
 
-    /** The machine that a VM has here which comes running from another node, with a disk of the same length and any content. */
+    /**
+     * Prepares the destination of a live migration. Its disk has the right size; the migration supplies the content.
+     */
     VmSpec toArrive() throws InterruptedException {
         String id = spec.instanceId();
         RootFilesystem root = node.images().rootfs(id, spec.orgId(), spec.image());
@@ -66,7 +68,7 @@ final class InstanceMachine {
                 .map(word -> VmSpec.Firmware.valueOf(word.toUpperCase(Locale.ROOT)));
     }
 
-    /** One that boots the disk that its image holds. */
+    /** Prepares a VM that boots the disk contained in its image. */
     VmSpec withFirmware(RootFilesystem image) throws InterruptedException {
         String id = spec.instanceId();
         takeMemory();
@@ -92,7 +94,10 @@ final class InstanceMachine {
         return nics;
     }
 
-    /** Each volume has its place by its id, so that a machine looks the same at each boot; init trusts UUIDs (RT19). */
+    /**
+     * Attaches the volumes in id order, so that the device layout is the same on every boot. Init identifies them by
+     * file system UUID.
+     */
     List<VmSpec.Disk> attachVolumes() throws InterruptedException {
         if (spec.mounts().stream().anyMatch(mount -> !MountPaths.isAllowed(mount.path()))) {
             throw new BootException("volume_attach_failed", "path_invalid", null);
@@ -107,9 +112,9 @@ final class InstanceMachine {
     }
 
     /**
-     * What every instance has.
+     * Returns the root and scratch disks, which every instance has.
      *
-     * @param emptyBytes as {@link VmSpec.Disk#emptyBytes}
+     * @param emptyBytes see {@link VmSpec.Disk#emptyBytes}
      */
     static List<VmSpec.Disk> disks(Path root, Path scratch, long emptyBytes) {
         return List.of(
@@ -117,7 +122,7 @@ final class InstanceMachine {
                 new VmSpec.Disk(scratch, VmSpec.Format.RAW, false, "scratch", true, emptyBytes));
     }
 
-    /** All of them, with a scratch that is made here. */
+    /** Creates the scratch disk and returns all disks of the VM. */
     List<VmSpec.Disk> disks(RootFilesystem root, List<VmSpec.Disk> volumes) throws InterruptedException {
         Path scratch = node.scratch().create(spec.instanceId(), spec.resources().scratchBytes());
         boolean thrownAway = node.scratch().kind() == GuestConfig.Scratch.DISK;
@@ -144,7 +149,7 @@ final class InstanceMachine {
                 labels());
     }
 
-    /** One for the whole boot, though the default may change meanwhile. */
+    /** Returns the kernel bundle. The choice is fixed for the boot, even if the default changes. */
     Path bundle() {
         if (bundle == null) {
             bundle = node.kernels().bundle(Optional.ofNullable(spec.boot()).map(WorkloadSpec.Boot::kernelBundle));
@@ -152,7 +157,7 @@ final class InstanceMachine {
         return bundle;
     }
 
-    /** Empty until the boot has come to need one. */
+    /** Returns the kernel bundle, or empty if none has been chosen yet. */
     Optional<Path> chosenBundle() {
         return Optional.ofNullable(bundle);
     }

@@ -13,14 +13,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object file of one instance, {@code objects/instance/<id>.json} (runtime.md §3): enough to go on after a crash of the
+ * The persisted state of one instance, {@code objects/instance/<id>.json}. It is enough to recover from a crash of the
  * agent or the host.
  *
- * @param desired newest assignment; its workload never changes
- * @param named whether the plan in force names the instance; once it does not and the end was reported, the file goes
+ * @param desired the newest assignment; its workload never changes
+ * @param named whether the active plan contains the instance; if not, the file is deleted once the final status is
+ *     acknowledged
  * @param boot the current or last boot
- * @param reported what was last put in the outbox
- * @param acknowledged whether a server has it
+ * @param reported the last status put in the outbox
+ * @param acknowledged whether a server has stored that status
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -49,12 +50,14 @@ record InstanceRecord(
         return named && desired.desiredState() == DesiredState.PAUSED;
     }
 
-    /** Whoever has an actor has one: an assignment without it is refused before (RT7). */
+    /**
+     * Returns the workload. Every instance with an actor has one, because assignments without it are rejected earlier.
+     */
     WorkloadSpec workload() {
         return Objects.requireNonNull(desired.workload());
     }
 
-    /** The boot of a phase that has one. */
+    /** Returns the boot. Call only in a phase that has one. */
     Boot requireBoot() {
         Boot current = boot;
         if (current == null) {
@@ -63,14 +66,14 @@ record InstanceRecord(
         return current;
     }
 
-    /** How long the workload may take to end once it is told to. */
+    /** Returns how long the workload may take to exit after the stop signal. */
     Duration stopGrace() {
         boolean planned = !wantsToRun() && desired.drainGraceS() > 0;
         return Duration.ofSeconds(
                 planned ? desired.drainGraceS() : workload().lifecycle().stopGraceS());
     }
 
-    /** The guest says that the workload runs. */
+    /** Records that the guest has started the workload. */
     InstanceRecord started(long nowMs, Map<String, Long> guestMarks) {
         Map<String, Long> marks = new HashMap<>();
         guestMarks.forEach((name, at) -> marks.put("guest." + name, at));

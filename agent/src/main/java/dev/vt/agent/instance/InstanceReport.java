@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * One status on its way to servers.
+ * An instance status to send to the servers.
  *
- * @param timings milliseconds since the boot began, by phase mark; empty if there was no boot
+ * @param timings milliseconds since the start of the boot, by phase; empty if there was no boot
  */
 public record InstanceReport(String instanceId, ReportedStatus status, Instant reportedAt, Map<String, Long> timings) {
     public InstanceReport {

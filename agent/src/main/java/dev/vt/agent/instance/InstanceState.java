@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is known of one instance, wherever that is kept: in memory, in its object file, and with the servers. Changed by the instance's thread;
- * any thread may look.
+ * Holds the record of one instance, persists it and reports status changes to the servers. Changed by the instance's
+ * thread; any thread may read.
  */
 final class InstanceState {
     private static final Logger log = LoggerFactory.getLogger(InstanceState.class);
@@ -26,7 +26,7 @@ final class InstanceState {
         return record;
     }
 
-    /** Saves what changed, and reports what servers see of it. */
+    /** Persists the record, and reports the status if it changed. */
     void save(InstanceRecord next) {
         ReportedStatus status = ReportedStatus.of(next);
         ReportedStatus before = next.reported();
@@ -48,12 +48,12 @@ final class InstanceState {
         record = saved;
     }
 
-    /** Keeps what is not worth a write of its own; the next {@link #save} takes it along. */
+    /** Updates the record in memory only. The next {@link #save} persists it. */
     void note(InstanceRecord next) {
         record = next;
     }
 
-    /** The last agent may have ended before a server had heard it. */
+    /** Resends an unacknowledged status left by the previous agent process. */
     void reportAgain() {
         ReportedStatus status = record.reported();
         if (status != null && !record.acknowledged()) {

@@ -4,7 +4,7 @@ import dev.vt.agent.state.StateFiles;
 import dev.vt.kernel.Json;
 import java.nio.file.Path;
 
-/** The object files of instances (RT9). Each file is written by its instance's actor only. */
+/** Reads and writes the state files of instances. Only an instance's actor writes its file. */
 public final class InstanceStore {
     private final Path directory;
 

@@ -28,22 +28,22 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The instances this node knows, one actor each. Desires come from the planner's thread; anybody may look. */
+/** The instances on this node, each with its own actor. The plan's thread sets desired state; any thread may read. */
 public final class Instances {
     private static final Logger log = LoggerFactory.getLogger(Instances.class);
 
     private final NodeServices node;
     private final Supervisor supervisor;
     private final Map<String, Running> actors = new ConcurrentHashMap<>();
-    /** Their files could not be read, and no plan has said a word about them since (RT9). */
+    /** Instances with an unreadable state file that no plan has resolved yet. */
     private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
 
     private record Running(InstanceActor actor, Thread thread) {}
 
     /**
-     * One instance, to look at.
+     * A read-only summary of an instance.
      *
-     * @param specHash empty for an assignment that could not be read
+     * @param specHash empty if the assignment could not be read
      */
     public record View(
             String instanceId, Phase phase, String bootId, String specHash, Optional<GuestMetrics> metrics) {}
@@ -54,9 +54,9 @@ public final class Instances {
     }
 
     /**
-     * Starts the actors of all object files. The driver must have adopted its VMs before (RT10).
+     * Starts an actor for each state file. The drivers must have adopted their VMs first.
      *
-     * @return ids of instances whose file cannot be read: their VMs are left alone
+     * @return the ids of instances with an unreadable file, whose VMs are left untouched
      */
     public List<String> load() {
         StateFiles.Found<InstanceRecord> found = node.store().load();
@@ -66,9 +66,9 @@ public final class Instances {
     }
 
     /**
-     * What the plan wants of an instance; a known one never changes its workload (RT8).
+     * Sets the desired state of an instance. The workload of a known instance is immutable.
      *
-     * @return false if it was refused for that, and the running VM left alone
+     * @return false if the assignment was rejected because it changes the workload; the VM is left untouched
      */
     public boolean desire(Assignment assignment) {
         Running known = actors.get(assignment.instanceId());
@@ -77,7 +77,7 @@ public final class Instances {
                 if (unreadable.contains(assignment.instanceId()) && !endUnreadable(assignment.instanceId())) {
                     return true;
                 }
-                log.info("nothing known of a stopping instance instance={}", assignment.instanceId());
+                log.info("plan stops an unknown instance instance={}", assignment.instanceId());
                 reportUnknownStopped(assignment);
                 return true;
             }
@@ -105,7 +105,7 @@ public final class Instances {
         return true;
     }
 
-    /** An assignment that lacks something: failed, unless the instance is known (RT7). */
+    /** Reports an incomplete assignment as failed, unless the instance is already known. */
     public void refuse(String instanceId, long generation) {
         if (actors.containsKey(instanceId)) {
             return;
@@ -123,15 +123,18 @@ public final class Instances {
         report(record);
     }
 
-    /** Whether it is gone. Nobody can say what it was, and no plan wants it to run. */
+    /**
+     * Removes an instance that has an unreadable state file and that the plan does not want running. Returns whether it
+     * succeeded.
+     */
     private boolean endUnreadable(String id) {
         try {
             node.driver(id, null).destroy(id);
         } catch (VmDriverException e) {
-            log.error("vm without a readable file could not be removed, the next plan tries again instance={}", id, e);
+            log.error("could not remove vm with an unreadable state file, retrying with the next plan instance={}", id, e);
             return false;
         }
-        log.warn("vm without a readable file removed instance={}", id);
+        log.warn("removed vm with an unreadable state file instance={}", id);
         node.volumes().release(id);
         node.network().detach(id);
         node.scratch().delete(id);
@@ -140,12 +143,15 @@ public final class Instances {
         return true;
     }
 
-    /** Instances that are there, perhaps, and of which nothing is known. */
+    /** Returns the ids of instances with an unreadable state file. Their VMs may still exist. */
     public Set<String> unreadable() {
         return new TreeSet<>(unreadable);
     }
 
-    /** Instances the plan does not name are drained and stopped (RT5); at once, if nothing else is known of them (RT10). */
+    /**
+     * Drains and stops all instances that the plan does not contain. Those with an unreadable state file are destroyed
+     * immediately.
+     */
     public void absentExcept(Set<String> named) {
         unreadable().stream()
                 .filter(id -> !named.contains(id) && endUnreadable(id))
@@ -158,9 +164,9 @@ public final class Instances {
     }
 
     /**
-     * Ends what is known of an instance that has stopped or failed, so that another may begin with its id; returns when it is gone.
+     * Removes a stopped or failed instance so that its id can be reused, and waits for the removal.
      *
-     * @throws IllegalStateException if it is not gone in time
+     * @throws IllegalStateException on timeout
      */
     public void forget(String instanceId, Duration limit) throws InterruptedException {
         Running running = actors.get(instanceId);
@@ -169,16 +175,16 @@ public final class Instances {
         }
         running.actor().absent();
         if (!running.thread().join(limit)) {
-            throw new IllegalStateException("the last run did not end: " + instanceId);
+            throw new IllegalStateException("timed out removing the previous run of " + instanceId);
         }
     }
 
-    /** What was last told of one; empty if it is not known. */
+    /** Returns the status of an instance, or empty if it is unknown. */
     public Optional<ReportedStatus> status(String instanceId) {
         return record(instanceId).map(ReportedStatus::of);
     }
 
-    /** Ids of instances whose workload runs. */
+    /** Returns the ids of instances that are booting or running. */
     public Set<String> running() {
         return actors.values().stream()
                 .map(running -> running.actor().record())
@@ -191,7 +197,7 @@ public final class Instances {
         return new TreeSet<>(actors.keySet());
     }
 
-    /** Secret versions that instances of this node use; one that has stopped never does again. */
+    /** Returns the secret versions that instances still use. A stopped instance never needs its version again. */
     public Set<String> secretVersions() {
         return actors.values().stream()
                 .map(running -> running.actor().record())
@@ -218,13 +224,13 @@ public final class Instances {
         return views;
     }
 
-    /** The newest state of one. */
+    /** Returns the current record of an instance. */
     Optional<InstanceRecord> record(String instanceId) {
         return Optional.ofNullable(actors.get(instanceId))
                 .map(running -> running.actor().record());
     }
 
-    /** The channel of an instance whose workload runs: for exec. */
+    /** Returns the channel of an instance whose workload is running, for exec sessions. */
     public Optional<GuestChannel> execChannel(String instanceId) {
         return Optional.ofNullable(actors.get(instanceId))
                 .filter(running -> running.actor().record().phase().isRunning())
@@ -232,10 +238,10 @@ public final class Instances {
     }
 
     /**
-     * Holds an instance's VM still, for a copy of its disks.
+     * Pauses an instance's VM while its disks are copied.
      *
-     * @param limit after which it goes on; it also goes on when it shall stop
-     * @return ends it, saying whether it stood still until then; empty if there is no VM that runs
+     * @param limit the time after which it resumes automatically; it also resumes if it must stop
+     * @return a handle that ends the pause, or empty if no VM is running
      */
     public Optional<Guests.Pause> pause(String instanceId, Duration limit) throws InterruptedException {
         Running running = actors.get(instanceId);
@@ -247,35 +253,38 @@ public final class Instances {
     }
 
     /**
-     * Sends a VM that runs to another node. When this returns it stands still on both, until {@link #stay} or {@link #leave}.
+     * Live-migrates a VM to another node. On return it is paused on both nodes until {@link #stay} or {@link #leave}.
      *
-     * @throws VmDriverException it runs on here
-     * @throws IllegalStateException it is not certain that it stands still: it must not go on there
+     * @throws VmDriverException if the migration failed; the VM keeps running here
+     * @throws IllegalStateException if the VM is not certain to stay paused here; it must not resume on the other node
      */
     public Migration send(String instanceId, ByteChannelPair peer) throws InterruptedException {
         Running running = actors.get(instanceId);
         if (running == null) {
-            throw new VmDriverException(VmDriverException.Kind.TRANSIENT, "migration", "there is no such VM", null);
+            throw new VmDriverException(VmDriverException.Kind.TRANSIENT, "migration", "no such VM", null);
         }
         WorkloadSpec spec = running.actor().record().desired().workload();
         Migration migration = node.driver(instanceId, spec).migrateTo(instanceId, peer);
         if (!running.actor().part()) {
-            throw new IllegalStateException("a VM that was sent may go on here: " + instanceId);
+            throw new IllegalStateException("migrated VM is not certain to stay paused on this node: " + instanceId);
         }
         return migration;
     }
 
-    /** Waits until the other node has given up a VM, and says for how long it stood still; throws if it has not. */
+    /**
+     * Waits until the source node has released a VM and returns how long it has been paused. Throws if it is not
+     * released.
+     */
     @FunctionalInterface
     public interface Release {
         Duration await() throws IOException, InterruptedException;
     }
 
     /**
-     * Takes what {@link #send} sends. When this returns it stands still here, too.
+     * Receives a live migration from {@link #send}. On return the VM is paused on this node too.
      *
-     * @param bootId of the guest, which does not notice
-     * @throws VmDriverException nothing of it is here
+     * @param bootId the guest's boot id, which the migration preserves
+     * @throws VmDriverException if the migration failed; nothing of the VM remains here
      */
     public void receive(Assignment assignment, String bootId, ByteChannelPair peer, Release release)
             throws IOException, InterruptedException {
@@ -303,7 +312,7 @@ public final class Instances {
         }
     }
 
-    /** Removes what is on this node of a VM that has no run: a move to here that failed, or that its agent did not outlive. */
+    /** Removes the remains of an incoming migration that failed or was interrupted by an agent restart. */
     public void clear(String instanceId) {
         node.driver(instanceId, null).destroy(instanceId);
         node.network().detach(instanceId);
@@ -311,14 +320,14 @@ public final class Instances {
         node.images().unpin(instanceId);
     }
 
-    /** Whether a VM stands still here and perhaps runs on another node. */
+    /** Returns whether a VM is paused here for a migration and may be running on another node. */
     public boolean isMoving(String instanceId) {
         return record(instanceId)
                 .filter(record -> record.phase() == Phase.MOVING)
                 .isPresent();
     }
 
-    /** It is here that a VM goes on, as it shall. */
+    /** Ends a migration in favour of this node. The VM returns to its desired state here. */
     public void stay(String instanceId) throws InterruptedException {
         Running running = actors.get(instanceId);
         if (running != null) {
@@ -326,13 +335,16 @@ public final class Instances {
         }
     }
 
-    /** Another node has it. False if it is not proven gone. */
+    /**
+     * Ends a migration in favour of the other node. Returns false if the removal of the local VM could not be
+     * confirmed.
+     */
     public boolean leave(String instanceId) throws InterruptedException {
         Running running = actors.get(instanceId);
         return running == null || running.actor().leave();
     }
 
-    /** Whose VMs, of those that the driver knows, were given a volume. */
+    /** Returns the ids of the VMs known to the drivers that have this volume attached. */
     public List<String> holders(String volumeId) {
         return node.drivers().list().stream()
                 .filter(vm -> List.of(vm.labels()
@@ -343,13 +355,13 @@ public final class Instances {
                 .toList();
     }
 
-    /** The channel of an instance in whatever phase. */
+    /** Returns the open channel of an instance in any phase. */
     public Optional<GuestChannel> anyChannel(String instanceId) {
         return Optional.ofNullable(actors.get(instanceId))
                 .flatMap(running -> running.actor().channel());
     }
 
-    /** Ends the actors, not the VMs (RT2); returns when all have let go. */
+    /** Stops the actors and waits for them. The VMs keep running. */
     public void close() throws InterruptedException {
         actors.values().forEach(running -> running.actor().close());
         for (Running running : actors.values()) {
@@ -370,7 +382,7 @@ public final class Instances {
                 actor::giveUp);
         actors.put(record.id(), new Running(actor, thread));
         if (actor.isForgotten()) {
-            // It was over before it was in the map.
+            // The actor finished before it was added to the map.
             actors.remove(record.id());
         }
     }

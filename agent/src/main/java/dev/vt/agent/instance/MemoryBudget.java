@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What VMs may take of the host's memory: physical − 512 MiB − 5 % (scheduler.md §2). The scheduler never places more; this is the
- * node's own look at it. Safe for any thread.
+ * Tracks the host memory reserved for VMs, up to physical memory minus 512 MiB and 5 %. The scheduler applies the same
+ * limit; this is the node's own check. Thread-safe.
  */
 public final class MemoryBudget {
     private static final long KEPT_BACK = 512L << 20;
@@ -13,12 +13,12 @@ public final class MemoryBudget {
     private final long allocatable;
     private final Map<String, Long> taken = new HashMap<>();
 
-    /** @param physical bytes of the host */
+    /** @param physical the host's memory in bytes */
     public MemoryBudget(long physical) {
         this.allocatable = physical - KEPT_BACK - physical / 20;
     }
 
-    /** False if it does not fit beside what others have; an owner's second call replaces its first. */
+    /** Reserves memory, replacing the owner's previous reservation. Returns false if it does not fit. */
     synchronized boolean take(String owner, long bytes) {
         long others = taken.entrySet().stream()
                 .filter(entry -> !entry.getKey().equals(owner))
@@ -31,7 +31,7 @@ public final class MemoryBudget {
         return true;
     }
 
-    /** For a VM that runs already. */
+    /** Reserves memory without checking the limit, for a VM that is already running. */
     synchronized void takeAnyway(String owner, long bytes) {
         taken.put(owner, bytes);
     }
@@ -40,7 +40,7 @@ public final class MemoryBudget {
         taken.remove(owner);
     }
 
-    /** Bytes taken now. */
+    /** Returns the number of bytes reserved. */
     public synchronized long taken() {
         return taken.values().stream().mapToLong(Long::longValue).sum();
     }

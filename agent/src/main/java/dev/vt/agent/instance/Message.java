@@ -7,14 +7,14 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What others tell an instance. */
+/** A message to an instance's actor. */
 sealed interface Message {
     record Desire(Assignment assignment) implements Message {}
 
-    /** Nobody names it any more, whatever was wanted of it last. */
+    /** The plan no longer contains the instance. */
     record Absent() implements Message {}
 
-    /** A step of the boot is done (runtime.md §14). */
+    /** A boot phase has completed. */
     record Marked(BootJob job, String mark, long atMs) implements Message {}
 
     record Booted(BootJob job, GuestChannel channel) implements Message {}
@@ -23,27 +23,39 @@ sealed interface Message {
 
     record Guest(String bootId, GuestStatus status) implements Message {}
 
-    /** @param opener of the channel */
+    /**
+     * The guest channel was lost.
+     *
+     * @param opener the job that opened it
+     */
     record ChannelLost(BootJob opener) implements Message {}
 
     record VmExited(String bootId) implements Message {}
 
-    /** @param failure why it is not healthy; empty if it is */
+    /**
+     * A health probe has finished.
+     *
+     * @param failure the cause of the failure; empty if it passed
+     */
     record Probed(String bootId, Optional<NotReady> failure) implements Message {}
 
     record Acknowledged(ReportedStatus status) implements Message {}
 
-    /** @param answer absent if there is nothing to hold still */
+    /**
+     * Pauses the VM temporarily.
+     *
+     * @param answer completed with empty if the VM cannot be paused
+     */
     record Pause(Instant until, CompletableFuture<Optional<Standstill.Hold>> answer) implements Message {}
 
     record Resume(Standstill.Hold hold, CompletableFuture<Boolean> answer) implements Message {}
 
-    /** It is on another node too, and nobody knows yet where it goes on. */
+    /** The VM has been copied to another node, and the servers have not decided where it resumes. */
     record Part(CompletableFuture<Boolean> answer) implements Message {}
 
-    /** It is here that it goes on. */
+    /** The VM resumes on this node. */
     record Stay() implements Message {}
 
-    /** Another node has it. */
+    /** The VM has moved to the other node. */
     record Leave(CompletableFuture<Boolean> answer) implements Message {}
 }

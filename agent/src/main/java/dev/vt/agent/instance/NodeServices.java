@@ -20,11 +20,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance needs from its node. Every part may be called from any thread.
+ * The node's services that instances use. All of them are thread-safe.
  *
- * @param nodeId this node
- * @param hostBootId this boot of the host
- * @param epoch when this agent started, in ms since 1970; tells guests which host process they talk to
+ * @param host the resources that VMs are built from
+ * @param hostBootId the boot id of the host
  */
 public record NodeServices(
         VmDrivers drivers,
@@ -48,7 +47,10 @@ public record NodeServices(
         String hostBootId,
         long epoch) {
 
-    /** The same node for VMs that people own: their disks stay, and what becomes of them is told in another way. */
+    /**
+     * Returns a copy for standalone VMs, which have persistent disks, their own status reports and their own state
+     * files.
+     */
     public NodeServices forVms(Scratch disks, Outbox statuses, InstanceStore runs) {
         return new NodeServices(
                 drivers,
@@ -73,153 +75,159 @@ public record NodeServices(
                 epoch);
     }
 
-    /** The driver of an instance's VM, or the one to make it with. */
+    /** Returns the driver that owns an instance's VM, or the one to create it with. */
     VmDriver driver(String instanceId, @Nullable WorkloadSpec workload) {
         return drivers.of(
                 instanceId,
                 Optional.ofNullable(workload).map(WorkloadSpec::boot).map(WorkloadSpec.Boot::driver));
     }
 
-    /** Root file systems by digest. */
+    /** Provides root file systems by image digest. */
     public interface Images {
-        /** What is made of the image stays on this node until {@link #unpin}. */
+        /** Retains the image in the cache until {@link #unpin}. */
         void pin(String instanceId, WorkloadSpec.Image image);
 
         /**
-         * Blocks while the image is pulled and built.
+         * Returns the root file system, blocking while the image is pulled and converted.
          *
-         * @throws BootException with the reason of runtime.md §4
+         * @throws BootException with the reason code to report
          */
         RootFilesystem rootfs(String instanceId, String orgId, WorkloadSpec.Image image) throws InterruptedException;
 
         void unpin(String instanceId);
     }
 
-    /** Secrets files by version (secrets.md §5). */
+    /** Provides secrets files by version. */
     public interface Secrets {
-        /** Makes sure that the version is on this node. */
+        /** Fetches the version unless it is already on this node. */
         void prepare(String instanceId, String versionId) throws SecretsUnavailableException, InterruptedException;
 
-        /** The instance uses a version that may be here from before. Never asks a server. */
+        /** Records that the instance uses a version, and loads it if a local copy exists. Never contacts a server. */
         void adopted(String instanceId, String versionId);
 
-        /** A copy of the canonical file, to be wiped by whoever uses it. */
+        /** Returns a copy of the canonical file. The caller must wipe it. */
         byte[] read(String instanceId, String versionId) throws SecretsUnavailableException;
 
-        /** The instance uses no version any more; one that nobody uses is wiped. */
+        /** Releases the instance's version, which is wiped once no instance uses it. */
         void release(String instanceId);
     }
 
-    /** Scratch disks: empty, sparse, gone with the boot (RT34). Those of VMs that people own are kept. */
+    /**
+     * Provides writable disks. An instance's disk is empty, sparse and deleted after the boot; a standalone VM's disk
+     * persists.
+     */
     public interface Scratch {
-        /** @throws BootException if there is none */
+        /** @throws BootException if the disk cannot be created */
         Path create(String instanceId, long bytes) throws InterruptedException;
 
         /**
-         * The disk that an image holds, to be booted and kept.
+         * Returns a persistent boot disk, initialized from the disk contained in an image.
          *
-         * @param image its root file system
-         * @throws BootException if it holds none, or one that is larger
+         * @param image the image's root file system
+         * @throws BootException if the image contains no disk, or one larger than {@code bytes}
          */
         default Path fromImage(String instanceId, long bytes, Path image) throws InterruptedException {
             throw new BootException("driver_start_failed", "spec_invalid", null);
         }
 
         /**
-         * A small disk that a guest only reads, gone with the boot.
+         * Creates a small read-only disk that is deleted after the boot.
          *
-         * @param label of its file system, in capitals
-         * @param files by name
-         * @throws BootException if there is none
+         * @param label the file system label, in upper case
+         * @param files contents by name
+         * @throws BootException if the disk cannot be created
          */
         default Path withFiles(String instanceId, String label, SortedMap<String, byte[]> files) {
             throw new BootException("driver_start_failed", "spec_invalid", null);
         }
 
-        /** The boot is over. */
+        /** Deletes the disks that last for one boot. */
         void delete(String instanceId);
 
-        /** What the guest makes of it. */
+        /** Returns how the guest treats the disk. */
         default GuestConfig.Scratch kind() {
             return GuestConfig.Scratch.DISK;
         }
     }
 
-    /** Volumes, each attached to one instance at a time (storage.md §3). */
+    /** Attaches volumes, each to one instance at a time. */
     public interface Volumes {
         /**
-         * Claims volumes for an instance, growing those that shall be larger.
+         * Claims volumes for an instance, first growing those that have been resized.
          *
          * @return their devices, in the order of the mounts
-         * @throws BootException {@code volume_attach_failed} with {@code not_on_node}, {@code busy} or {@code fs_mismatch}; those before it stay
-         *     claimed
+         * @throws BootException {@code volume_attach_failed} with {@code not_on_node}, {@code busy} or
+         *     {@code fs_mismatch}; volumes claimed earlier stay claimed
          */
         List<Path> attach(String instanceId, List<WorkloadSpec.Mount> mounts) throws InterruptedException;
 
-        /** Its guest runs with all of them. */
+        /** Marks the instance's volumes as in use. */
         void started(String instanceId);
 
-        /** Its guest was told to stop. */
+        /** Marks the instance's volumes as detaching. */
         void stopping(String instanceId);
 
-        /** Its VM is proven gone; fine if it had none. */
+        /** Releases the instance's volumes, if any. Call only when its VM is confirmed to have exited. */
         void release(String instanceId);
     }
 
-    /** The host's side of a VM's network (network.md §3). */
+    /** Manages the host side of a VM's network. */
     public interface Network {
         /**
-         * Makes the devices of a VM; no packet passes {@code eth0} before {@link #open}.
+         * Creates a VM's network devices. {@code eth0} passes no packets until {@link #open}.
          *
-         * @param device the kind that the driver takes
-         * @param owner the uid that opens a tap; empty: the driver needs no device at all
-         * @return {@code eth0} first; none if the driver has no network device
+         * @param device the kind of device that the driver uses
+         * @param owner the uid that opens the tap; empty if the driver needs no device
+         * @return the interfaces, {@code eth0} first; empty if the driver needs no device
          */
         List<VmSpec.Nic> attach(
                 String instanceId, WorkloadSpec.Network network, VmDriver.NetworkDevice device, OptionalInt owner);
 
         /**
-         * Lets packets pass, those of this instance only.
+         * Enables traffic, restricted to this instance's addresses.
          *
-         * @throws BootException if the guard could not be set: the VM must not run
+         * @throws BootException if the anti-spoofing rules could not be installed; the VM must not run
          */
         void open(String instanceId, WorkloadSpec.Network network);
 
         /**
-         * What a standby VM has until it becomes an instance's: a device that no packet passes.
+         * Creates a disabled device for a standby VM.
          *
-         * @param owner as in {@link #attach}
+         * @param owner see {@link #attach}
          */
         List<VmSpec.Nic> standBy(String standbyId, OptionalInt owner);
 
-        /** As {@link #attach} and {@link #open}, with the device that a standby VM has open. */
+        /** Like {@link #attach} and {@link #open}, but reuses the device of a standby VM. */
         List<VmSpec.Nic> takeOver(String standbyId, String instanceId, WorkloadSpec.Network network);
 
         void detach(String instanceId);
     }
 
-    /** Kernel bundles on this node. */
+    /** Provides the kernel bundles on this node. */
     public interface Kernels {
-        /** @param name absent: the node's default */
+        /** @param name the bundle's name; if absent, the node's default */
         Path bundle(Optional<String> name);
 
-        /** A guest took its configuration, or {@code failed} before that in a way that may be the bundle's fault (RT18). */
+        /**
+         * Records a boot result: the guest accepted its configuration, or {@code failed} earlier in a way that the
+         * bundle may have caused.
+         */
         default void booted(Path bundle, boolean failed) {}
     }
 
-    /** One health probe; blocks for at most the check's timeout. */
+    /** Runs one health probe, blocking for at most the check's timeout. */
     public interface Probe {
         /** Results for a port that the workload has bound to loopback only. */
         String IPV4_LOOPBACK = "ipv4_loopback";
 
         String IPV6_LOOPBACK = "ipv6_loopback";
 
-        /** @return why not healthy, a detail of runtime.md §4; empty if healthy */
+        /** @return the detail code of the failure, or empty if the probe passed */
         Optional<String> check(WorkloadSpec spec, WorkloadSpec.Health health, Optional<GuestChannel> channel)
                 throws InterruptedException;
     }
 
-    /** Takes statuses to servers; resends until one acknowledged. */
+    /** Delivers statuses to the servers, resending until one acknowledges. */
     public interface Outbox {
         /** @param onAcknowledged called once when a server has stored this status or a newer one of the instance */
         void report(InstanceReport report, Runnable onAcknowledged);

@@ -2,7 +2,7 @@ package dev.vt.agent.instance;
 
 import dev.vt.agent.instance.NodeServices.Probe;
 
-/** Why a running workload is not ready, as status shows it: a reason code and its detail. */
+/** The reason code and detail that explain why a running workload is not ready. */
 record NotReady(String reason, String detail) {
     static final String HEALTHCHECK_FAILED = "healthcheck_failed";
     static final String LISTENS_ON_LOOPBACK = "listens_on_loopback";

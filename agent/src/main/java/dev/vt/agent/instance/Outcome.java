@@ -4,34 +4,37 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** How a boot of an instance ended, or failed before it began, in the words of scheduler.md §5 and runtime.md §4. */
+/** The result of a boot: the workload exited, or the platform failed to run it. */
 public sealed interface Outcome {
-    /** Of a VM that would boot the disk in its image: people have to change one of the two, and the detail is a sentence for them. */
+    /**
+     * The reason code if a VM cannot boot the disk in its image. The user must change the VM or the image; the detail
+     * is a sentence that explains how.
+     */
     String DISK_REFUSED = "disk_refused";
 
-    /** Reason code; never empty (RT12). */
+    /** Returns the reason code, which is never empty. */
     String reason();
 
-    /** Detail code, or exit code or signal for a workload that ended. */
+    /** Returns the detail code, or the exit code or signal of a workload that exited. */
     String detail();
 
     Optional<Integer> exitCode();
 
-    /** One line for people. */
+    /** Returns a one-line description for users. */
     default String describe() {
         return reason() + (detail().isEmpty() ? "" : " (" + detail() + ")");
     }
 
-    /** Whether the node may try again by itself. */
+    /** Returns whether the node may retry automatically. */
     boolean retryable();
 
     /**
-     * The workload ended by itself.
+     * The workload exited.
      *
-     * @param code exit code, or 128 + signal
-     * @param signal number, if one ended it
-     * @param oom whether the guest's kernel killed a process of it for memory
-     * @param failedExec {@code exec_failed} when the program could not be run at all; else empty
+     * @param code the exit code, or 128 + signal
+     * @param signal the number of the signal that killed it, if any
+     * @param oom whether the guest's OOM killer killed one of its processes
+     * @param failedExec {@code exec_failed} if the program could not be executed; otherwise empty
      */
     record Exited(int code, @Nullable Integer signal, boolean oom, String failedExec) implements Outcome {
         @Override
@@ -65,7 +68,7 @@ public sealed interface Outcome {
         }
     }
 
-    /** The platform, the image or the configuration failed; the workload had no say. */
+    /** A failure of the platform, the image or the configuration, rather than of the workload. */
     record PlatformFailure(String reason, String detail) implements Outcome {
         private static final Set<String> FINAL = Set.of(
                 "digest_mismatch",
@@ -92,7 +95,9 @@ public sealed interface Outcome {
             return !FINAL.contains(detail) && !reason.equals("secrets_missing") && !reason.equals(DISK_REFUSED);
         }
 
-        /** Waiting for servers is nobody's failed boot (secrets.md §5). */
+        /**
+         * Returns whether the boot only waits for a server to provide secrets. That does not count as a failed boot.
+         */
         boolean isWait() {
             return reason.equals("secrets_injection_failed") && detail.equals("servers_unreachable");
         }

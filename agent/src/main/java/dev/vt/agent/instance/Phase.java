@@ -2,18 +2,18 @@ package dev.vt.agent.instance;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** Where an instance is on this node (runtime.md §4); the status servers see is {@link ReportedStatus}. */
+/** The lifecycle phase of an instance on this node. Servers see the coarser {@link ReportedStatus}. */
 public enum Phase {
-    /** Known, nothing done yet. */
+    /** Assigned to this node; no work has started. */
     @JsonProperty("allocated")
     ALLOCATED,
-    /** Image, secrets, disks and network are being made. */
+    /** The image, secrets, disks and network are being prepared. */
     @JsonProperty("preparing")
     PREPARING,
-    /** The VMM runs, the guest is on its way to {@code started}. */
+    /** The VMM is running, and the guest has not reported {@code started} yet. */
     @JsonProperty("booting")
     BOOTING,
-    /** The workload runs and was not healthy yet. */
+    /** The workload is running and has not been healthy yet. */
     @JsonProperty("starting")
     STARTING,
     @JsonProperty("ready")
@@ -21,13 +21,13 @@ public enum Phase {
     /** The workload runs and fails its health check. */
     @JsonProperty("unready")
     UNREADY,
-    /** Held still for as long as it is wanted; only VMs that people own. */
+    /** Paused at the user's request. Standalone VMs only. */
     @JsonProperty("paused")
     PAUSED,
-    /** Stands still between two nodes, of which each has the whole: servers say where it goes on. Only VMs that people own. */
+    /** Paused on both nodes of a live migration until the servers decide where it resumes. Standalone VMs only. */
     @JsonProperty("moving")
     MOVING,
-    /** Withdrawn from traffic; the stop signal follows when edges had time to notice. */
+    /** Withdrawn from traffic. The stop signal follows once edges have had time to notice. */
     @JsonProperty("draining")
     DRAINING,
     /** The stop signal was sent. */
@@ -36,14 +36,14 @@ public enum Phase {
     /** Waiting to boot again. */
     @JsonProperty("backoff")
     BACKOFF,
-    /** Final, unless the plan changes or a crash loop's long delay ends. */
+    /** Final, unless the plan changes or the crash loop backoff expires. */
     @JsonProperty("failed")
     FAILED,
-    /** Final: nothing of the VM is left. */
+    /** Final. The VM has been removed. */
     @JsonProperty("stopped")
     STOPPED;
 
-    /** Whether a VM may exist in this phase. */
+    /** Returns whether a VM may exist in this phase. */
     public boolean hasVm() {
         return switch (this) {
             case BOOTING, STARTING, READY, UNREADY, PAUSED, MOVING, DRAINING, STOPPING -> true;
@@ -51,12 +51,12 @@ public enum Phase {
         };
     }
 
-    /** Whether the workload has been reported as started by the guest. */
+    /** Returns whether the guest has reported the workload as started. */
     public boolean isRunning() {
         return this == STARTING || this == READY || this == UNREADY;
     }
 
-    /** Whether a VM that exists stands still, so that its guest answers nobody. */
+    /** Returns whether the VM is paused, so that its guest cannot respond. */
     public boolean standsStill() {
         return this == PAUSED || this == MOVING;
     }

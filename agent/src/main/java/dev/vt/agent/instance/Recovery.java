@@ -5,7 +5,10 @@ import dev.vt.runtime.VmState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What an actor does first: it brings its record and what is there of a VM together, by the table of RT10. */
+/**
+ * Reconciles an instance's record with the actual state of its VM when the actor starts. The VM is adopted, removed or
+ * booted again.
+ */
 final class Recovery {
     private static final Logger log = LoggerFactory.getLogger(Recovery.class);
 
@@ -32,16 +35,17 @@ final class Recovery {
         if (known.phase().hasVm()) {
             resumeBoot(known, vm);
         } else if (vm.phase() == VmState.Phase.RUNNING && known.boot() == null && known.wantsToRun()) {
-            // The plan names it and its file is lost: what runs is what is wanted, for workloads never change (K2).
+            // The state file was lost but the plan contains the instance. Workloads are immutable, so the running VM is
+            // the desired one.
             Boot running = Boot.begun(
                     vm.bootId(), 1, node.hostBootId(), node.timeline().instant().toEpochMilli());
             state.save(known.withBoot(running).withPhase(Phase.BOOTING));
             boots.adopt(running);
         } else if (vm.phase() != VmState.Phase.ABSENT) {
-            log.warn("vm without a boot is removed instance={} phase={}", id, known.phase());
+            log.warn("removing vm that has no boot record instance={} phase={}", id, known.phase());
             boots.cleanUp();
         } else {
-            // Volumes are told, and an agent that was killed then may not have let them hear it.
+            // The previous agent process may have been killed before the volumes processed the release.
             node.volumes().release(id);
         }
     }
@@ -55,7 +59,7 @@ final class Recovery {
             }
         } else if (same && vm.phase() == VmState.Phase.PAUSED && known.phase() != Phase.BOOTING) {
             if (known.phase() != Phase.PAUSED) {
-                // An agent that died while it copied a volume left it so.
+                // The previous agent process crashed while it had the VM paused to copy a volume.
                 driver().resume(id);
             }
             boots.adopt(boot);
@@ -65,7 +69,7 @@ final class Recovery {
             }
             boots.adopt(boot);
         } else {
-            log.info("vm of instance is gone instance={} boot={} phase={}", id, boot.bootId(), known.phase());
+            log.info("vm of instance no longer exists instance={} boot={} phase={}", id, boot.bootId(), known.phase());
             boolean rebooted = !boot.hostBootId().equals(node.hostBootId());
             if (rebooted && !known.phase().isEnding()) {
                 boots.cleanUp();

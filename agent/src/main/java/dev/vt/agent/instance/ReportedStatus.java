@@ -6,10 +6,11 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What servers are told about an instance: the table of runtime.md §4. Sent only when it changes.
+ * The status of an instance as servers see it. Sent only when it changes.
  *
- * @param status {@code booting ready draining stopped failed}, of VMs that people own also {@code paused}
- * @param reason scheduler.md §5; empty if none
+ * @param status {@code booting}, {@code ready}, {@code draining}, {@code stopped} or {@code failed}; for standalone VMs
+ *     also {@code paused}
+ * @param reason the reason code; empty if none
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -11,10 +11,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * What follows the end of a boot (RT31); pure but for the jitter it draws.
+ * Decides what happens after a boot ends. Pure, except for jitter.
  *
- * <p>The delay is {@code backoff_s · 2ⁿ}, at most 300 s, ±20 %, and starts over after ten minutes of readiness. Five ends in
- * ten minutes are a crash loop: failed, and tried again each 300 s until the plan changes.
+ * <p>The backoff is {@code backoff_s · 2ⁿ}, at most 300 s, ±20 %, and resets after ten minutes of readiness. Five exits
+ * in ten minutes are a crash loop: the instance is marked as failed and retried every 300 s until the plan changes.
  */
 final class RestartPolicy {
     static final Duration MAX_DELAY = Duration.ofMinutes(5);
@@ -25,21 +25,21 @@ final class RestartPolicy {
 
     private RestartPolicy() {}
 
-    /** What to do now. */
+    /** The action to take. */
     sealed interface Decision {
         History history();
 
-        /** The workload ended as its policy allows (scheduler K9): nothing more to run. */
+        /** The workload exited and its restart policy requires no restart. */
         record Complete(History history) implements Decision {}
 
         /** Boot again at {@link History#nextAttempt}. */
         record Retry(History history) implements Decision {}
 
-        /** Final until the plan changes; with a next attempt only in a crash loop. */
+        /** Fail until the plan changes. Only a crash loop has a next attempt. */
         record Fail(History history, String reason, String detail) implements Decision {}
     }
 
-    /** @param readyFor how long the boot was ready without a break; zero if it never was */
+    /** @param readyFor how long the boot was continuously ready; zero if never */
     static Decision decide(
             Lifecycle lifecycle,
             History before,
@@ -87,7 +87,7 @@ final class RestartPolicy {
         return new Decision.Retry(history.withNextAttempt(now.plus(delay(lifecycle, exponent, random))));
     }
 
-    /** Never below the base's 80 %, never above 300 s plus 20 %. */
+    /** Returns the backoff: at least 80 % of the base and at most 300 s plus 20 %. */
     static Duration delay(Lifecycle lifecycle, int exponent, RandomGenerator random) {
         long base = Math.max(1, lifecycle.backoffS()) * 1000L << Math.min(exponent, 20);
         long plain = Math.min(MAX_DELAY.toMillis(), base);

@@ -7,11 +7,14 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Linux signals as an image's STOPSIGNAL may name them: {@code SIGQUIT}, {@code quit}, {@code 3} or {@code SIGRTMIN+3}. Pure. */
+/**
+ * Parses the signal names that an image's STOPSIGNAL may contain, such as {@code SIGQUIT}, {@code quit}, {@code 3} or
+ * {@code SIGRTMIN+3}.
+ */
 final class Signals {
     static final int TERM = 15;
 
-    /** In the order of their numbers, from 1. */
+    /** Ordered by signal number, starting at 1. */
     private static final List<String> NAMES =
             List.of(("HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD"
                             + " CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS")
@@ -25,7 +28,7 @@ final class Signals {
 
     private Signals() {}
 
-    /** Empty if the text names no signal. */
+    /** Returns the signal's number, or empty if the text is not a signal. */
     static OptionalInt number(String text) {
         String upper = text.strip().toUpperCase(Locale.ROOT);
         if (NUMBER.matcher(upper).matches()) {

@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which boots of this node start from a snapshot, and the making of those that are missing (runtime.md §15). Nothing ever waits for
- * one: a boot without a snapshot is a cold boot, and asks for one to be made behind it. Any thread may call; snapshots are made on a
- * virtual thread of this object's, one at a time; what is asked for meanwhile is asked for again by the next cold boot.
+ * Finds base snapshots for boots and creates missing ones in the background. A boot never waits for a snapshot: it
+ * boots cold and triggers the creation. Snapshots are created one at a time on a virtual thread; a request that arrives
+ * meanwhile is dropped, and the next cold boot repeats it. Thread-safe.
  */
 public final class SnapshotStarts {
     private static final Logger log = LoggerFactory.getLogger(SnapshotStarts.class);
-    /** A shape whose snapshot could not be made is left alone for so long. */
+    /** The backoff for a VM shape whose snapshot could not be created. */
     private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
 
     private static final int SHAPES_REMEMBERED = 64;
@@ -52,11 +52,11 @@ public final class SnapshotStarts {
     }
 
     /**
-     * What became of the boots since the agent's start.
+     * Boot counters since the agent started.
      *
-     * @param cold that never tried a snapshot
-     * @param restored from a snapshot
-     * @param restoreFailures that had to boot after all (RT37)
+     * @param cold cold boots
+     * @param restored restores from a snapshot
+     * @param restoreFailures restores that fell back to a cold boot
      */
     public record Counts(long cold, long restored, long restoreFailures) {}
 
@@ -64,7 +64,7 @@ public final class SnapshotStarts {
         this.memory = memory;
     }
 
-    /** What this VM can start from now; empty: boot it. */
+    /** Returns the snapshot that this VM can be restored from, or empty if it must boot cold. */
     Optional<BaseSnapshot> find(VmDriver driver, VmSpec spec) {
         try {
             return driver.baseSnapshot(spec);
@@ -74,7 +74,10 @@ public final class SnapshotStarts {
         }
     }
 
-    /** As {@link #find}; what is missing is made first, on the caller's thread. Empty if it could not be, now or a short time ago. */
+    /**
+     * Like {@link #find}, but creates a missing snapshot on the caller's thread. Returns empty if that fails or
+     * recently failed.
+     */
     Optional<BaseSnapshot> findOrMake(VmDriver driver, VmSpec spec) {
         Optional<BaseSnapshot> known = find(driver, spec);
         Shape shape = Shape.of(driver, spec);
@@ -100,14 +103,14 @@ public final class SnapshotStarts {
         log.info("vm restored vm={} snapshot={}", vmId, snapshot.id());
     }
 
-    /** The guest was not there, or was not itself: nothing starts from this one again. */
+    /** Records a failed restore and discards the snapshot, so that it is not used again. */
     void failed(VmDriver driver, BaseSnapshot snapshot, String vmId, Exception cause) {
         failures.incrementAndGet();
-        log.warn("vm not restored, it boots vm={} snapshot={}", vmId, snapshot.id(), cause);
+        log.warn("could not restore vm, booting it cold vm={} snapshot={}", vmId, snapshot.id(), cause);
         driver.discard(snapshot);
     }
 
-    /** A VM of this shape has booted cold: the next one shall not have to. */
+    /** Records a cold boot and, if wanted, starts creating a snapshot for the next VM of this shape. */
     void booted(VmDriver driver, VmSpec spec, boolean snapshotWanted) {
         cold.incrementAndGet();
         if (!snapshotWanted) {
@@ -128,16 +131,16 @@ public final class SnapshotStarts {
         long bytes = spec.memoryBytes() + driver.selfTest().overheadBytes();
         String owner = MEMORY_OWNER + spec.id();
         if (!memory.take(owner, bytes)) {
-            log.info("no memory to make a base snapshot memory_bytes={}", spec.memoryBytes());
+            log.info("not enough memory to create a base snapshot memory_bytes={}", spec.memoryBytes());
             return;
         }
         try {
             driver.takeBaseSnapshot(spec);
         } catch (VmDriverException e) {
             if (e.kind() == VmDriverException.Kind.UNSUPPORTED) {
-                log.debug("no base snapshots driver={}", driver.name());
+                log.debug("driver does not support base snapshots driver={}", driver.name());
             } else {
-                log.warn("base snapshot not made detail={}", e.detail(), e);
+                log.warn("could not create base snapshot detail={}", e.detail(), e);
             }
             lock.lock();
             try {
@@ -159,7 +162,7 @@ public final class SnapshotStarts {
         return new Counts(cold.get(), restored.get(), failures.get());
     }
 
-    /** Ends the making of one; the driver removes what there is of it. */
+    /** Cancels the creation in progress. The driver removes the partial snapshot. */
     public void close() throws InterruptedException {
         Thread running;
         lock.lock();

@@ -9,24 +9,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Which VMs shall wait on a node before anybody needs them (RT37).
+ * The size and number of the standby VMs that a node maintains.
  *
- * @param count that wait at any time
- * @param kernelBundle by name; absent: the node's default
- * @param memoryBytes of the guest
+ * @param count the number of VMs
+ * @param kernelBundle the bundle's name; if absent, the node's default
+ * @param memoryBytes the guest's memory
  */
 public record StandbyShape(int count, String driver, Optional<String> kernelBundle, int vcpus, long memoryBytes) {
     private static final Pattern MEMORY = Pattern.compile("([1-9][0-9]{0,6})(Mi|Gi)");
     private static final Set<String> KEYS = new TreeSet<>(Set.of("memory", "count", "vcpus", "driver", "kernel"));
     private static final int MOST = 64;
     private static final long MIN_MEMORY = 64L << 20;
-    /** What has more starts no faster from a snapshot than by a boot, and so has none. */
+    /** Larger VMs have no base snapshot, because restoring them is no faster than booting. */
     private static final long MAX_MEMORY = 1L << 30;
 
     /**
-     * {@code memory=256Mi,count=2}, and if wanted {@code vcpus=1,driver=qemu,kernel=NAME}.
+     * Parses {@code memory=256Mi,count=2}, optionally with {@code vcpus=1,driver=qemu,kernel=NAME}.
      *
-     * @throws IllegalArgumentException with what is wrong, for people
+     * @throws IllegalArgumentException with a message for the user
      */
     public static StandbyShape parse(String text) {
         Map<String, String> values = new HashMap<>();
@@ -34,10 +34,10 @@ public record StandbyShape(int count, String driver, Optional<String> kernelBund
             int equals = part.indexOf('=');
             String key = equals < 0 ? part : part.substring(0, equals);
             if (!KEYS.contains(key) || equals < 0) {
-                throw new IllegalArgumentException("wants KEY=VALUE,… with the keys " + String.join(", ", KEYS));
+                throw new IllegalArgumentException("must be KEY=VALUE,… with the keys " + String.join(", ", KEYS));
             }
             if (values.put(key, part.substring(equals + 1)) != null) {
-                throw new IllegalArgumentException("names " + key + " twice");
+                throw new IllegalArgumentException("sets " + key + " twice");
             }
         }
         Matcher memory = MEMORY.matcher(values.getOrDefault("memory", ""));
@@ -45,7 +45,7 @@ public record StandbyShape(int count, String driver, Optional<String> kernelBund
                 ? Long.parseLong(memory.group(1)) << (memory.group(2).equals("Mi") ? 20 : 30)
                 : 0;
         if (bytes < MIN_MEMORY || bytes > MAX_MEMORY) {
-            throw new IllegalArgumentException("wants memory from 64Mi to 1Gi, such as memory=256Mi");
+            throw new IllegalArgumentException("requires memory from 64Mi to 1Gi, such as memory=256Mi");
         }
         return new StandbyShape(
                 number(values, "count"),
@@ -55,7 +55,7 @@ public record StandbyShape(int count, String driver, Optional<String> kernelBund
                 bytes);
     }
 
-    /** Whether an instance fits both. */
+    /** Returns whether both shapes are equal except for the count. */
     public boolean isLike(StandbyShape other) {
         return driver.equals(other.driver)
                 && kernelBundle.equals(other.kernelBundle)
@@ -66,7 +66,7 @@ public record StandbyShape(int count, String driver, Optional<String> kernelBund
     private static int number(Map<String, String> values, String key) {
         String text = values.getOrDefault(key, "1");
         if (!text.matches("[1-9][0-9]?") || Integer.parseInt(text) > MOST) {
-            throw new IllegalArgumentException("wants " + key + " from 1 to " + MOST);
+            throw new IllegalArgumentException("requires " + key + " from 1 to " + MOST);
         }
         return Integer.parseInt(text);
     }

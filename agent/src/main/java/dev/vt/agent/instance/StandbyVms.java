@@ -28,20 +28,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * VMs that wait, restored and paused, until an instance of their shape begins (RT37). One actor makes them, one at a time, when the node has been
- * quiet for a moment; any thread may take one or ask for their memory. They are nobody's, and end with the agent.
+ * A warm pool of restored, paused VMs, which instances of the same shape take over to start faster. One actor creates
+ * them, one at a time, when no instance has started recently. Any thread may take one or evict them. They belong to no
+ * tenant and stop with the agent.
  */
 public final class StandbyVms {
     private static final Logger log = LoggerFactory.getLogger(StandbyVms.class);
-    /** After a start the node has better things to do. */
+    /** The delay before refilling, so that refilling does not compete with a start. */
     private static final Duration QUIET = Duration.ofSeconds(1);
 
     private static final Duration LOOK = Duration.ofSeconds(10);
-    /** Of a shape that could not be made, and of all of them after the node was short of memory. */
+    /** The backoff for a shape that could not be created, and for all shapes after an eviction. */
     private static final Duration REST = Duration.ofMinutes(1);
 
     private static final int LOW_CPU_WEIGHT = 10;
-    /** What the host shall have free beside them. */
+    /** The host memory that must stay free in addition to the standby VMs. */
     private static final long FREE_MEMORY = 512L << 20;
 
     private static final Path NOTHING = Path.of("/dev/null");
@@ -53,7 +54,7 @@ public final class StandbyVms {
     private final Condition changed = lock.newCondition();
     private final List<Standby> waiting = new ArrayList<>();
     private Instant notBefore = Instant.MIN;
-    /** Shapes that could not be made a short time ago: others have their turn. */
+    /** When each recently failed shape may be tried again. Other shapes are filled meanwhile. */
     private final Map<StandbyShape, Instant> resting = new HashMap<>();
 
     private boolean closed;
@@ -62,9 +63,9 @@ public final class StandbyVms {
     private final AtomicLong failures = new AtomicLong();
 
     /**
-     * What they are made of.
+     * The dependencies of the pool.
      *
-     * @param freeMemory of the host now, in bytes
+     * @param freeMemory returns the host's available memory in bytes
      */
     public record Parts(
             VmDrivers drivers,
@@ -76,7 +77,11 @@ public final class StandbyVms {
             IdSource ids,
             Timeline timeline) {}
 
-    /** @param spec its own, with disks that stand for those to come */
+    /**
+     * One standby VM.
+     *
+     * @param spec its spec, with placeholder disks
+     */
     record Standby(VmDriver driver, VmSpec spec, BaseSnapshot snapshot) {
         String id() {
             return spec.id();
@@ -91,11 +96,11 @@ public final class StandbyVms {
     }
 
     /**
-     * Since the agent's start.
+     * Counters since the agent started.
      *
-     * @param waiting now
-     * @param taken by starts
-     * @param failures of those that ended before, or were taken and of no use: the start went another way
+     * @param waiting standby VMs available now
+     * @param taken standby VMs that became instances
+     * @param failures standby VMs that exited early or failed during takeover; the instance then started another way
      */
     public record Counts(int waiting, long taken, long failures) {}
 
@@ -104,7 +109,7 @@ public final class StandbyVms {
         this.node = node;
     }
 
-    /** What of the host's memory is kept for them, whether or not they are there. */
+    /** Returns the host memory set aside for the pool, whether or not it is full. */
     public long reservedBytes() {
         return shapes.stream()
                 .mapToLong(shape -> driver(shape)
@@ -124,7 +129,9 @@ public final class StandbyVms {
                 .findFirst();
     }
 
-    /** The caller's from now on, as is the memory it has; empty if none of this shape waits. */
+    /**
+     * Removes a matching VM from the pool and hands it and its memory to the caller. Returns empty if there is none.
+     */
     Optional<Standby> take(VmDriver driver, Path kernel, int vcpus, long memoryBytes) {
         if (shapes.isEmpty()) {
             return Optional.empty();
@@ -150,13 +157,13 @@ public final class StandbyVms {
         log.info("standby vm taken vm={} standby={}", vmId, standby.id());
     }
 
-    /** It was taken and did not become the VM; whoever took it ends it. */
+    /** Records a failed takeover. The caller destroys the standby VM. */
     void failed(Standby standby, String vmId, Exception cause) {
         failures.incrementAndGet();
-        log.warn("standby vm was of no use vm={} standby={}", vmId, standby.id(), cause);
+        log.warn("could not take over standby vm vm={} standby={}", vmId, standby.id(), cause);
     }
 
-    /** Ends them all: somebody needs their memory. False if there was none. */
+    /** Destroys all standby VMs to free their memory. Returns false if there were none. */
     boolean giveBack() {
         List<Standby> all;
         lock.lock();
@@ -168,7 +175,7 @@ public final class StandbyVms {
             lock.unlock();
         }
         if (!all.isEmpty()) {
-            log.info("standby vms give their memory back count={}", all.size());
+            log.info("evicting standby vms to free memory count={}", all.size());
         }
         all.forEach(this::end);
         return !all.isEmpty();
@@ -179,7 +186,7 @@ public final class StandbyVms {
         return then.isAfter(known) ? then : known;
     }
 
-    /** The actor: returns at once if nothing shall wait here. */
+    /** The actor's main loop. Returns immediately if no standby VMs are configured. */
     public void run() throws InterruptedException {
         while (!shapes.isEmpty()) {
             boolean more = tend();
@@ -198,14 +205,14 @@ public final class StandbyVms {
         }
     }
 
-    /** Buries those that have ended, and makes one that is missing; false if there was nothing to do. */
+    /** Removes exited VMs and creates one missing VM. Returns false if there was nothing to create. */
     private boolean tend() throws InterruptedException {
         if (node.freeMemory().getAsLong() < FREE_MEMORY) {
             giveBack();
             return false;
         }
         removeEnded();
-        // Of a kernel that is the default no more.
+        // Remove VMs whose kernel is no longer the default.
         remove(each -> shapes.stream().noneMatch(shape -> hasShape(each, shape)))
                 .forEach(this::end);
         Optional<StandbyShape> missing;
@@ -249,7 +256,7 @@ public final class StandbyVms {
     private void removeEnded() {
         for (Standby each : remove(vm -> vm.driver().state(vm.id()).phase() != VmState.Phase.PAUSED)) {
             failures.incrementAndGet();
-            log.warn("standby vm has ended standby={}", each.id());
+            log.warn("standby vm exited standby={}", each.id());
             end(each);
         }
     }
@@ -273,7 +280,7 @@ public final class StandbyVms {
         long bytes = bytes(driver, shape.memoryBytes());
         if (node.freeMemory().getAsLong() < FREE_MEMORY + bytes
                 || !node.memory().take(id, bytes)) {
-            log.info("no memory for a standby vm memory_bytes={}", shape.memoryBytes());
+            log.info("not enough memory for a standby vm memory_bytes={}", shape.memoryBytes());
             return false;
         }
         try {
@@ -287,7 +294,7 @@ public final class StandbyVms {
             keep(new Standby(driver, spec, snapshot.get()));
             return true;
         } catch (VmDriverException | BootException | HostException | CommandException e) {
-            log.warn("standby vm not made standby={}", id, e);
+            log.warn("could not create standby vm standby={}", id, e);
             release(driver, id);
             return false;
         } catch (InterruptedException e) {
@@ -311,13 +318,13 @@ public final class StandbyVms {
             end(fresh);
         } else {
             log.info(
-                    "standby vm waits standby={} memory_bytes={}",
+                    "standby vm ready standby={} memory_bytes={}",
                     fresh.id(),
                     fresh.spec().memoryBytes());
         }
     }
 
-    /** The machine that every instance without volumes has. */
+    /** Returns the device layout of an instance without volumes. */
     private VmSpec spec(String id, StandbyShape shape, List<VmSpec.Nic> nics) {
         return new VmSpec(
                 id,
@@ -331,7 +338,7 @@ public final class StandbyVms {
                 Map.of());
     }
 
-    /** Removes what there is of it under its own name; fine if that is nothing. */
+    /** Removes whatever still exists under the standby VM's own id. */
     void end(Standby standby) {
         release(standby.driver(), standby.id());
     }
@@ -356,7 +363,7 @@ public final class StandbyVms {
         }
     }
 
-    /** Ends them: the next agent makes its own. */
+    /** Destroys the standby VMs. The next agent process creates new ones. */
     public void close() {
         lock.lock();
         try {

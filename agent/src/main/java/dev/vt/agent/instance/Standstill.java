@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the VM of one instance still while somebody copies its disks, until a time at most. The instance's phase stays what it is; one that is
- * {@link Phase#PAUSED} stands still because its owner wants it. Used by the instance's thread.
+ * Pauses an instance's VM for a limited time while its disks are copied. The instance's phase does not change;
+ * {@link Phase#PAUSED} is only for pauses that a user requests. Used by the instance's thread.
  */
 final class Standstill {
     private static final Logger log = LoggerFactory.getLogger(Standstill.class);
@@ -20,7 +20,7 @@ final class Standstill {
     private final Supplier<VmDriver> driver;
     private @Nullable Hold hold;
 
-    /** One time that a VM is held still; compared by identity. */
+    /** The handle of one pause, compared by identity. */
     static final class Hold {
         private final Instant until;
 
@@ -29,7 +29,7 @@ final class Standstill {
         }
     }
 
-    /** @param driver the one that has the VM now */
+    /** @param driver returns the driver that currently owns the VM */
     Standstill(String instanceId, Supplier<VmDriver> driver) {
         this.instanceId = instanceId;
         this.driver = driver;
@@ -43,18 +43,18 @@ final class Standstill {
         return hold == holder;
     }
 
-    /** When it must end; {@link Instant#MAX} if there is none. */
+    /** Returns when the pause must end, or {@link Instant#MAX} if there is none. */
     Instant until() {
         Hold current = hold;
         return current == null ? Instant.MAX : current.until;
     }
 
-    /** Empty if the VM could not be held. */
+    /** Pauses the VM. Returns empty on failure. */
     Optional<Hold> begin(Instant until) {
         try {
             driver.get().pause(instanceId);
         } catch (VmDriverException e) {
-            log.warn("vm could not be held still instance={} detail={}", instanceId, e.detail(), e);
+            log.warn("could not pause vm instance={} detail={}", instanceId, e.detail(), e);
             return Optional.empty();
         }
         Hold begun = new Hold(until);
@@ -62,20 +62,20 @@ final class Standstill {
         return Optional.of(begun);
     }
 
-    /** Lets the VM go on. False if it does not: then it is killed, for nobody else would wake it. */
+    /** Resumes the VM. On failure, kills it and returns false, because nothing else would resume it. */
     boolean end() {
         hold = null;
         try {
             driver.get().resume(instanceId);
             return true;
         } catch (VmDriverException e) {
-            log.warn("vm did not go on instance={} detail={}", instanceId, e.detail(), e);
+            log.warn("could not resume vm instance={} detail={}", instanceId, e.detail(), e);
             driver.get().kill(instanceId);
             return false;
         }
     }
 
-    /** The VM is gone, or others decide now whether it goes on. */
+    /** Ends the pause without resuming, because the VM no longer exists or a migration has taken it over. */
     void forget() {
         hold = null;
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a channel that its opener may still give up for another: that it was lost is told only once it is kept. Safe for any
- * thread.
+ * Forwards the events of a channel that may still be abandoned for another. The loss of the channel is reported only
+ * after {@link #keep}. Thread-safe.
  */
 final class TentativeEvents implements GuestEvents {
     private final GuestEvents events;

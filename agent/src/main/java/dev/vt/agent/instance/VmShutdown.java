@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops every VM of a node whose agent does not run, all at once, and marks their instances to be booted again by the next agent:
- * for taking a machine down. Only ever called explicitly (RT2).
+ * Stops all VMs of a node concurrently, in order to shut down the host, and marks their instances to boot again when
+ * the agent next starts. The agent must not be running. Runs only on explicit request, because VMs normally outlive the
+ * agent.
  */
 public final class VmShutdown {
     private static final Logger log = LoggerFactory.getLogger(VmShutdown.class);
@@ -33,8 +34,8 @@ public final class VmShutdown {
     private VmShutdown() {}
 
     /**
-     * @param objectFiles directories of object files, of instances and of runs of VMs
-     * @param secrets the tmpfs with secrets files; they are gone afterwards
+     * @param objectFiles the directories with the state files of instances and VM runs
+     * @param secrets the tmpfs with the secrets files, which are deleted
      */
     public static void stopAll(
             VmDrivers drivers, List<Path> objectFiles, Path scratchDir, Path secrets, NodeIdentity identity)
@@ -70,7 +71,7 @@ public final class VmShutdown {
                 askToStop(driver, vm);
             }
         } catch (VmDriverException | IOException e) {
-            log.warn("vm did not take a stop, killing it vm={}", vm.id(), e);
+            log.warn("could not stop vm cleanly, killing it vm={}", vm.id(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -79,7 +80,7 @@ public final class VmShutdown {
         }
     }
 
-    /** A guest without an init of ours says nothing, but has a power button. */
+    /** Sends a stop request, or presses the power button of a guest without vt's init. */
     private static void askToStop(VmDriver driver, VmState vm) throws IOException, InterruptedException {
         try (GuestChannel channel = GuestChannel.open(
                 driver.control(vm.id()),
@@ -90,7 +91,7 @@ public final class VmShutdown {
                 new NoGuestEvents("servers_unreachable"))) {
             channel.stop(GRACE);
         } catch (ChannelException e) {
-            log.info("vm does not speak, its power button is pressed vm={}", vm.id());
+            log.info("guest does not respond, pressing the power button vm={}", vm.id());
             driver.pressPowerButton(vm.id());
         }
         driver.awaitExit(vm.id(), GRACE.plusSeconds(2));

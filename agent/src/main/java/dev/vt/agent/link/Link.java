@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One server's stream. The actor's virtual thread writes: hello, statuses, heartbeats, plan results; a second one reads. A
- * stream that ends is dialled again after 0.2 s to 5 s, for ever: a node never gives up on its servers.
+ * The gRPC stream to one server. The actor's virtual thread writes the hello, statuses, heartbeats and plan results; a
+ * second thread reads. When the stream ends, the link reconnects with a backoff of 0.2 s to 5 s and never gives up.
  */
 public final class Link {
     private static final Logger log = LoggerFactory.getLogger(Link.class);
@@ -42,16 +42,19 @@ public final class Link {
     private final Mailbox<Wake> mailbox;
     private final AtomicBoolean connected = new AtomicBoolean();
 
-    /** What a link says about its node, and does with what servers ask. Called on the link's threads. */
+    /**
+     * The node as a link sees it: supplies the hello and heartbeats, and handles server requests. Called on the link's
+     * threads.
+     */
     public interface Node {
         NodeHello hello();
 
         Heartbeat heartbeat();
 
-        /** @param reply told once the plan was looked at */
+        /** @param reply called once the plan has been processed */
         void plan(byte[] json, Consumer<PlanResult> reply);
 
-        /** Anything but plans and acknowledgements; returns at once. */
+        /** Handles any request other than a plan or an acknowledgement. Must not block. */
         void asked(ToNode request, NodePlaneBlockingV2Stub plane);
     }
 
@@ -63,7 +66,7 @@ public final class Link {
         record Ended(BlockingClientCall<FromNode, ToNode> call) implements Wake {}
     }
 
-    /** @param channel to that server; the link's from now on */
+    /** @param channel the channel to the server; the link takes ownership */
     public Link(ServerAddress server, ManagedChannel channel, Node node, StatusOutbox outbox, Timeline timeline) {
         this.server = server;
         this.channel = channel;
@@ -83,12 +86,12 @@ public final class Link {
         return connected.get();
     }
 
-    /** The actor's body. */
+    /** The actor's main loop. */
     public void run() throws InterruptedException {
         Duration retry = FIRST_RETRY;
         try {
             while (!mailbox.isFinished()) {
-                // Our pauses count: gRPC's own would grow to two minutes, long after the server is back.
+                // Use only our backoff: gRPC's grows to two minutes, which would delay reconnecting.
                 channel.resetConnectBackoff();
                 try {
                     if (session()) {
@@ -114,7 +117,7 @@ public final class Link {
         mailbox.close();
     }
 
-    /** @return whether the server ever said something */
+    /** @return whether the server sent any message */
     private boolean session() throws StatusException, InterruptedException {
         BlockingClientCall<FromNode, ToNode> call = plane.link();
         AtomicBoolean heard = new AtomicBoolean();
@@ -198,11 +201,11 @@ public final class Link {
             }
             case OPEN_EXEC, OPEN_LOGS, REVOKE_EXEC, OPEN_TRANSFER, TRUSTED_AUTHORITIES -> node.asked(message, plane);
             case PING -> {}
-            case MESSAGE_NOT_SET -> log.warn("message of a newer server ignored server={}", server);
+            case MESSAGE_NOT_SET -> log.warn("ignoring unknown message from a newer server server={}", server);
         }
     }
 
-    /** By half, so that a server is found again within a third of the time it was away. */
+    /** Increases the backoff by half, so that the reconnect takes at most a third of the outage. */
     private static Duration longer(Duration retry) {
         Duration next = retry.multipliedBy(3).dividedBy(2);
         return next.compareTo(MAX_RETRY) < 0 ? next : MAX_RETRY;
@@ -211,7 +214,7 @@ public final class Link {
     private void pause(Duration delay) throws InterruptedException {
         Instant until = timeline.instant().plus(delay);
         while (!mailbox.isFinished() && timeline.instant().isBefore(until)) {
-            // What comes meanwhile concerns a stream that is gone; statuses wait in the outbox.
+            // Discard messages for the closed stream. Statuses remain in the outbox.
             mailbox.take(until);
         }
     }

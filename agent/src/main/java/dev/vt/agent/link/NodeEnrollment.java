@@ -18,14 +18,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Trades a single-use token for this node's identity. Private keys are made here and never leave. */
+/**
+ * Exchanges a single-use enrollment token for this node's identity. Private keys are generated here and never leave the
+ * node.
+ */
 public final class NodeEnrollment {
     private NodeEnrollment() {}
 
     /**
      * @param token {@code vt_enr_…}
-     * @param inventory what the node has, as JSON
-     * @param addresses on the underlay, by which its peers reach it; empty: the one that the server is reached from
+     * @param inventory the node's inventory, as JSON
+     * @param addresses the underlay addresses at which peers reach the node; if empty, the local address of the route
+     *     to the server
      * @throws EnrollmentException if the server refuses or cannot be reached
      */
     public static NodeIdentity enroll(
@@ -63,7 +67,7 @@ public final class NodeEnrollment {
         return identity;
     }
 
-    /** @param asked whether the servers may know the one that is there as this node's */
+    /** @param asked whether an earlier attempt may have registered the existing key, which must then be reused */
     private static KeyPair overlayKey(Path dataDir, boolean asked) {
         return Optional.of(asked)
                 .filter(again -> again)
@@ -75,7 +79,10 @@ public final class NodeEnrollment {
                 });
     }
 
-    /** What the kernel would send from; none if that is the loopback's, which no peer reaches. Nothing is sent. */
+    /**
+     * Returns the source address of the route to the server, unless peers cannot reach it (such as loopback). Sends no
+     * packet.
+     */
     private static List<String> addressTowards(ServerAddress server) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(server.host(), server.port()));

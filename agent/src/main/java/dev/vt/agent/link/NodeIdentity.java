@@ -11,16 +11,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Who this node is: {@code node.json}, {@code key.pem} (0600), {@code certificate.pem} and {@code ca.pem} in the data directory.
+ * The identity of this node: {@code node.json}, {@code key.pem} (0600), {@code certificate.pem} and {@code ca.pem} in
+ * the data directory.
  *
  * @param nodeId {@code node_…}, also the certificate's common name
  * @param overlayIpv6 the node's own overlay address
- * @param addressBlock the /80 its instances live in
+ * @param addressBlock the /80 prefix of its instances
  */
 @JsonNaming(SnakeCaseStrategy.class)
 public record NodeIdentity(String nodeId, String clusterId, String overlayIpv6, String addressBlock) {
 
-    /** Key and certificate, which are renewed. */
+    /** Returns the files of the renewable key and certificate. */
     public static MemberFiles files(Path dataDir) {
         return new MemberFiles(dataDir);
     }
@@ -37,17 +38,17 @@ public record NodeIdentity(String nodeId, String clusterId, String overlayIpv6, 
         return dataDir.resolve("ca.pem");
     }
 
-    /** The private key of WireGuard (network.md O2), mode 0600. */
+    /** Returns the file of the WireGuard private key (mode 0600). */
     public static Path overlayKeyFile(Path dataDir) {
         return dataDir.resolve("wg.key");
     }
 
-    /** Empty if the node was enrolled without one. */
+    /** Returns the WireGuard key, or empty if the node was enrolled without one. */
     public static Optional<KeyPair> overlayKey(Path dataDir) {
         return StateFiles.read(overlayKeyFile(dataDir), KeyPair::parse);
     }
 
-    /** Empty until the node is enrolled. */
+    /** Returns the identity, or empty if the node is not enrolled. */
     public static Optional<NodeIdentity> load(Path dataDir) {
         if (!Files.exists(certificateFile(dataDir))) {
             return Optional.empty();
@@ -56,7 +57,7 @@ public record NodeIdentity(String nodeId, String clusterId, String overlayIpv6, 
                 dataDir.resolve("node.json"), bytes -> StateFiles.LENIENT.readValue(bytes, NodeIdentity.class));
     }
 
-    /** Writes the certificate last: a directory that has one has everything. */
+    /** Writes the certificate last, so that its presence proves that the other files exist. */
     void save(Path dataDir, byte[] keyPem, byte[] certificatePem, byte[] authorityPem) {
         StateFiles.write(keyFile(dataDir), keyPem);
         StateFiles.write(authorityFile(dataDir), authorityPem);

@@ -25,12 +25,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Single calls, tried on each server in turn. Safe for any thread. */
+/** Makes unary gRPC calls, trying each server in turn. Thread-safe. */
 public final class ServerCalls implements SecretVersions.Source, CachedImages.Credentials, VolumeServices.Credentials {
     private static final Logger log = LoggerFactory.getLogger(ServerCalls.class);
     private static final int TIMEOUT_S = 10;
     private static final String UNREACHABLE = "servers_unreachable";
-    /** Longer than a server's host takes to restart. */
+    /** Longer than a reboot of a server's host. */
     private static final Duration JOB_PATIENCE = Duration.ofMinutes(5);
 
     private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
@@ -56,7 +56,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
                         .toByteArray();
             } catch (StatusException e) {
                 log.warn(
-                        "secrets not fetched instance={} version={} status={} detail={}",
+                        "could not fetch secrets instance={} version={} status={} detail={}",
                         instanceId,
                         versionId,
                         e.getStatus().getCode(),
@@ -82,7 +82,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
                 return Optional.of(ImagePull.of(answer, plane.getChannel().authority()));
             } catch (StatusException e) {
                 log.warn(
-                        "no registry credentials instance={} status={} detail={}",
+                        "could not fetch registry credentials instance={} status={} detail={}",
                         instanceId,
                         e.getStatus().getCode(),
                         e.getStatus().getDescription());
@@ -102,14 +102,18 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
         return key.repository();
     }
 
-    /** @param askAgain none gave it, and one that was not reached may */
+    /**
+     * The result of asking all servers for a job's repository.
+     *
+     * @param askAgain no server provided it, but an unreachable one might
+     */
     private record JobKey(Optional<Repository> repository, boolean askAgain) {}
 
     private JobKey jobKey(String jobId, String path) {
         JobCredentialsRequest request =
                 JobCredentialsRequest.newBuilder().setJobId(jobId).build();
         List<NodePlaneBlockingV2Stub> known = List.copyOf(planes);
-        boolean askAgain = known.isEmpty(); // a job of the saved plan begins before any server is dialled
+        boolean askAgain = known.isEmpty(); // jobs of the saved plan start before any server is dialled
         for (NodePlaneBlockingV2Stub plane : known) {
             try {
                 JobCredentialsResponse answer =
@@ -120,15 +124,15 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
                 return new JobKey(Optional.of(new Repository(store, path, password)), false);
             } catch (StatusException e) {
                 log.warn(
-                        "no credentials for job={} status={} detail={}",
+                        "could not fetch job credentials job={} status={} detail={}",
                         jobId,
                         e.getStatus().getCode(),
                         e.getStatus().getDescription());
                 askAgain |= detail(e.getStatus()).equals(UNREACHABLE);
             } catch (IOException | IllegalArgumentException e) {
-                // Neither the answer nor its cause is shown: a credential is in it.
+                // Log neither the response nor the exception, because they contain a credential.
                 log.error(
-                        "credentials are not readable job={} error={}",
+                        "could not parse job credentials job={} error={}",
                         jobId,
                         e.getClass().getSimpleName());
             }

@@ -25,8 +25,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
 
 /**
- * Statuses that no server has acknowledged yet: the newest of each instance, VM, volume and job, in one sequence. Every link sends them when
- * it connects and as they come. Safe for any thread; callbacks run outside the lock.
+ * Holds the newest unacknowledged status of each instance, VM, volume and job, in one sequence. Each link sends them
+ * when it connects and as they arrive. Thread-safe; callbacks run outside the lock.
  */
 public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.Outbox, VmOutbox {
     private final Map<String, Entry> waiting = new HashMap<>();
@@ -35,7 +35,7 @@ public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.O
 
     private record Entry(long sequence, String object, FromNode message, Runnable onAcknowledged) {}
 
-    /** One status, ready to be sent. */
+    /** A status that is ready to send. */
     record Waiting(long sequence, FromNode message) {}
 
     @Override
@@ -58,7 +58,7 @@ public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.O
         report(report.vmId(), number -> toWire(number, report), onAcknowledged);
     }
 
-    /** @param object its id; ids of all kinds differ by their prefixes */
+    /** @param object the object's id; prefixes make ids unique across kinds */
     private void report(String object, LongFunction<FromNode> toWire, Runnable onAcknowledged) {
         synchronized (this) {
             sequence++;
@@ -67,12 +67,12 @@ public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.O
         listeners.forEach(Runnable::run);
     }
 
-    /** Called after each report, on the reporter's thread; must not block. */
+    /** Registers a listener that runs on the reporter's thread after each report. It must not block. */
     void onReport(Runnable listener) {
         listeners.add(listener);
     }
 
-    /** What waits and was reported after this sequence, oldest first. */
+    /** Returns the pending statuses after this sequence number, oldest first. */
     synchronized List<Waiting> after(long last) {
         List<Entry> entries = new ArrayList<>(waiting.values());
         entries.removeIf(entry -> entry.sequence() <= last);
@@ -82,7 +82,9 @@ public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.O
                 .toList();
     }
 
-    /** Unknown sequences are fine: a newer status of the object took the place. */
+    /**
+     * Removes an acknowledged status. An unknown sequence number is ignored, because a newer status has replaced it.
+     */
     void acknowledge(long acknowledged) {
         Runnable callback = null;
         synchronized (this) {

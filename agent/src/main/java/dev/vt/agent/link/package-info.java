@@ -1,6 +1,6 @@
 /**
- * The agent's side of the node plane: enrolment, one long stream to every server, statuses until acknowledged, and the calls
- * that exec sessions, log queries, secrets and pulls make (runtime.md RT4). The agent dials; nothing dials it.
+ * The agent's side of the gRPC node API: enrollment, one long-lived stream to each server, status delivery with
+ * acknowledgements, and the calls for secrets and credentials. The agent opens all connections and accepts none.
  */
 @NullMarked
 package dev.vt.agent.link;

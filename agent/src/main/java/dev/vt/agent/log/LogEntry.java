@@ -12,22 +12,24 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Locale;
 
-/** One stored record. */
+/** A stored log record: a line or a gap. */
 sealed interface LogEntry {
-    /** When the agent took it, in milliseconds since 1970; never falls within a boot (LG1). */
+    /** Returns when the agent received the record, in milliseconds since the epoch. Never decreases within a boot. */
     long ts();
 
-    /** The record's number, or the last number a gap covers. */
+    /** Returns the sequence number, or the last one that a gap covers. */
     long seq();
 
-    /** The record's number, or the first number a gap covers. */
+    /** Returns the sequence number, or the first one that a gap covers. */
     default long firstSeq() {
         return this instanceof Gap gap ? gap.fromSeq() : seq();
     }
 
     /**
+     * A line of output.
+     *
      * @param stream {@code stdout}, {@code stderr} or {@code system}
-     * @param line text, or base64 of what is not UTF-8
+     * @param line the text, or base64 if it is not UTF-8
      * @param partial no line feed followed it; recorded for tasks only
      */
     record Line(long ts, long seq, String stream, String line, boolean base64, boolean truncated, boolean partial)
@@ -55,7 +57,11 @@ sealed interface LogEntry {
         }
     }
 
-    /** @param reason {@code ring}, {@code rate} or {@code quota} */
+    /**
+     * A range of missing lines.
+     *
+     * @param reason {@code ring}, {@code rate} or {@code quota}
+     */
     record Gap(long ts, long fromSeq, long toSeq, String reason) implements LogEntry {
         @Override
         public long seq() {
@@ -63,7 +69,7 @@ sealed interface LogEntry {
         }
     }
 
-    /** The form in a segment. */
+    /** Serializes the record for a segment file. */
     default byte[] toBytes() {
         ObjectNode json = Json.object();
         json.put("ts", ts());
@@ -104,7 +110,7 @@ sealed interface LogEntry {
                         json.path("partial").asBoolean());
     }
 
-    /** The form servers and people see (exec-and-logs.md §6). */
+    /** Converts the record to the JSON form that servers and users see. */
     default ObjectNode toRecord(LogOrigin origin, String bootId) {
         ObjectNode json = Json.object();
         json.put("v", 1);

@@ -7,30 +7,33 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What logs may cost a node (exec-and-logs.md §7).
+ * The storage and rate limits for logs on a node.
  *
- * @param nodeBytes of all instances; beyond it the org that has most loses its oldest segments
- * @param instanceBytes of one, running or gone; beyond it its oldest segments go
- * @param bytesPerSecond that one instance may write for long; what is more is dropped, newest first
- * @param burst that it may write at once
- * @param nodeBytesPerSecond of all instances; those that write at the same time have equal shares of it
+ * @param nodeBytes the quota of all instances; above it, the org that uses the most loses its oldest segments
+ * @param instanceBytes the quota of one instance, running or not; above it, its oldest segments are deleted
+ * @param bytesPerSecond the sustained rate of one instance; new lines above it are dropped
+ * @param burst the burst size of one instance, in bytes
+ * @param nodeBytesPerSecond the total rate, shared equally between the instances that are writing
  */
 public record LogLimits(long nodeBytes, long instanceBytes, long bytesPerSecond, long burst, long nodeBytesPerSecond) {
     private static final long MOST = 10L << 30;
 
-    /** For one of so many that write. */
+    /** Returns the rate of one instance while {@code writing} instances are writing. */
     long share(long writing) {
         return Math.min(bytesPerSecond, nodeBytesPerSecond / Math.max(1, writing));
     }
 
-    /** 10 GiB or a tenth of the disk, 64 MiB of one; 1 MiB a second, 4 at once; 50 MiB a second of all. */
+    /**
+     * Returns the defaults. The node gets 10 GiB or a tenth of the disk, whichever is less, and 50 MiB/s. An instance
+     * gets 64 MiB, and 1 MiB/s with bursts of 4 MiB.
+     */
     public static LogLimits of(Path directory) {
         try {
             Files.createDirectories(directory);
             FileStore disk = Files.getFileStore(directory);
             return new LogLimits(Math.min(MOST, disk.getTotalSpace() / 10), 64 << 20, 1 << 20, 4 << 20, 50 << 20);
         } catch (IOException e) {
-            throw new UncheckedIOException("could not look at the disk of the logs", e);
+            throw new UncheckedIOException("could not read the size of the log disk", e);
         }
     }
 }

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Lines that did not get where they should, since this agent started (LG6); each is a gap in its place, too. Thread-safe. */
+/** Counts the log lines lost since the agent started. Each loss also appears as a gap record. Thread-safe. */
 public final class LogLosses {
-    /** Who could not keep up or had no room. */
+    /** The stage at which lines were lost. */
     public enum Where {
-        /** The guest's ring ran over. */
+        /** The guest's ring buffer overflowed. */
         GUEST("ring"),
-        /** More came than may be written. */
+        /** The instance exceeded its rate limit. */
         AGENT("rate"),
-        /** Somebody followed too slowly. */
+        /** A client followed the log too slowly. */
         READER("slow_reader"),
-        /** Retention was faster than a collector, or it refused them. */
+        /** Retention deleted the lines before they were forwarded, or the collector rejected them. */
         FORWARDER("not_forwarded");
 
         private final String reason;
@@ -36,7 +36,7 @@ public final class LogLosses {
         counts.computeIfAbsent(where, first -> new LongAdder()).add(lines);
     }
 
-    /** For the heartbeat: by reason. */
+    /** Returns the counts by reason, for the heartbeat. */
     public ObjectNode observed() {
         ObjectNode out = Json.object();
         counts.forEach((where, lines) -> out.put(where.reason(), lines.sum()));

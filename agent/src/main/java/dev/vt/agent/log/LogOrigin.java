@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import dev.vt.api.node.WorkloadSpec;
 
-/** Whose lines these are: what every record of an instance has in common. */
+/** The fields that all log records of an instance share. */
 @JsonNaming(SnakeCaseStrategy.class)
 public record LogOrigin(
         String orgId,

@@ -1,6 +1,6 @@
 package dev.vt.agent.log;
 
-/** A token bucket of bytes. Guarded by its owner. */
+/** A token bucket that limits the log bytes of one instance. Guarded by its owner's lock. */
 final class LogPace {
     private final long burst;
     private long left;
@@ -11,10 +11,10 @@ final class LogPace {
         this.left = burst;
     }
 
-    /** Takes them, or refuses them all. */
+    /** Takes tokens for all of the bytes, or none. */
     boolean take(int bytes, long nowMs, long bytesPerSecond) {
         if (nowMs > atMs) {
-            // Of a first or a long pause only the burst counts: that also keeps the product small.
+            // Cap the elapsed time at what refills the bucket, so that the product cannot overflow.
             long elapsed = Math.min(nowMs - atMs, 1000 * (1 + burst / Math.max(1, bytesPerSecond)));
             left = Math.min(burst, left + elapsed * bytesPerSecond / 1000);
             atMs = nowMs;

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers servers' log queries, each on a virtual thread and a call of its own, at most 64 at once. */
+/** Serves log queries from servers, at most 64 concurrently. Each has its own virtual thread and gRPC call. */
 public final class LogQueries {
     private static final Logger log = LoggerFactory.getLogger(LogQueries.class);
 
@@ -28,7 +28,7 @@ public final class LogQueries {
         this.reader = reader;
     }
 
-    /** Dials back on its own thread. */
+    /** Calls the server back on a new thread. */
     public void open(OpenLogs request, NodePlaneBlockingV2Stub plane) {
         Thread.ofVirtual().name("logs/" + request.getQueryId()).start(() -> run(request, plane));
     }
@@ -75,7 +75,7 @@ public final class LogQueries {
                 }
             }
         } catch (StatusException e) {
-            log.debug("log query call cut", e);
+            log.debug("log query call disconnected", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -83,7 +83,7 @@ public final class LogQueries {
         }
     }
 
-    /** Carries a broken call out of the reader, which knows no gRPC. */
+    /** Carries a gRPC failure through the reader, which does not depend on gRPC. */
     private static final class CallEnded extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

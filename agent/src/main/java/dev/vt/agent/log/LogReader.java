@@ -17,17 +17,17 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers one query from the segments on disk; runs on the caller's thread. A slow receiver slows this reader only, and costs no memory: the disk is the
- * buffer. Through history it gets everything at its own pace; one that follows and stays behind by more than a mebibyte is told of a gap and goes on with
- * what is new (LG12).
+ * Runs log queries against the segments on disk, on the caller's thread. The disk is the buffer, so a slow receiver
+ * slows only this reader and uses no memory. History is always delivered in full. A follower that stays more than 1 MiB
+ * behind receives a gap and skips ahead.
  */
 public final class LogReader {
     private static final Duration POLL = Duration.ofSeconds(1);
-    /** A reader that finds nothing for so long says that it is still there. */
+    /** The keep-alive interval while a query finds nothing. */
     private static final long SAY_SO_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long MAX_BEHIND = 1 << 20;
-    /** Shorter, and it is a burst of the writer. */
+    /** A follower may lag this long without a gap, to allow for bursts. */
     private static final Duration BURST = Duration.ofSeconds(5);
 
     private static final int LOOK_EVERY = 32;
@@ -36,7 +36,7 @@ public final class LogReader {
     private final long mostBehind;
     private final Duration burst;
 
-    /** For people who follow: what is new matters more than what was. */
+    /** Creates a reader for interactive use, which skips ahead when a follower lags. */
     public LogReader(LogStore store) {
         this(store, MAX_BEHIND, BURST);
     }
@@ -47,27 +47,30 @@ public final class LogReader {
         this.burst = burst;
     }
 
-    /** For who wants every line, however late. */
+    /** Creates a reader that never skips lines. */
     public static LogReader patient(LogStore store) {
         return new LogReader(store, Long.MAX_VALUE, BURST);
     }
 
-    /** Receives what was found. */
+    /** Receives the results of a query. */
     public interface Sink {
-        /** @param record a record of exec-and-logs.md §6 or a gap */
+        /** @param record a log line or a gap, in the JSON form that users see */
         void record(ObjectNode record) throws InterruptedException;
 
-        /** History is done; what follows is new. */
+        /** Marks the end of history. Later records are new. */
         void head() throws InterruptedException;
 
-        /** It goes on, and has found nothing for a while. */
+        /** Signals that the query is still running but has found nothing recently. */
         void reading() throws InterruptedException;
 
-        /** Asked between records and while waiting. */
+        /** Polled between records and while waiting. */
         boolean isCancelled();
     }
 
-    /** Per instance in the order of boot and number, across instances by time (LG8). Returns when history is done, or cancelled. */
+    /**
+     * Runs a query. Records are ordered by boot and sequence number within an instance, and by time across instances.
+     * Returns at the end of history or, when following, on cancellation.
+     */
     public void read(LogQuery query, Sink sink) throws IOException, InterruptedException {
         Filter filter = Filter.of(query);
         Pulse pulse = new Pulse(sink);
@@ -112,10 +115,10 @@ public final class LogReader {
             sink.record(head.found().json());
             head.cursor().next().ifPresent(found -> heads.add(new Head(head.cursor(), found)));
         }
-        // What was read but not sent, because of a cancel, is of no use to anybody.
+        // Records that were read but not sent before a cancellation are discarded.
     }
 
-    /** The newest of each, found from the end: what is asked most often reads least. */
+    /** Sends the last lines. This is the most common query, so it reads the newest segments first. */
     private static void tail(List<Cursor> cursors, int lines, Sink sink) throws IOException, InterruptedException {
         List<Found> newest = new ArrayList<>();
         for (Cursor cursor : cursors) {
@@ -127,7 +130,7 @@ public final class LogReader {
         }
     }
 
-    /** Told of each record that is looked at: a search through much can take long (LG13). */
+    /** Sends keep-alives and checks for cancellation during a long scan. */
     private static final class Pulse {
         private final Sink sink;
         private long saidAt = System.nanoTime();
@@ -137,7 +140,7 @@ public final class LogReader {
             this.sink = sink;
         }
 
-        /** False if nobody waits for more. */
+        /** Counts one scanned record. Returns false if the query was cancelled. */
         boolean beat() throws InterruptedException {
             if (++looked % 1000 != 0) {
                 return true;
@@ -182,7 +185,7 @@ public final class LogReader {
         }
     }
 
-    /** A place in one instance's segments; stays valid at the end, where more may come. */
+    /** A position in one instance's segments. It stays valid at the end, where more records may be appended. */
     private final class Cursor implements Closeable {
         private final String instance;
         private final Filter filter;
@@ -192,9 +195,9 @@ public final class LogReader {
         private @Nullable Segment segment;
         private Segment.@Nullable Scanner scanner;
         private @Nullable LogOrigin origin;
-        /** Found together with a gap, and next. */
+        /** The record to return after the gap that precedes it. */
         private @Nullable Found ahead;
-        /** When there was last nothing left to read, by {@link System#nanoTime}; means nothing in history. */
+        /** When the cursor last reached the end, by {@link System#nanoTime}. Meaningful only when following. */
         private long upToDateAt;
 
         private boolean live;
@@ -213,7 +216,10 @@ public final class LogReader {
             });
         }
 
-        /** Up to so many, in order; {@link #next} goes on after the last that there is. */
+        /**
+         * Returns up to this many of the newest records, in order. {@link #next} continues after the last stored
+         * record.
+         */
         List<Found> newest(int lines) throws IOException, InterruptedException {
             List<Segment> segments = Segment.list(store.directory(instance));
             ArrayDeque<Found> kept = new ArrayDeque<>();
@@ -226,7 +232,7 @@ public final class LogReader {
             return List.copyOf(kept);
         }
 
-        /** @param last whether reading goes on after this one */
+        /** @param last whether this is the newest segment, after which reading continues */
         private List<Found> matches(Segment in, boolean last) throws IOException, InterruptedException {
             List<Found> found = new ArrayList<>();
             try (Segment.Scanner reading = in.scan()) {
@@ -248,13 +254,13 @@ public final class LogReader {
                     }
                 }
             } catch (NoSuchFileException e) {
-                // Retention took it between listing and opening.
+                // Retention deleted the segment after it was listed.
                 return found;
             }
             return found;
         }
 
-        /** History is over. */
+        /** Switches from history to following. */
         void live() {
             live = true;
             upToDateAt = System.nanoTime();
@@ -279,7 +285,7 @@ public final class LogReader {
             return found;
         }
 
-        /** Bytes that are stored and not read; of what is packed, as many as it had at most. */
+        /** Returns the number of unread bytes. A compressed segment counts as a full segment. */
         private long behind() throws IOException {
             long bytes = 0;
             Segment current = segment;
@@ -296,7 +302,10 @@ public final class LogReader {
             return bytes;
         }
 
-        /** Reads on without telling, within one boot, so that the gap has a beginning and an end. Nothing if all of it was filtered out. */
+        /**
+         * Skips records and returns a gap for them. Stops at the end of the boot, so that the gap is one range. Returns
+         * no gap if the filter excluded all of them.
+         */
         private Optional<Found> skip(long bytes) throws IOException, InterruptedException {
             String skipped = boot;
             long first = seq + 1;
@@ -310,7 +319,7 @@ public final class LogReader {
                     ahead = next.get();
                     break;
                 }
-                // The line after a gap of retention is skipped like the gap.
+                // Skip the line after a retention gap together with the gap.
                 ahead = null;
                 last = seq;
                 whose = origin == null ? whose : origin;
@@ -337,7 +346,7 @@ public final class LogReader {
                     if (following.isEmpty()) {
                         return Optional.empty();
                     }
-                    // The writer may have added to this segment before it began the next.
+                    // The writer may have appended to this segment before it started the next.
                     record = reading == null ? Optional.empty() : reading.next();
                     if (record.isEmpty()) {
                         open(following.get());
@@ -359,7 +368,7 @@ public final class LogReader {
                     continue;
                 }
                 Optional<Found> gone = in.boot().equals(boot) && seq > 0 && entry.firstSeq() > seq + 1
-                        // Writers leave no holes, so retention took what was here (LG9).
+                        // Writers leave no holes, so retention deleted these records.
                         ? Optional.of(
                                 found(new LogEntry.Gap(entry.ts(), seq + 1, entry.firstSeq() - 1, "quota"), whose))
                         : Optional.empty();
@@ -380,7 +389,7 @@ public final class LogReader {
             return new Found(entry.ts(), entry.toRecord(whose, boot));
         }
 
-        /** The first segment after the current one that may hold something new. */
+        /** Returns the first later segment that may contain unread records. */
         private Optional<Segment> following() throws IOException {
             List<Segment> segments = Segment.list(store.directory(instance));
             Segment current = segment;
@@ -406,7 +415,7 @@ public final class LogReader {
             try {
                 scanner = next.scan();
             } catch (NoSuchFileException e) {
-                // Retention took it between listing and opening; the search goes on after it.
+                // Retention deleted the segment after it was listed; continue with the next.
                 scanner = null;
             }
         }

@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log segments of every instance of this node. Safe for any thread; each instance's lines are written by one at a time. A
- * log disk that fails costs lines, counted, and never the workload (LG5, LG7).
+ * Stores the logs of all instances on this node. Thread-safe; writes are serialized per instance. If the log disk
+ * fails, lines are dropped and counted, and the workload is not affected.
  */
 public final class LogStore {
     static final long SEGMENT_BYTES = 4L << 20;
     static final Duration MAX_AGE = Duration.ofDays(7);
-    /** Longer than anybody keeps lines: an instance of which there are none then has no more to say. */
+    /** Longer than any retention period. An instance that has been silent this long will not write again. */
     private static final Duration FORGOTTEN = Duration.ofDays(31);
 
     private static final Logger log = LoggerFactory.getLogger(LogStore.class);
@@ -49,7 +49,7 @@ public final class LogStore {
     private final Condition grown = lock.newCondition();
     private long version;
 
-    /** Takes what must not be stored out of a line (LG16). */
+    /** Removes secret values from a line before it is stored. */
     @FunctionalInterface
     public interface Redaction {
         byte[] apply(LogOrigin origin, byte[] line);
@@ -64,15 +64,18 @@ public final class LogStore {
     }
 
     /**
-     * Stores lines of a guest; those already stored are skipped, holes become gap records.
+     * Stores lines from a guest. Duplicates are skipped, and missing sequence numbers become gap records.
      *
-     * @return whether they came at a rate that it may keep up
+     * @return whether the lines were within the rate limit
      */
     public boolean append(LogOrigin origin, String bootId, List<LogRecord> records) {
         return append(origin, bootId, records, false);
     }
 
-    /** @param lossless store lines that come too fast, too, and mark those without a line feed; the caller slows the guest down */
+    /**
+     * @param lossless also store lines above the rate limit, and mark those without a line feed; the caller throttles
+     *     the guest
+     */
     public boolean append(LogOrigin origin, String bootId, List<LogRecord> records, boolean lossless) {
         LogWriter writer = writer(origin.instanceId());
         try {
@@ -93,7 +96,7 @@ public final class LogStore {
         return !writer.isTooFast();
     }
 
-    /** What each may write for long; looked at each second, because it is asked with each batch. */
+    /** Returns the current rate limit per instance. It is cached for a second, because every batch needs it. */
     private long share(long now) {
         if (Math.abs(now - shareMs) >= 1000) {
             shareMs = now;
@@ -104,7 +107,7 @@ public final class LogStore {
         return share;
     }
 
-    /** Adds a line of the platform's own after the last of a boot (LG3). */
+    /** Appends a system line after the last line of a boot. */
     public void system(LogOrigin origin, String bootId, String text) {
         try {
             writer(origin.instanceId()).system(origin, bootId, text, clock.millis());
@@ -114,7 +117,7 @@ public final class LogStore {
         signal();
     }
 
-    /** The highest number of this boot on disk; 0 if none. */
+    /** Returns the highest stored sequence number of a boot, or 0 if there is none. */
     public long storedUpTo(String instanceId, String bootId) {
         try {
             return writer(instanceId).storedUpTo(bootId);
@@ -124,36 +127,37 @@ public final class LogStore {
         }
     }
 
-    /** What is missing in the lines of this node, or was not told to those who asked. */
+    /** Returns the counters of lost lines. */
     public LogLosses losses() {
         return losses;
     }
 
-    /** Lines lost because the log disk failed. */
+    /** Returns the number of lines lost to log disk failures. */
     public long dropped() {
         return dropped.get();
     }
 
-    /** Whether the newest lines could not be stored: the log disk is full or broken (LG7). */
+    /** Returns whether the last write failed because the log disk is full or broken. */
     public boolean isFailing() {
         return failing;
     }
 
-    /** Looks after each fiftieth of the quota, so that logs are over it by no more. */
+    /** Enforces the node quota. Runs after each 2 % of the quota is written, which bounds the overshoot. */
     private void keepToQuota() throws IOException {
         for (Segment segment : NodeQuota.excess(root, limits.nodeBytes())) {
             String instance = Objects.requireNonNull(segment.file().getParent())
                     .getFileName()
                     .toString();
-            log.info("log segment removed for the node's quota instance={}", instance);
+            log.info("log segment removed to meet the node quota instance={}", instance);
             writer(instance).remove(segment);
         }
     }
 
     /**
-     * Removes what is older than seven days, also of instances that are gone. Called hourly.
+     * Deletes segments older than the retention period (seven days by default), including those of deleted instances.
+     * Called hourly.
      *
-     * @param days for environments that want another time
+     * @param days the retention periods of environments that override the default
      */
     public void sweep(Map<String, Integer> days) {
         Instant now = clock.instant();
@@ -168,7 +172,7 @@ public final class LogStore {
                     }
                 }
                 try (Stream<Path> left = Files.list(directory)) {
-                    // What a crash left of a packing stands in nobody's way until then.
+                    // Temporary files of an interrupted compression are harmless until this point.
                     if (left.allMatch(file -> file.toString().endsWith(Segment.PART))) {
                         DurableFiles.deleteTree(directory);
                     }
@@ -189,7 +193,7 @@ public final class LogStore {
         return wanted == null ? MAX_AGE : Duration.ofDays(wanted);
     }
 
-    /** Those that have lines here, running or gone. */
+    /** Returns the ids of all instances that have logs here, running or not. */
     public Set<String> instances() throws IOException {
         try (Stream<Path> all = Files.isDirectory(root) ? Files.list(root) : Stream.empty()) {
             return all.map(directory -> directory.getFileName().toString()).collect(Collectors.toUnmodifiableSet());
@@ -200,7 +204,7 @@ public final class LogStore {
         return root.resolve(instanceId);
     }
 
-    /** Rises with every append to any instance. */
+    /** Returns a counter that increases with every append. */
     long version() {
         lock.lock();
         try {
@@ -210,7 +214,7 @@ public final class LogStore {
         }
     }
 
-    /** Waits until something was appended after {@code seen}, or the time is over. */
+    /** Waits for an append after version {@code seen}, or until the timeout. */
     void awaitGrowth(long seen, Duration timeout) throws InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -16,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the segments of one instance; callers take turns on this object's lock. */
+/** Writes the log segments of one instance. Calls are serialized on this object's monitor. */
 final class LogWriter {
     private static final Logger log = LoggerFactory.getLogger(LogWriter.class);
     private static final long IDLE_MS = 3_600_000;
-    /** Bytes that are stored with each line: without them, who writes tiny lines would have the node work for hundreds of thousands a second. */
+    /**
+     * The storage overhead charged for each line. Without it, tiny lines would pass the rate limit at hundreds of
+     * thousands per second.
+     */
     private static final int OF_EACH = 64;
 
     private final Path directory;
@@ -34,7 +37,7 @@ final class LogWriter {
     private long lastSeq;
     private long lastTs;
     private boolean retired;
-    /** When lines last came, stored or not. Written under the lock, read by anybody. */
+    /** When lines last arrived, whether stored or not. Written under the lock; any thread may read. */
     private volatile long usedMs;
 
     private volatile boolean isTooFast;
@@ -47,8 +50,8 @@ final class LogWriter {
     }
 
     /**
-     * @param bytesPerSecond what it may write for long
-     * @return how many bytes were written
+     * @param bytesPerSecond the sustained rate limit
+     * @return the number of bytes written
      */
     synchronized long append(
             LogOrigin origin,
@@ -101,7 +104,7 @@ final class LogWriter {
         return batch.size();
     }
 
-    /** Says that everything from there up to now came too fast; nothing for 0. */
+    /** Writes a {@code rate} gap from {@code from} to the last sequence number, unless {@code from} is 0. Returns 0. */
     private long gap(long ts, long from, ByteArrayOutputStream batch) {
         if (from > 0) {
             Segment.frame(new LogEntry.Gap(ts, from, lastSeq, "rate").toBytes(), batch);
@@ -113,12 +116,14 @@ final class LogWriter {
         return usedMs;
     }
 
-    /** Whether some of the last lines were refused for that. */
+    /** Returns whether the last batch exceeded the rate limit. */
     boolean isTooFast() {
         return isTooFast;
     }
 
-    /** Deletes a segment; if it is being written to, the next line begins another, with the numbers going on. */
+    /**
+     * Deletes a segment. If it is the open one, the next line starts a new segment and the sequence numbers continue.
+     */
     synchronized void remove(Segment segment) throws IOException {
         if (segment.equals(current)) {
             close();
@@ -127,9 +132,9 @@ final class LogWriter {
     }
 
     /**
-     * Lets go of a file that nobody has written to for an hour, and of everything when nothing was left to keep.
+     * Closes the file after an idle hour, and retires the writer once all of its segments are deleted.
      *
-     * @param oldestMs whoever wrote nothing since then, and has nothing left, is forgotten with its numbers
+     * @param oldestMs the writer is retired only if it has written nothing since this time
      */
     synchronized void rest(long oldestMs, long nowMs) throws IOException {
         if (open != null && lastTs < nowMs - IDLE_MS) {
@@ -138,7 +143,7 @@ final class LogWriter {
         retired |= open == null && lastTs < oldestMs && !Files.exists(directory);
     }
 
-    /** Another one takes its place; the next line finds its numbers on disk. */
+    /** Returns whether this writer must be replaced. Its successor recovers the sequence numbers from disk. */
     synchronized boolean isRetired() {
         return retired;
     }
@@ -151,11 +156,11 @@ final class LogWriter {
         lastSeq++;
         Segment.frame(new LogEntry.Line(ts, lastSeq, "system", text, false, false, false).toBytes(), batch);
         write(origin, batch, ts, before);
-        // The boot is over, and its instance may be.
+        // The boot has ended, and the instance may not boot again.
         letGo();
     }
 
-    /** The next line looks for the end of the file again. */
+    /** Closes the file. The next line recovers the position from disk. */
     private void letGo() throws IOException {
         boot = "";
         close();
@@ -166,7 +171,10 @@ final class LogWriter {
         return lastSeq;
     }
 
-    /** @param before number of the last record on disk: what a failure goes back to, so that the loss shows as a gap */
+    /**
+     * @param before the sequence number of the last stored record; a failure rolls back to it, so that the loss appears
+     *     as a gap
+     */
     private void write(LogOrigin origin, ByteArrayOutputStream batch, long ts, long before) throws IOException {
         if (batch.size() == 0) {
             return;
@@ -208,14 +216,14 @@ final class LogWriter {
         return channel;
     }
 
-    /** All before the one that is written to. What cannot be packed stays as it is. */
+    /** Compresses all segments except the open one. A segment that cannot be compressed is left as it is. */
     private void pack(Segment last) throws IOException {
         for (Segment sealed : Segment.list(directory)) {
             if (!sealed.isPacked() && !sealed.equals(last)) {
                 try {
                     sealed.pack();
                 } catch (IOException e) {
-                    log.warn("log segment not packed file={}", sealed.file(), e);
+                    log.warn("could not compress log segment file={}", sealed.file(), e);
                 }
             }
         }
@@ -236,7 +244,7 @@ final class LogWriter {
         }
     }
 
-    /** Goes on where an earlier writer of this boot stopped, after cutting a torn tail (LG4). */
+    /** Switches to a boot. If it has segments, truncates a torn tail and continues after the last record. */
     private void ensureBoot(String bootId) throws IOException {
         if (boot.equals(bootId)) {
             return;
@@ -265,7 +273,7 @@ final class LogWriter {
             size = scanner.offset();
         }
         if (last.get().isPacked()) {
-            // Of a boot of before; should it have more to say, that goes into a file of its own.
+            // The segment belongs to an earlier boot; any further lines go into a new one.
             size = 0;
             return;
         }

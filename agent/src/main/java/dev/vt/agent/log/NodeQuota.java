@@ -13,13 +13,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Which segments go when all logs together are too many: the oldest of the org that has most, until there is room. */
+/**
+ * Selects the segments to delete when logs exceed the node quota: repeatedly the oldest segment of the org that uses
+ * the most.
+ */
 final class NodeQuota {
     private record Stored(Segment segment, long bytes, long writtenMs) {}
 
     private NodeQuota() {}
 
-    /** Those that must go, in this order. */
+    /** Returns the segments to delete, in order. */
     static List<Segment> excess(Path root, long most) throws IOException {
         Map<String, List<Stored>> byOrg = new HashMap<>();
         long total = 0;

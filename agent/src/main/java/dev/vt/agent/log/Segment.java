@@ -29,16 +29,17 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment file's name and framing. The first record is the origin, the others are entries. One that is sealed is packed by gzip.
+ * A log segment file and its record framing. The first record is the origin and the others are entries. Sealed segments
+ * are compressed with gzip.
  *
- * @param boot the boot whose lines it holds; boot ids sort by time
- * @param firstSeq number of its first entry
+ * @param boot the id of the boot that wrote the lines; boot ids sort by time
+ * @param firstSeq the sequence number of the first entry
  */
 record Segment(Path file, String boot, long firstSeq) implements Comparable<Segment> {
     static final int HEADER = 8;
     static final int MAX_RECORD = 64 << 10;
     private static final String SUFFIX = ".seg";
-    /** On its way to be packed. */
+    /** The suffix of the temporary file during compression. */
     static final String PART = ".part";
 
     private static final String PACKED = SUFFIX + ".gz";
@@ -47,14 +48,14 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
         return new Segment(directory.resolve(boot + "-" + String.format("%012d", firstSeq) + SUFFIX), boot, firstSeq);
     }
 
-    /** In order of boot and number; other files are not looked at. */
+    /** Lists the segments in order of boot and sequence number, ignoring other files. */
     static List<Segment> list(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
             TreeMap<Segment, Segment> out = new TreeMap<>();
-            // After a crash one may be there twice, as it was and packed.
+            // After a crash, a segment may exist both compressed and uncompressed.
             files.map(Segment::parse)
                     .flatMap(Optional::stream)
                     .forEach(found -> out.merge(found, found, (one, other) -> one.isPacked() ? other : one));
@@ -70,13 +71,13 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
         return isPacked() ? file : file.resolveSibling(file.getFileName() + ".gz");
     }
 
-    /** Nobody writes to it any more. Readers that have it open read on; those that come find one of the two. */
+    /** Compresses a sealed segment. Open readers are not affected, and new readers always find one of the two files. */
     void pack() throws IOException {
         Path part = file.resolveSibling(file.getFileName() + PART);
         try (OutputStream out = new FastGzip(Files.newOutputStream(part))) {
             Files.copy(file, out);
         }
-        // By it retention knows the age.
+        // Retention uses the modification time.
         Files.setLastModifiedTime(part, Files.getLastModifiedTime(file));
         try (FileChannel written = FileChannel.open(part, StandardOpenOption.WRITE)) {
             written.force(true);
@@ -90,12 +91,12 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
         Files.deleteIfExists(packed());
     }
 
-    /** On disk; 0 if it is gone. */
+    /** Returns the size on disk, or 0 if the segment was deleted. */
     long bytes() throws IOException {
         return present().map(PosixFileAttributes::size).orElse(0L);
     }
 
-    /** When the last line came; of one that is gone, long ago. */
+    /** Returns the time of the last write, or the epoch if the segment was deleted. */
     Instant written() throws IOException {
         return present().map(found -> found.lastModifiedTime().toInstant()).orElse(Instant.EPOCH);
     }
@@ -105,13 +106,16 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
             try {
                 return Optional.of(Files.readAttributes(place, PosixFileAttributes.class));
             } catch (NoSuchFileException e) {
-                // Packed since it was listed, or gone.
+                // Compressed or deleted since it was listed.
             }
         }
         return Optional.empty();
     }
 
-    /** A seventh of the bytes for a hundredth of a second; harder work gains little on lines. */
+    /**
+     * Gzip at its fastest level, which shrinks a segment to a seventh in about 10 ms. Higher levels gain little on
+     * logs.
+     */
     private static final class FastGzip extends GZIPOutputStream {
         FastGzip(OutputStream out) throws IOException {
             super(out, 64 << 10);
@@ -152,7 +156,7 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
         return (int) crc.getValue();
     }
 
-    /** Whose lines it has; empty if it is gone, or was torn at its beginning. */
+    /** Returns the origin, or empty if the segment was deleted or its first record is torn. */
     Optional<LogOrigin> origin() throws IOException {
         try (Scanner scanner = scan()) {
             return scanner.next().map(first -> Json.read(first, LogOrigin.class));
@@ -166,7 +170,7 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
             try {
                 return new Scanner(FileChannel.open(file, StandardOpenOption.READ), null);
             } catch (NoSuchFileException e) {
-                // Packed since it was listed, or gone.
+                // Compressed or deleted since it was listed.
                 return unpacking();
             }
         }
@@ -185,10 +189,10 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
         }
     }
 
-    /** Reads records one after another; stops before a torn or damaged one and can be asked again. */
+    /** Reads the records of a segment in order. Stops before a torn or damaged record, and can be polled again. */
     static final class Scanner implements Closeable {
         private final FileChannel channel;
-        /** Null where the file is read as it is. */
+        /** Null if the file is not compressed. */
         private final @Nullable InputStream unpacked;
 
         private final ByteBuffer buffer = ByteBuffer.allocate(128 << 10).flip();
@@ -199,12 +203,12 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
             this.unpacked = unpacked;
         }
 
-        /** Where the next record begins: everything before is whole. */
+        /** Returns the offset of the next record. All records before it are complete. */
         long offset() {
             return bufferAt + buffer.position();
         }
 
-        /** The next whole record; empty at the end, or where the writer has not finished yet. */
+        /** Returns the next complete record, or empty at the end or at an unfinished write. */
         Optional<byte[]> next() throws IOException {
             if (!available(HEADER)) {
                 return Optional.empty();
@@ -217,7 +221,7 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
             byte[] payload = new byte[length];
             buffer.get(buffer.position() + HEADER, payload);
             if (crc(payload) != crc) {
-                // Perhaps half of a write that is going on: look at the file again next time.
+                // A write may be in progress, so read the file again next time.
                 refill();
                 return Optional.empty();
             }
@@ -248,7 +252,7 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
             buffer.flip();
         }
 
-        /** As much as there is; a damaged file ends where the damage is. */
+        /** Fills the buffer. A damaged file ends at the damage. */
         private void unpack(InputStream from) throws IOException {
             try {
                 int read = 0;
@@ -257,7 +261,7 @@ record Segment(Path file, String boot, long firstSeq) implements Comparable<Segm
                     buffer.position(buffer.position() + Math.max(0, read));
                 }
             } catch (ZipException | EOFException damaged) {
-                // What came before it is in the buffer.
+                // The data before the damage is in the buffer.
                 return;
             }
         }

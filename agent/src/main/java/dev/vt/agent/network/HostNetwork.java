@@ -45,10 +45,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This host's part in the cluster's network: packet filter, names and mesh, as the newest plan wants them. {@link #apply} is called
- * by the planner and returns when the filter is in force, so that no instance of the plan starts before it; {@link #repair} runs on
- * a thread of its own and puts right what did not work or was changed by others. Ends without taking anything away: instances
- * go on (RT2).
+ * Applies the plan's network configuration to this host: packet filter, DNS and WireGuard mesh. {@link #apply} returns
+ * once the filter is active, so no instance of the plan starts unfiltered. {@link #repair} runs on its own thread,
+ * retries failures and reverts outside changes. Closing leaves the configuration in place, because instances outlive
+ * the agent.
  */
 public final class HostNetwork implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HostNetwork.class);
@@ -75,11 +75,10 @@ public final class HostNetwork implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param nodeId of this node
-     * @param keys of this node; empty: it was enrolled without one, and has no peers
-     * @param device interface name of the mesh
-     * @param servers that this node dials; its instances never reach them (P5)
-     * @param planCursor the event that the plan in force reflects
+     * @param keys this node's WireGuard keys; empty if it was enrolled without one and has no peers
+     * @param device the interface name of the mesh
+     * @param servers the servers that this node dials, which instances must never reach
+     * @param planCursor returns the id of the last event that the active plan reflects
      */
     public HostNetwork(
             String nodeId,
@@ -105,7 +104,7 @@ public final class HostNetwork implements AutoCloseable {
                 planCursor));
     }
 
-    /** A name that does not resolve now is no reason not to start. */
+    /** Resolves the servers' addresses. A name that does not resolve does not prevent start-up. */
     private static List<String> addresses(List<ServerAddress> servers) {
         List<String> out = new ArrayList<>();
         for (ServerAddress server : servers) {
@@ -114,7 +113,7 @@ public final class HostNetwork implements AutoCloseable {
                     out.add(address.getHostAddress());
                 }
             } catch (UnknownHostException e) {
-                log.warn("server's name does not resolve, instances are not kept from it server={}", server, e);
+                log.warn("could not resolve server name, instances are not blocked from reaching it server={}", server, e);
             }
         }
         return out;
@@ -136,18 +135,18 @@ public final class HostNetwork implements AutoCloseable {
     public List<Thread> start(Supervisor supervisor) {
         List<Thread> threads = new ArrayList<>();
         mesh.ifPresent(own -> threads.add(supervisor.start(
-                "mesh", own::run, () -> conditions.set("agent_internal", "the overlay's keeper failed"))));
+                "mesh", own::run, () -> conditions.set("agent_internal", "the overlay mesh reconciler failed"))));
         threads.add(supervisor.start(
-                "network-repair", this::repair, () -> conditions.set("agent_internal", "the network's keeper failed")));
+                "network-repair", this::repair, () -> conditions.set("agent_internal", "the network repair task failed")));
         return threads;
     }
 
-    /** Whether instances may start: a filter of a plan is in force. */
+    /** Returns whether a plan's packet filter is active. Instances must not start before that. */
     public boolean isIsolated() {
         return isolated;
     }
 
-    /** @param cursor the event that the plan reflects */
+    /** @param cursor the id of the last event that the plan reflects */
     public void apply(NodeNetwork network, long cursor) {
         lock.lock();
         try {
@@ -161,7 +160,7 @@ public final class HostNetwork implements AutoCloseable {
         mesh.ifPresent(own -> own.desire(network));
     }
 
-    /** Every 30 s, until closed. */
+    /** Reapplies the configuration every 30 s until closed. */
     private void repair() throws InterruptedException {
         lock.lockInterruptibly();
         try {
@@ -170,7 +169,7 @@ public final class HostNetwork implements AutoCloseable {
                 NodeNetwork network = wanted;
                 if (!closed && network != null) {
                     if (!filter.isInForce()) {
-                        log.warn("packet filter is gone or another one, loading it again revision={}", revision);
+                        log.warn("packet filter is missing or was replaced, reloading it revision={}", revision);
                         filter.forget();
                     }
                     segments.forget();
@@ -189,7 +188,7 @@ public final class HostNetwork implements AutoCloseable {
             isolated = true;
             conditions.clear("isolation_failed");
         } catch (CommandException e) {
-            // Whoever runs already goes on behind the old table; whoever has none does not start.
+            // Running instances stay behind the old table. Without any table, no instance starts.
             log.error("packet filter could not be loaded revision={}", cursor, e);
             conditions.set("isolation_failed", "the packet filter could not be loaded");
         }
@@ -197,20 +196,20 @@ public final class HostNetwork implements AutoCloseable {
             names(network).use(Zone.of(network));
             conditions.clear("names_failed");
         } catch (CommandException | IOException e) {
-            log.error("names cannot be answered", e);
+            log.error("could not start the name server", e);
             conditions.set("names_failed", "the name server could not be started");
         }
         try {
             segments.apply(network.segments(), network.address());
             conditions.clear("segments_failed");
         } catch (CommandException e) {
-            log.error("networks could not be made", e);
-            conditions.set("segments_failed", "a network of VMs could not be made; has the kernel VXLAN?");
+            log.error("could not create VM networks", e);
+            conditions.set("segments_failed", "a VM network could not be created; check that the kernel supports VXLAN");
         }
         translate(network);
     }
 
-    /** Runs only where some environment wants it (E3). */
+    /** Runs the NAT64 translator only while an environment has IPv4 egress. */
     private void translate(NodeNetwork network) {
         try {
             if (network.environments().stream().anyMatch(env -> Boolean.TRUE.equals(env.ipv4()))) {
@@ -220,12 +219,12 @@ public final class HostNetwork implements AutoCloseable {
             }
             conditions.clear("translation_failed");
         } catch (CommandException | IOException e) {
-            log.error("instances cannot reach IPv4", e);
+            log.error("could not start NAT64, instances cannot reach IPv4", e);
             conditions.set("translation_failed", "tayga could not be started; is it installed?");
         }
     }
 
-    /** What was dropped and why, for the next heartbeats (P12, W3). */
+    /** Reads the drop and traffic counters and the guest routes for the next heartbeats. */
     private void count(NodeNetwork network) {
         try {
             Map<String, Long> counted = new TreeMap<>(filter.drops());
@@ -238,7 +237,10 @@ public final class HostNetwork implements AutoCloseable {
         }
     }
 
-    /** Routes to single instances, whoever made them: what the books do not know is a stray (A8). */
+    /**
+     * Returns the instance addresses that have a host route, regardless of who added it. Servers compare them with
+     * their allocations to find stray addresses.
+     */
     private static List<String> guestAddresses(NodeNetwork network) {
         Subnet subnet = Subnet.parse(network.subnet());
         return Json.parse(NetworkNamespace.OWN.run("ip", "-6", "-j", "route", "show"))
@@ -262,7 +264,7 @@ public final class HostNetwork implements AutoCloseable {
         return running;
     }
 
-    /** For the heartbeat; empty while the node has no part in the mesh. */
+    /** Returns the overlay status for the heartbeat, or empty if the node is not in the mesh. */
     public Optional<ObjectNode> observed() {
         return mesh.map(own -> {
             ObjectNode out = Json.object();
@@ -280,13 +282,13 @@ public final class HostNetwork implements AutoCloseable {
         });
     }
 
-    /** Takes everything of this node off the host, when its VMs are stopped too. */
+    /** Removes this node's network configuration from the host. Call only after its VMs are stopped. */
     public static void release(String nodeId, String address, String device, Path runDir) throws InterruptedException {
         device(device, runDir).remove();
         try {
             translator(nodeId, runDir).remove();
         } catch (IOException e) {
-            log.warn("translation to IPv4 could not be ended", e);
+            log.warn("could not stop the NAT64 translator", e);
         }
         FilterScope scope = FilterScope.of(nodeId);
         new Segments(NetworkNamespace.OWN, nodeId, new TapGuard(NetworkNamespace.OWN, scope)).remove();

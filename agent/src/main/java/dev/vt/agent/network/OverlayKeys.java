@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's WireGuard keys (O2, O12): the valid one in {@code wg.key}, and while it is changed the next one in {@code
- * wg.next.key}, both 0600. Which of them is valid follows from the plan alone, so that a crash at any point costs nothing.
+ * This node's WireGuard keys: the active key in {@code wg.key} and, during a rotation, the next one in
+ * {@code wg.next.key}, both mode 0600. The plan alone determines which is active, so a crash at any point is safe.
  * Thread-safe.
  */
 public final class OverlayKeys implements Mesh.Keys {
@@ -33,16 +33,16 @@ public final class OverlayKeys implements Mesh.Keys {
         this.next = StateFiles.read(nextFile, KeyPair::parse).orElse(null);
     }
 
-    /** Empty if the node was enrolled without one. */
+    /** Loads the keys. Returns empty if the node was enrolled without one. */
     public static Optional<OverlayKeys> load(Path dataDir) {
         return NodeIdentity.overlayKey(dataDir).map(key -> new OverlayKeys(dataDir, key));
     }
 
-    /** Makes the next key if the cluster wants one. */
+    /** Generates the next key if the plan requests a rotation. */
     synchronized void prepare(@Nullable OwnKey wanted) {
         KeyPair made = next;
         if (made != null && made.publicKey().equals(current.publicKey())) {
-            // Killed between the two writes of a switch.
+            // The agent was killed between the two writes of a switch.
             StateFiles.delete(nextFile);
             next = null;
         }
@@ -50,11 +50,11 @@ public final class OverlayKeys implements Mesh.Keys {
             KeyPair pair = KeyPair.generate();
             StateFiles.write(nextFile, pair.fileContent());
             next = pair;
-            log.info("next overlay key made generation={}", wanted.wantedGeneration());
+            log.info("next overlay key generated generation={}", wanted.wantedGeneration());
         }
     }
 
-    /** The public half of the next key, for the server. */
+    /** Returns the next public key, to report to the servers. */
     synchronized Optional<PublicKey> next() {
         return Optional.ofNullable(next).map(KeyPair::publicKey);
     }

@@ -34,15 +34,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes and removes taps, and the host's ends of the pairs that containers have, with {@code ip}. Both are called taps here: they are
- * guarded and routed alike. Each carries this node's name as its alias, so that leftovers of an agent that
- * died are told from other people's devices. Any thread may call, one per instance at a time.
+ * Creates and removes the tap devices of VMs and the host ends of the veth pairs of containers, using {@code ip}. Both
+ * are called taps here, because they are filtered and routed alike. Each has this node's id in its alias, which
+ * distinguishes leftovers of a crashed agent from unrelated devices. Thread-safe, but calls for one instance must not
+ * overlap.
  */
 public final class TapNetwork implements NodeServices.Network {
     private static final Logger log = LoggerFactory.getLogger(TapNetwork.class);
     private static final String GATEWAY = "fe80::1";
 
-    /** The same on all nodes: a guest that moves while it runs remembers its gateway's for half a minute, and would speak to nobody. */
+    /**
+     * The same on all nodes, because a live-migrated guest caches its gateway's MAC address for 30 s and would lose
+     * connectivity.
+     */
     public static final String GATEWAY_MAC = "02:00:00:00:00:01";
 
     private static final int MAX_JOINED = 3;
@@ -55,13 +59,10 @@ public final class TapNetwork implements NodeServices.Network {
     private final String group;
     private final TapGuard guard;
     private final BooleanSupplier isolated;
-    /** Taps that may have a chain of the guard; asked of the host once, and kept since. */
+    /** The taps that may have a guard chain. Read from the host once, then tracked in memory. */
     private @Nullable Set<String> guarded;
 
-    /**
-     * @param nodeId of this node
-     * @param isolated whether the packet filter is in force; without it no tap is made
-     */
+    /** @param isolated returns whether the packet filter is active; no tap is created without it */
     public TapNetwork(String nodeId, BooleanSupplier isolated) {
         this.nodeId = nodeId;
         this.alias = "vt " + nodeId;
@@ -71,28 +72,28 @@ public final class TapNetwork implements NodeServices.Network {
         this.isolated = isolated;
     }
 
-    /** {@code vt} and the last 11 characters of the id (W1). */
+    /** Returns {@code vt} followed by the last 11 characters of the id. */
     public static String tapName(String id) {
         return "vt" + id.substring(Math.max(0, id.length() - 11));
     }
 
-    /** Of an interface in a network: {@code eth1} is the first. */
+    /** Returns the tap name for a joined network. Number 1 is {@code eth1}. */
     private static String joinedTap(String id, int number) {
         return "v" + number + tapName(id).substring(2);
     }
 
-    /** All that an instance or VM may have. */
+    /** Returns all tap names that an instance or VM may use. */
     private static Stream<String> taps(String id) {
         return Stream.concat(
                 Stream.of(tapName(id)), IntStream.rangeClosed(1, MAX_JOINED).mapToObj(n -> joinedTap(id, n)));
     }
 
-    /** The end of a pair that goes into a container. */
+    /** Returns the name of the container's end of the veth pair. */
     private static String peerName(String id) {
         return "vp" + tapName(id).substring(2);
     }
 
-    /** {@code 02} and five bytes of the id's SHA-256 (W2). */
+    /** Returns {@code 02} followed by the first five bytes of the id's SHA-256. */
     public static String mac(String id) {
         byte[] hash = Digests.sha256(id.getBytes(StandardCharsets.UTF_8));
         StringBuilder mac = new StringBuilder("02");
@@ -102,13 +103,13 @@ public final class TapNetwork implements NodeServices.Network {
         return mac.toString();
     }
 
-    /** Lets this host route between its VMs, and gives it its own address in the cluster's prefix. */
+    /** Enables IPv6 forwarding and assigns the node's overlay address to the host. */
     public void prepareHost(Optional<String> nodeAddress) {
         try {
             keepRouterAdvertisements();
             Files.writeString(SYSCTL.resolve("all/forwarding"), "1");
         } catch (IOException e) {
-            log.warn("ipv6 forwarding could not be switched on", e);
+            log.warn("could not enable IPv6 forwarding", e);
         }
         nodeAddress.ifPresent(address -> {
             try {
@@ -119,7 +120,7 @@ public final class TapNetwork implements NodeServices.Network {
         });
     }
 
-    /** Takes the node's address off the host again; fine if it is not there. */
+    /** Removes the node's overlay address from the host, if it is set. */
     public void releaseHost(String address) {
         if (!address.isEmpty()) {
             try {
@@ -130,7 +131,10 @@ public final class TapNetwork implements NodeServices.Network {
         }
     }
 
-    /** A forwarding host ignores router advertisements unless told otherwise; its own uplinks may live by them. */
+    /**
+     * With forwarding enabled, Linux ignores router advertisements unless {@code accept_ra} is 2. The host's uplinks
+     * may depend on them.
+     */
     private static void keepRouterAdvertisements() throws IOException {
         try (Stream<Path> devices = Files.list(SYSCTL)) {
             for (Path device : devices.toList()) {
@@ -172,7 +176,7 @@ public final class TapNetwork implements NodeServices.Network {
         open(tapName(instanceId), instanceId, network, List.of());
     }
 
-    /** A device that is down, and known as this node's. */
+    /** Creates a device, leaves it down and labels it as this node's. */
     private void make(String tap, String made) {
         steps(List.of(
                 new Step("tap", made),
@@ -188,7 +192,7 @@ public final class TapNetwork implements NodeServices.Network {
         }
     }
 
-    /** Guards a device that is down, and lets packets pass. */
+    /** Installs the anti-spoofing rules for a device that is down, then brings it up and routes to it. */
     private void open(String tap, String instanceId, WorkloadSpec.Network network, List<Step> before) {
         String mac = mac(instanceId);
         String address = network.address();
@@ -218,7 +222,7 @@ public final class TapNetwork implements NodeServices.Network {
         return List.of(new VmSpec.Nic(tap, mac(standbyId), 0));
     }
 
-    /** The VMM has the device open, whatever it is called. */
+    /** Renames the standby VM's tap. The VMM holds it open, so the name does not matter to it. */
     @Override
     public List<VmSpec.Nic> takeOver(String standbyId, String instanceId, WorkloadSpec.Network network) {
         if (!isolated.getAsBoolean()) {
@@ -230,7 +234,10 @@ public final class TapNetwork implements NodeServices.Network {
         return List.of(new VmSpec.Nic(tap, mac(instanceId), network.mtu()));
     }
 
-    /** A port of the network's bridge, which the plan's segments made (S1); guarded before any frame passes (S3). */
+    /**
+     * Creates a tap on the network's bridge, which applying the plan has created. The anti-spoofing rules are installed
+     * before any frame can pass.
+     */
     private VmSpec.Nic join(String tap, WorkloadSpec.Joined joined, int owner) {
         steps(List.of(
                 new Step("tap", "tuntap add dev " + tap + " mode tap user " + owner),
@@ -258,23 +265,23 @@ public final class TapNetwork implements NodeServices.Network {
         taps(instanceId).forEach(this::remove);
     }
 
-    /** Removes taps of this node that belong to none of these instances (W1). */
+    /** Removes this node's taps that belong to none of these instances. */
     public void retainOnly(Set<String> instanceIds) {
         Set<String> wanted = instanceIds.stream().flatMap(TapNetwork::taps).collect(Collectors.toSet());
         for (String tap : ownTaps()) {
             if (wanted.contains(tap)) {
-                // An agent from before there was a filter made it without.
+                // Older agents created taps without a group.
                 ifThere(tap, List.of("ip", "link", "set", "dev", tap, "group", group));
             } else {
                 log.info("leftover tap removed tap={}", tap);
                 remove(tap);
             }
         }
-        // Of a tap that went while the agent was killed before it came to the chain.
+        // Remove chains whose tap was deleted just before the agent was killed.
         Set.copyOf(guarded()).stream().filter(tap -> !wanted.contains(tap)).forEach(this::remove);
     }
 
-    /** Names of the taps that carry this node's alias. */
+    /** Returns the names of the taps that have this node's alias. */
     List<String> ownTaps() {
         return Stream.of("tun", "veth")
                 .map(type -> Json.parse(HostCommand.run(List.of("ip", "-j", "-d", "link", "show", "type", type))))
@@ -293,7 +300,7 @@ public final class TapNetwork implements NodeServices.Network {
         }
     }
 
-    /** A tap may go with its VM while this looks. */
+    /** Runs a command on a tap if it exists. The tap may disappear with its VM at any moment. */
     private static void ifThere(String tap, List<String> command) {
         if (Files.exists(NETWORK_DEVICES.resolve(tap))) {
             try {
@@ -316,10 +323,14 @@ public final class TapNetwork implements NodeServices.Network {
         return known;
     }
 
-    /** @param command of ip(8) */
+    /**
+     * One line of an {@code ip -batch} script.
+     *
+     * @param name the detail code to report if it fails
+     */
     private record Step(String name, String command) {}
 
-    /** In one process, which stops at the first that fails and names its line. */
+    /** Runs the steps in one {@code ip} process, which stops at the first failure and prints its line number. */
     private static void steps(List<Step> steps) {
         String batch = steps.stream().map(step -> step.command() + "\n").collect(Collectors.joining());
         try {

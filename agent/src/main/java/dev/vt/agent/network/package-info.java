@@ -1,7 +1,7 @@
 /**
- * The host's side of a VM's network (network.md §3, W1–W2): one tap per VM with {@code fe80::1/64}, a /128 route and a
- * permanent neighbour entry. Nothing is learned from a guest. And the host's part in the network between nodes: {@link
- * dev.vt.agent.network.HostNetwork} brings filter, names and mesh of {@code dev.vt.overlay} to what the plan wants.
+ * The host side of VM networking. Each VM has one tap with {@code fe80::1/64}, a /128 route and a permanent neighbour
+ * entry, so the host learns nothing from a guest. {@link dev.vt.agent.network.HostNetwork} applies the plan to the
+ * packet filter, name server and mesh of {@code dev.vt.overlay}.
  */
 @NullMarked
 package dev.vt.agent.network;

@@ -79,8 +79,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's agent, from its saved state to its servers. Made and closed by one thread; reads top to bottom as the wiring
- * diagram. Adoption comes before any plan, the saved plan before any server (RT10, RT11).
+ * Wires and runs all components of a node's agent. One thread creates and closes it. At start-up it adopts running VMs
+ * before applying any plan, and applies the saved plan before contacting any server.
  */
 public final class Agent implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Agent.class);
@@ -119,14 +119,14 @@ public final class Agent implements AutoCloseable {
     private final MemberCredentials credentials;
     private @Nullable Thread planning;
 
-    /** Opens a channel to a server, as this node. */
+    /** Opens a channel to a server, authenticated as this node. */
     @FunctionalInterface
     public interface Dialer {
         ManagedChannel dial(ServerAddress server) throws IOException;
     }
 
     /**
-     * What differs between a node and a test.
+     * The dependencies that tests replace.
      *
      * @param collectImages cleans the image cache; called hourly
      */
@@ -236,7 +236,7 @@ public final class Agent implements AutoCloseable {
         this.logQueries = new LogQueries(new LogReader(logs));
     }
 
-    /** Adopts, applies the saved plan, then dials the servers. */
+    /** Adopts running VMs, applies the saved plan, then connects to the servers. */
     public void start() throws IOException {
         if (options.hasNetwork()) {
             network.prepareHost(Optional.of(identity.overlayIpv6()).filter(address -> !address.isEmpty()));
@@ -251,12 +251,12 @@ public final class Agent implements AutoCloseable {
         planner.loadSaved();
         removeOrphans(adopted, unknown);
         planning =
-                supervisor.start("planner", planner::run, () -> conditions.set("agent_internal", "the planner failed"));
+                supervisor.start("planner", planner::run, () -> conditions.set("agent_internal", "the task that applies plans failed"));
         threads.add(planning);
         threads.add(
-                supervisor.start("sweeper", this::sweep, () -> conditions.set("agent_internal", "the sweeper failed")));
+                supervisor.start("sweeper", this::sweep, () -> conditions.set("agent_internal", "the log and image cleanup task failed")));
         threads.add(supervisor.start(
-                "standby-vms", standbys::run, () -> conditions.set("agent_internal", "no VMs are kept in readiness")));
+                "standby-vms", standbys::run, () -> conditions.set("agent_internal", "the task that maintains standby VMs failed")));
         for (DriverFacts facts : drivers.facts()) {
             log.info(
                     "driver ready driver={} isolation={} accelerator={} accelerator_reason={} unusable_reason={}",
@@ -272,11 +272,11 @@ public final class Agent implements AutoCloseable {
             servers.add(link.plane());
         }
         for (Link link : links) {
-            threads.add(supervisor.start("link", link::run, () -> conditions.set("agent_internal", "a link failed")));
+            threads.add(supervisor.start("link", link::run, () -> conditions.set("agent_internal", "a server link failed")));
         }
     }
 
-    /** Every VM that no object file names is ended, except those whose file cannot be read (RT9, RT10). */
+    /** Destroys every VM that has no state file. VMs with an unreadable file are left running. */
     private void removeOrphans(List<VmState> adopted, Set<String> unknown) {
         Set<String> known = new TreeSet<>(instances.ids());
         known.addAll(vms.ids());
@@ -306,16 +306,16 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    /** Lets go of everything; VMs run on (RT2). */
+    /** Stops all components. The VMs keep running. */
     @Override
     public void close() {
         links.forEach(Link::close);
         planner.close();
         logForwarders.close();
         try {
-            // A plan that it is saving would else be written, and begin actors, after the close.
+            // Otherwise a plan in progress could be saved, and start actors, after the close.
             if (planning != null && !planning.join(LET_GO)) {
-                log.warn("the planner did not end in time");
+                log.warn("timed out waiting for the current plan to be applied");
             }
             snapshots.close();
             standbys.close();
@@ -330,7 +330,7 @@ public final class Agent implements AutoCloseable {
         drivers.close();
     }
 
-    /** For who runs without a server, and so without its plan; empty if VMs have no network. */
+    /** Returns the host network, for callers that run without a server and its plan. Empty if VMs have no network. */
     public Optional<HostNetwork> network() {
         return hostNetwork;
     }
@@ -361,7 +361,7 @@ public final class Agent implements AutoCloseable {
         return pools;
     }
 
-    /** Where disks of VMs are kept: in the default pool, like volumes that name none. */
+    /** Returns the pool for VM disks: the default pool, as for volumes that name none. */
     private static Pool poolOfVms(Map<String, Pool> pools) {
         Pool named = pools.get("default");
         return named != null ? named : pools.values().iterator().next();
@@ -371,7 +371,10 @@ public final class Agent implements AutoCloseable {
         return instances.execChannel(id).or(() -> vms.execChannel(id));
     }
 
-    /** The volumes' view of the instances, which need the volumes to be made. */
+    /**
+     * Gives volumes access to the instances. The lookup is late because the instances are constructed after the
+     * volumes.
+     */
     private final class NodeGuests implements Guests {
         @Override
         public Optional<GuestChannel> channel(String instanceId) {
@@ -447,7 +450,7 @@ public final class Agent implements AutoCloseable {
                 case TRUSTED_AUTHORITIES ->
                     credentials.trust(request.getTrustedAuthorities().getCaDerList());
                 case PLAN, STATUS_ACK, PING, MESSAGE_NOT_SET -> {
-                    // The link's own business.
+                    // The link handles these.
                 }
             }
         }

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@code vt agent status}: what the state files say, whether an agent runs or not. Changes nothing. */
+/**
+ * Implements {@code vt agent status}: prints a summary of the state files, whether or not an agent is running.
+ * Read-only.
+ */
 final class AgentStatus {
     private AgentStatus() {}
 
@@ -48,7 +51,7 @@ final class AgentStatus {
         return 0;
     }
 
-    /** An agent may be writing: what cannot be read is left out, never set aside. */
+    /** Skips an unreadable file instead of quarantining it, because an agent may be writing. */
     private static Optional<JsonNode> readQuietly(Path file) {
         try {
             return Optional.of(StateFiles.LENIENT.readTree(Files.readAllBytes(file)));

@@ -1,6 +1,6 @@
 package dev.vt.agent.node;
 
-/** The version the agent tells servers. */
+/** The version that the agent reports to servers. */
 final class AgentVersion {
     static final String TEXT = "0.1.0";
 

@@ -11,20 +11,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What this node has, read from the host each time. */
+/** Reads the node's inventory (CPUs, memory, disks, drivers) from the host. Nothing is cached. */
 final class Inventories {
     private Inventories() {}
 
     /**
-     * @param drivers what their self-tests measured; those that cannot run here are left out
-     * @param standbyBytes of memory that VMs take which wait to become instances: nobody else is placed there
+     * @param drivers the results of the drivers' self-tests; unusable drivers are omitted
+     * @param standbyBytes the memory reserved for standby VMs, which the scheduler must not allocate
      */
     static Inventory read(Path dataDir, List<DriverFacts> drivers, List<Pool> pools, long standbyBytes) {
         List<DriverFacts> usable =
                 drivers.stream().filter(facts -> facts.unusableReason() == null).toList();
         return new Inventory(
                 Runtime.getRuntime().availableProcessors() * 1000,
-                // Of what is said, a part stays with the system (scheduler.md §2): so this is more than they take.
+                // The scheduler sets aside 5 % of the reported memory, so scale the standby reservation by 20/19.
                 Math.max(0, memoryBytes() - standbyBytes * 20 / 19),
                 diskBytes(dataDir),
                 System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64",
@@ -54,7 +54,7 @@ final class Inventories {
         return memory("MemTotal:");
     }
 
-    /** What new processes could have without anything being swapped out. */
+    /** Returns the memory available to new processes without swapping. */
     static long availableMemoryBytes() {
         return memory("MemAvailable:");
     }

@@ -12,22 +12,22 @@ import dev.vt.runtime.sim.SimDriver;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the drivers that a node was started with. */
+/** Creates the VM drivers that the agent's options select. */
 public final class NodeDrivers {
-    /** Of real VMs, the preferred first (RT14). */
+    /** The drivers that run real workloads, in order of preference. */
     private static final List<String> REAL = List.of("firecracker", "qemu", "container");
 
-    /** Everything that {@code --driver} takes. */
+    /** The valid values of {@code --driver}. */
     static final List<String> NAMES = List.of("firecracker", "qemu", "container", "sim");
 
     private NodeDrivers() {}
 
-    /** What a node offers that was not told: weak isolation only where it is allowed. */
+    /** Returns the default drivers. The container driver is included only if weak isolation is allowed. */
     static List<String> defaults(boolean allowWeakIsolation) {
         return allowWeakIsolation ? REAL : List.of("firecracker", "qemu");
     }
 
-    /** Drivers that are not offered any more are there too, for the VMs they still have. */
+    /** Also opens the drivers that are no longer offered, because they may still own VMs. */
     public static VmDrivers open(AgentOptions options) {
         if (!options.hasNetwork()) {
             return VmDrivers.only(SimDriver.standalone());
@@ -40,7 +40,10 @@ public final class NodeDrivers {
         return new VmDrivers(offered, retired);
     }
 
-    /** Nodes that share a machine have overlay devices of other names; a VM may be on two of them while it moves. */
+    /**
+     * Returns the parent cgroup of the VMs. Nodes that share a host have different overlay devices and need different
+     * cgroups, because a migrating VM exists on both.
+     */
     private static String groups(AgentOptions options) {
         return options.overlayDevice().equals(AgentCommands.OVERLAY_DEVICE)
                 ? "vt-vms"
@@ -65,7 +68,7 @@ public final class NodeDrivers {
                         options.runDir().resolve("container"),
                         options.kernelBundle(),
                         options.allowWeakIsolation()));
-            default -> throw new IllegalArgumentException("no driver " + name);
+            default -> throw new IllegalArgumentException("unknown driver " + name);
         };
     }
 }

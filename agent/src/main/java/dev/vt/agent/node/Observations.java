@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a heartbeat says of the node, asked of its parts each time. The threads of the links call. */
+/** Collects the node's observed state for a heartbeat from the agent's components. Called on the links' threads. */
 record Observations(
         Instances instances,
         Vms vms,
@@ -44,7 +44,7 @@ record Observations(
         Set<String> waiting = logForwarders.failing();
         if (!waiting.isEmpty()) {
             problems.put(
-                    "logs_not_forwarded", "lines for " + String.join(", ", waiting) + " wait as long as they are kept");
+                    "logs_not_forwarded", "log lines for " + String.join(", ", waiting) + " are not being delivered; they are queued until retention deletes them");
         }
         bundles.problem().ifPresent(why -> problems.put("kernel_bundle", why));
         json.set("kernel", bundles.observed());
@@ -53,7 +53,7 @@ record Observations(
         instances.unreadable().forEach(id -> problems.put("state_unreadable", id));
         vms.unreadable().forEach(id -> problems.put("state_unreadable", id));
         if (logs.isFailing()) {
-            problems.put("log_disk_full", "the newest lines of workloads are not stored");
+            problems.put("log_disk_full", "new workload log lines cannot be stored");
         }
         hostNetwork.flatMap(HostNetwork::observed).ifPresent(overlay -> json.set("overlay", overlay));
         ObjectNode pools = json.putObject("pools");

@@ -1,4 +1,4 @@
-/** The node as a whole: what it has, where its files are, how its parts are wired together. */
+/** Start-up and wiring of the agent: its commands, options, drivers, inventory and heartbeat. */
 @NullMarked
 package dev.vt.agent.node;
 

@@ -3,7 +3,7 @@ package dev.vt.agent.plan;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What is wrong with this node, by name; part of every heartbeat. Safe for any thread. */
+/** The node's active problems, by name. Sent with every heartbeat. Thread-safe. */
 public final class Conditions {
     private final Map<String, String> active = new TreeMap<>();
 

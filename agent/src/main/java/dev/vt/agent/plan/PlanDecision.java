@@ -11,20 +11,24 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Whether a plan counts (runtime.md §2); pure. */
+/** The decision to apply, ignore or refuse a plan. Pure. */
 sealed interface PlanDecision {
-    /** It replaces the one in force. */
+    /** The plan replaces the active one. */
     record Apply() implements PlanDecision {}
 
-    /** Nothing newer: a duplicate or late arrival, harmless. */
+    /** The plan is a harmless duplicate or arrived late. */
     record Ignore() implements PlanDecision {}
 
-    /** @param reason {@code plan_refused} or {@code plan_held_mass_stop} */
+    /**
+     * The plan is rejected.
+     *
+     * @param reason {@code plan_refused} or {@code plan_held_mass_stop}
+     */
     record Refuse(String reason, String detail) implements PlanDecision {}
 
     /**
-     * @param appliedCursor of the plan in force, −1 if none
-     * @param running instances with a running workload
+     * @param appliedCursor the cursor of the active plan, or −1 if there is none
+     * @param running the ids of the running instances
      */
     static PlanDecision decide(
             NodePlan plan, String clusterId, String nodeId, long appliedCursor, Set<String> running) {
@@ -32,7 +36,7 @@ sealed interface PlanDecision {
             return new Refuse("plan_refused", "spec version " + plan.specVersion());
         }
         if (!plan.clusterId().equals(clusterId) || !plan.nodeId().equals(nodeId)) {
-            return new Refuse("plan_refused", "made for another node or cluster");
+            return new Refuse("plan_refused", "the plan is for another node or cluster");
         }
         if (plan.cursorEventId() <= appliedCursor) {
             return new Ignore();

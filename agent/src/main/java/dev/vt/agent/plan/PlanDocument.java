@@ -22,11 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A plan as read leniently: unknown fields are ignored, an assignment that lacks something fails alone (RT7).
+ * A leniently parsed plan. Unknown fields are ignored, and an incomplete assignment fails only its own instance.
  *
- * @param json the document as received, to be saved as it is
- * @param plan without the assignments that are not usable
- * @param invalid assignments that lack a required field
+ * @param json the document as received, which is saved unchanged
+ * @param plan the plan without the invalid assignments
+ * @param invalid the assignments that lack a required field
  */
 record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid> invalid) {
     private static final Logger log = LoggerFactory.getLogger(PlanDocument.class);
@@ -34,10 +34,14 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
     private static final Pattern ID = Pattern.compile("[a-z]{2,8}_[0-9a-z]{1,64}");
     private static final Pattern UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
-    /** @param generation 0 if that is missing too */
+    /**
+     * An assignment that lacks a required field.
+     *
+     * @param generation 0 if it is missing too
+     */
     record Invalid(String instanceId, long generation) {}
 
-    /** @throws IllegalArgumentException if it is not a plan at all */
+    /** @throws IllegalArgumentException if the document is not a valid plan */
     static PlanDocument parse(byte[] bytes) {
         JsonNode root = Json.parse(bytes);
         List<Assignment> usable = new ArrayList<>();
@@ -74,7 +78,7 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
     private static Map<String, Integer> logDays(JsonNode node) {
         Map<String, Integer> out = new TreeMap<>();
         node.properties().forEach(each -> {
-            // At least a day: no plan deletes what came just now.
+            // Require at least one day, so that no plan can delete fresh logs.
             if (each.getValue().asInt() > 0) {
                 out.put(each.getKey(), each.getValue().asInt());
             }
@@ -82,7 +86,7 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
         return out;
     }
 
-    /** @throws IllegalArgumentException if it lacks something: half a network is none */
+    /** @throws IllegalArgumentException if the network is incomplete; it is never applied in part */
     private static @Nullable NodeNetwork network(JsonNode node) {
         if (node.isMissingNode() || node.isNull()) {
             return null;
@@ -94,7 +98,7 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
         }
     }
 
-    /** Ids become file names, and the UUID an argument. */
+    /** Validates strictly, because ids become file names and the UUID becomes a command argument. */
     private static List<PlannedVolume> volumes(JsonNode list) {
         List<PlannedVolume> volumes = elements(list, PlannedVolume.class);
         for (PlannedVolume volume : volumes) {
@@ -128,7 +132,7 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
         return jobs;
     }
 
-    /** One that is not usable is left out, and so left as it is. */
+    /** Omits invalid VMs, which leaves them unchanged. */
     private static List<PlannedVm> vms(JsonNode list) {
         List<PlannedVm> vms = new ArrayList<>();
         for (JsonNode each : list) {
@@ -139,14 +143,14 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
                     continue;
                 }
             } catch (JsonProcessingException e) {
-                log.debug("vm of the plan", e);
+                log.debug("could not parse a vm in the plan", e);
             }
             log.error("vm lacks required fields vm={}", each.path("vm_id").asText());
         }
         return vms;
     }
 
-    @SuppressWarnings("ConstantValue") // As below.
+    @SuppressWarnings("ConstantValue") // Jackson leaves absent components null.
     private static boolean isUsable(PlannedVm vm) {
         boolean named =
                 ID.matcher(String.valueOf(vm.vmId())).matches() && vm.runEpoch() > 0 && vm.desiredState() != null;
@@ -163,7 +167,7 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
         return id == null || ID.matcher(id).matches();
     }
 
-    /** @throws IllegalArgumentException if one is not usable: a plan is never half about storage */
+    /** @throws IllegalArgumentException if an element is invalid; such a list is never applied in part */
     private static <T> List<T> elements(JsonNode list, Class<T> type) {
         List<T> elements = new ArrayList<>();
         try {
@@ -196,7 +200,7 @@ record PlanDocument(byte[] json, String specVersion, NodePlan plan, List<Invalid
         }
     }
 
-    @SuppressWarnings("ConstantValue") // As below.
+    @SuppressWarnings("ConstantValue") // Jackson leaves absent components null.
     private static boolean isComplete(WorkloadSpec.Mount mount) {
         return mount.path() != null
                 && ID.matcher(String.valueOf(mount.volumeId())).matches()

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes plans, newest only, on a virtual thread of its own: decides whether one counts, saves it, and tells every instance what
- * is wanted of it. A plan that is on disk counts before any server answers (RT3, RT11).
+ * Applies node plans on its own virtual thread: validates the newest plan, saves it and passes the desired state to
+ * each component. At start-up the saved plan is applied before any server responds.
  */
 public final class Planner {
     private static final Logger log = LoggerFactory.getLogger(Planner.class);
@@ -42,7 +42,7 @@ public final class Planner {
     private final Consumer<Optional<String>> kernel;
     private final Conditions conditions;
     private final Mailbox<Received> mailbox;
-    /** Only the actor's. */
+    /** The plan being applied. Used only by the actor's thread. */
     private @Nullable Received unfinished;
 
     private final AtomicLong cursor = new AtomicLong(-1);
@@ -51,34 +51,34 @@ public final class Planner {
 
     private record Received(byte[] json, Reply reply) {}
 
-    /** Takes the network of a plan, before its instances are told. */
+    /** Applies a plan's network. Called before its instances are updated. */
     @FunctionalInterface
     public interface Networks {
         void apply(NodeNetwork network, long cursor);
     }
 
-    /** Takes the volumes of a plan, before its instances are told. */
+    /** Applies a plan's volumes and jobs. Called before its instances are updated. */
     @FunctionalInterface
     public interface Storage {
         void desire(List<PlannedVolume> volumes, List<VolumeJob> jobs);
     }
 
-    /** Takes the VMs of a plan. */
+    /** Applies a plan's standalone VMs. */
     @FunctionalInterface
     public interface Machines {
         void desire(List<PlannedVm> vms);
     }
 
-    /** Told once per plan. */
+    /** Receives the result of a plan, once. */
     @FunctionalInterface
     public interface Reply {
-        /** @param refusedReason empty if it was applied, or already was */
+        /** @param refusedReason empty if the plan was applied, now or earlier */
         void done(String planId, long cursor, String refusedReason);
     }
 
     /**
-     * @param forwarders takes the destinations of logs of a plan
-     * @param kernel takes its kernel bundle, before its instances are told
+     * @param forwarders receives the plan's log destinations
+     * @param kernel receives the plan's kernel bundle, before its instances are updated
      */
     public Planner(
             Path file,
@@ -105,7 +105,10 @@ public final class Planner {
         this.mailbox = new Mailbox<>(1, timeline);
     }
 
-    /** Called before instances are loaded: after a reboot of the host they boot at once (RT11). */
+    /**
+     * Applies the saved plan's kernel bundle. Must precede loading the instances, which boot immediately after a host
+     * reboot.
+     */
     public void loadSavedKernel() {
         kernel.accept(StateFiles.read(file, PlanDocument::parse)
                 .map(document -> document.plan().kernelBundle()));
@@ -124,17 +127,20 @@ public final class Planner {
         });
     }
 
-    /** The event the plan in force reflects; 0 if there is none. */
+    /** Returns the id of the last event that the active plan reflects, or 0 if there is no plan. */
     public long cursor() {
         return Math.max(0, cursor.get());
     }
 
-    /** A newer plan replaces one that was not looked at yet. */
+    /** Queues a plan, replacing any that is still queued. */
     public void receive(byte[] json, Reply reply) {
         mailbox.replace(older -> true, new Received(json, reply));
     }
 
-    /** The actor's body. A plan that could not be kept is taken up again when it starts anew, unless a newer one has come. */
+    /**
+     * The actor's main loop. A plan that could not be saved is retried when the actor restarts, unless a newer one has
+     * arrived.
+     */
     public void run() throws InterruptedException {
         while (!mailbox.isFinished()) {
             Received left = unfinished;
@@ -189,12 +195,12 @@ public final class Planner {
         }
     }
 
-    /** How long lines of environments are kept that do not want the usual time. */
+    /** Returns the log retention in days of the environments that override the default. */
     public Map<String, Integer> logDays() {
         return logDays;
     }
 
-    /** Whether the lines of this environment keep the values of its secrets. */
+    /** Returns whether log redaction is disabled for this environment. */
     public boolean leavesSecretsInLogs(String envId) {
         return unredactedLogs.contains(envId);
     }

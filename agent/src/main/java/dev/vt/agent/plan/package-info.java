@@ -1,6 +1,4 @@
-/**
- * The node plan (runtime.md §2): which one counts, what it changes, and where it is kept so that a node works without servers.
- */
+/** The node plan: parsing, validation, application, and the saved copy that lets a node run without servers. */
 @NullMarked
 package dev.vt.agent.plan;
 

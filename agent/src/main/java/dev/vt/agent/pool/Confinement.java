@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs programs that parse bytes which a guest or an image's author may have written (ST1): as another user without capabilities, in
- * network, IPC and process namespaces of their own, with bounded memory, time and output. They are handed a file as their standard input,
- * and open it anew through that, so no path has to be open to their user. Any thread may call.
+ * Runs programs that parse untrusted data from a guest or an image. They run as an unprivileged user without
+ * capabilities, in their own network, IPC and PID namespaces, with limits on memory, time and output. They receive the
+ * file as standard input and reopen it from there, so their user needs no access to its path. Thread-safe.
  */
 final class Confinement {
-    /** Below the range of the VMs' uids; nothing else runs as this user. */
+    /** A dedicated uid below the range that VMs use. */
     private static final int UID = 64_099;
 
     private static final long MEMORY_BYTES = 2L << 30;
@@ -28,13 +28,17 @@ final class Confinement {
 
     private final boolean root = isRoot();
 
-    /** @param output the beginning of what it said, errors included */
+    /**
+     * The result of a program.
+     *
+     * @param output the start of its output, including errors
+     */
     record Ended(int status, String output) {}
 
     /**
-     * Runs a program to its end on a device, which it may write, too.
+     * Runs a program with read and write access to a device, and waits for it.
      *
-     * @throws ToolException if it could not be run, or took longer
+     * @throws ToolException if it could not be run or timed out
      */
     Ended run(Path device, Duration limit, List<String> program) throws InterruptedException {
         return lend(
@@ -42,13 +46,13 @@ final class Confinement {
     }
 
     /**
-     * Runs a program to its end that has one device as its standard input and another one as its standard output, to be opened anew as
-     * well.
+     * Runs a program with one device as standard input and another as standard output, and waits for it. It may reopen
+     * both.
      *
-     * @throws ToolException if it could not be run, or took longer
+     * @throws ToolException if it could not be run or timed out
      */
     Ended run(Path source, Path target, Duration limit, List<String> program) throws InterruptedException {
-        // To append is the only way to be given a file that keeps its length.
+        // Appending is the only redirect that does not truncate the file.
         return lend(
                 List.of(source, target),
                 program,
@@ -79,9 +83,9 @@ final class Confinement {
     }
 
     /**
-     * Runs a program to its end on a file that everybody may read.
+     * Runs a program on a world-readable file, and waits for it.
      *
-     * @throws ToolException if it took longer
+     * @throws ToolException if it timed out
      */
     Ended read(Path file, Duration limit, List<String> program) throws IOException, InterruptedException {
         return end(program, limit, program(file, limit, program).redirectErrorStream(true));
@@ -91,12 +95,12 @@ final class Confinement {
             throws IOException, InterruptedException {
         Process process = confined.start();
         StringBuilder output = new StringBuilder();
-        // One of the two has ended if it is redirected.
+        // A redirected stream reads as empty.
         InputStream said = new SequenceInputStream(process.getInputStream(), process.getErrorStream());
         Thread listener = Thread.ofVirtual().start(() -> read(said, output));
         try {
             if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
-                throw new ToolException(program.getFirst() + " did not end in " + limit.toSeconds() + " s");
+                throw new ToolException(program.getFirst() + " did not finish in " + limit.toSeconds() + " s");
             }
             listener.join();
             return new Ended(process.exitValue(), output.toString().strip());
@@ -106,7 +110,7 @@ final class Confinement {
         }
     }
 
-    /** A program that is yet to be started, for those who want its output. */
+    /** Returns the unstarted program, for callers that stream its output. */
     ProcessBuilder program(Path input, Duration limit, List<String> program) {
         List<String> command = new ArrayList<>(bounds(limit));
         command.addAll(program);
@@ -114,12 +118,12 @@ final class Confinement {
         builder.environment().clear();
         builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
         builder.environment().put("LC_ALL", "C");
-        // Else each thread reserves 64 MiB of the bound, malloc(3).
+        // Otherwise each thread reserves 64 MiB of the address space limit; see malloc(3).
         builder.environment().put("MALLOC_ARENA_MAX", "2");
         return builder.directory(new File("/"));
     }
 
-    /** The processor's limit ends it though the agent is gone. */
+    /** The CPU time limit ends the program even if the agent has exited. */
     private List<String> bounds(Duration limit) {
         List<String> bounded =
                 List.of("prlimit", "--as=" + MEMORY_BYTES, "--cpu=" + limit.toSeconds(), "--core=0", "--");
@@ -134,7 +138,7 @@ final class Confinement {
         return confined;
     }
 
-    /** To the end, so that the program never waits for a reader. */
+    /** Drains the stream, so that the program never blocks on output. */
     private static void read(InputStream stream, StringBuilder into) {
         byte[] buffer = new byte[1024];
         try (stream) {
@@ -144,7 +148,7 @@ final class Confinement {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("a program's messages could not be read", e);
+            throw new UncheckedIOException("could not read the program's output", e);
         }
     }
 
@@ -152,7 +156,7 @@ final class Confinement {
         try {
             return Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
         } catch (IOException e) {
-            throw new UncheckedIOException("own user is unknown", e);
+            throw new UncheckedIOException("could not determine the agent's user", e);
         }
     }
 }

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Volumes as sparse files: {@code devices/<volume>.raw}, {@code snapshots/<volume>/<snapshot>.raw}, and what is being filled in {@code
- * partial/}. A snapshot shares the device's blocks where the file system can (FICLONE: XFS, btrfs), else it is a copy that keeps the holes.
+ * A pool that stores volumes as sparse files: {@code devices/<volume>.raw}, {@code snapshots/<volume>/<snapshot>.raw},
+ * and staged devices in {@code partial/}. A snapshot is a reflink where the file system supports FICLONE (XFS, btrfs),
+ * and otherwise a sparse copy.
  */
 public final class DirPool implements Pool {
     private static final Logger log = LoggerFactory.getLogger(DirPool.class);
@@ -42,14 +43,17 @@ public final class DirPool implements Pool {
     /** Null until a probe has succeeded. */
     private volatile @Nullable Boolean sharesBlocks;
 
-    /** Room of the file system that the pool is on, asked each time. */
+    /** Reports the current capacity and free space of the pool's file system. */
     interface Space {
         long total() throws IOException;
 
         long usable() throws IOException;
     }
 
-    /** Opens a pool, making its directories, and probes it. One that does not work is degraded until it does, not refused (ST2). */
+    /**
+     * Opens a pool, creates its directories and probes it. If that fails, the pool is degraded until a later probe
+     * succeeds.
+     */
     public static DirPool open(String name, Path root) {
         return new DirPool(name, root, new Space() {
             @Override
@@ -74,7 +78,7 @@ public final class DirPool implements Pool {
         try {
             prepare();
         } catch (IOException | StateFiles.StateException e) {
-            log.error("pool does not work pool={}", name, e);
+            log.error("pool is degraded pool={}", name, e);
         }
     }
 
@@ -85,20 +89,20 @@ public final class DirPool implements Pool {
         sharesBlocks = probe();
     }
 
-    /** A disk that was full at the start has room some time. */
+    /** Retries a failed probe, because a disk that was full at start-up may have free space later. */
     private boolean works() {
         if (sharesBlocks == null) {
             try {
                 prepare();
-                log.info("pool works again pool={}", name);
+                log.info("pool recovered pool={}", name);
             } catch (IOException | StateFiles.StateException e) {
-                log.debug("pool still does not work pool={}", name, e);
+                log.debug("pool is still degraded pool={}", name, e);
             }
         }
         return sharesBlocks != null;
     }
 
-    /** Whether blocks can be shared here is found by sharing some. */
+    /** Tests for reflink support by cloning a temporary file. */
     private boolean probe() throws IOException {
         Path source = Files.createTempFile(partial, "probe", SUFFIX);
         Path target = Files.createTempFile(partial, "probe", SUFFIX);
@@ -130,7 +134,7 @@ public final class DirPool implements Pool {
         try {
             return new Facts("dir", method, space.total(), space.usable(), degraded);
         } catch (IOException e) {
-            log.warn("pool's space is unknown pool={}", name, e);
+            log.warn("could not read the pool's free space pool={}", name, e);
             return new Facts("dir", method, 0, 0, "space_unknown");
         }
     }
@@ -157,7 +161,7 @@ public final class DirPool implements Pool {
     @Override
     public Draft draft(String volumeId, long bytes) {
         if (Files.exists(devicePath(volumeId))) {
-            throw new PoolException(Problem.DRIVER_ERROR, volumeId + " is here already");
+            throw new PoolException(Problem.DRIVER_ERROR, volumeId + " already exists in this pool");
         }
         return newDraft(volumeId + SUFFIX, devicePath(volumeId), bytes);
     }
@@ -176,7 +180,7 @@ public final class DirPool implements Pool {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             setLength(file, bytes);
         } catch (IOException e) {
-            throw failed("make " + fileName, e);
+            throw failed("create " + fileName, e);
         }
         return new FileDraft(file, target);
     }
@@ -187,7 +191,7 @@ public final class DirPool implements Pool {
         try (DiskFile locked = DiskFile.write(device)) {
             requireLock(locked, volumeId);
             if (Files.size(device) > bytes) {
-                throw new IllegalStateException("a volume never shrinks: " + volumeId);
+                throw new IllegalStateException("cannot shrink volume " + volumeId);
             }
             setLength(device, bytes);
             try (FileChannel channel = FileChannel.open(device, StandardOpenOption.WRITE)) {
@@ -203,7 +207,7 @@ public final class DirPool implements Pool {
         try (DiskFile device = DiskFile.read(requireDevice(volumeId))) {
             return device.tryLock();
         } catch (ErrnoException e) {
-            throw failed("look at " + volumeId, e);
+            throw failed("check the lock of " + volumeId, e);
         }
     }
 
@@ -224,7 +228,7 @@ public final class DirPool implements Pool {
             }
             Files.deleteIfExists(snapshotDirectory(volumeId));
         } catch (IOException e) {
-            throw failed("free " + volumeId, e);
+            throw failed("delete " + volumeId, e);
         }
     }
 
@@ -292,7 +296,7 @@ public final class DirPool implements Pool {
         if (pausesWriters()) {
             copy(source, target, cancelled);
         } else if (!share(source, target)) {
-            throw new PoolException(Problem.DRIVER_ERROR, "blocks of " + source.getFileName() + " could not be shared");
+            throw new PoolException(Problem.DRIVER_ERROR, "blocks of " + source.getFileName() + " could not be reflinked");
         }
     }
 
@@ -309,7 +313,7 @@ public final class DirPool implements Pool {
                     out.position(at);
                     long moved = in.transferTo(at, Math.min(COPY_STEP, end - at), out);
                     if (moved <= 0) {
-                        throw new IOException("the device became shorter while it was copied");
+                        throw new IOException("the device was truncated during the copy");
                     }
                     at += moved;
                 }
@@ -325,7 +329,7 @@ public final class DirPool implements Pool {
                 Files.deleteIfExists(snapshotDirectory(volumeId));
             }
         } catch (IOException e) {
-            throw failed("free snapshot " + snapshotId, e);
+            throw failed("delete snapshot " + snapshotId, e);
         }
     }
 
@@ -346,7 +350,7 @@ public final class DirPool implements Pool {
 
     private static void requireLock(DiskFile device, String volumeId) throws ErrnoException {
         if (!device.tryLock()) {
-            throw new PoolException(Problem.BUSY, "a VM has " + volumeId);
+            throw new PoolException(Problem.BUSY, "a VM is using " + volumeId);
         }
     }
 
@@ -375,7 +379,7 @@ public final class DirPool implements Pool {
 
     private static String checked(String id) {
         if (!ID.matcher(id).matches()) {
-            throw new IllegalArgumentException("not an id");
+            throw new IllegalArgumentException("invalid id");
         }
         return id;
     }
@@ -399,7 +403,7 @@ public final class DirPool implements Pool {
             try {
                 StateFiles.publish(file, target);
             } catch (IOException e) {
-                throw failed("keep " + target.getFileName(), e);
+                throw failed("commit " + target.getFileName(), e);
             }
         }
 

@@ -2,15 +2,17 @@ package dev.vt.agent.pool;
 
 import java.nio.file.Path;
 
-/** A device that is being filled; reads zero everywhere at first (ST4). Nobody finds it before {@link #commit}. */
+/**
+ * A new device that is being filled. It initially reads as zeros, and is not visible in the pool until {@link #commit}.
+ */
 public interface Draft extends AutoCloseable {
-    /** Where to write; in place, never longer. */
+    /** Returns the file to write. Writes must not extend it. */
     Path path();
 
-    /** Everything written is on disk and the device is there under its name, or an exception and it is not. */
+    /** Syncs the data and publishes the device under its name. If this throws, the device is not published. */
     void commit();
 
-    /** Frees it, unless it was committed. */
+    /** Deletes the device unless it was committed. */
     @Override
     void close();
 }

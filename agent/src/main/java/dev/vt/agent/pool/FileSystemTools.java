@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** Makes and checks the file systems of devices that nobody else has: programs of e2fsprogs, confined (ST1). Any thread may call. */
+/** Creates and checks file systems on unattached devices, using e2fsprogs in a sandbox. Thread-safe. */
 public final class FileSystemTools {
     private static final Duration MAKE_LIMIT = Duration.ofMinutes(1);
     private static final Duration CHECK_LIMIT = Duration.ofMinutes(15);
-    /** e2fsck(8): nothing was wrong; errors were corrected, here the journal was replayed. */
+    /** Exit codes of e2fsck(8): no errors; errors corrected, which here means that the journal was replayed. */
     private static final int CLEAN = 0;
 
     private static final int CORRECTED = 1;
@@ -17,9 +17,10 @@ public final class FileSystemTools {
     private final Confinement confinement = new Confinement();
 
     /**
-     * Makes an ext4 file system on a device that reads zero. The same device and UUID give the same file system, but for times.
+     * Creates an ext4 file system on a zeroed device. The same device and UUID give the same result, except for
+     * timestamps.
      *
-     * @throws ToolException if there is none then
+     * @throws ToolException on failure
      */
     public void makeExt4(Path device, String uuid) throws InterruptedException {
         Ended ended = confinement.run(
@@ -39,13 +40,13 @@ public final class FileSystemTools {
                         "root_owner=0:0,nodiscard,assume_storage_prezeroed=1,hash_seed=" + uuid,
                         "/dev/stdin"));
         if (ended.status() != 0) {
-            throw new ToolException("mke2fs ended with " + ended.status() + ": " + ended.output());
+            throw new ToolException("mke2fs exited with status " + ended.status() + ": " + ended.output());
         }
     }
 
     /**
-     * Whether the device holds an ext4 file system without errors, once its journal is replayed: a device that was in use when its bytes
-     * were taken needs that, as after a power failure.
+     * Replays the journal and returns whether the ext4 file system has no errors. A copy of a device in use needs the
+     * replay, as after a power failure.
      */
     public boolean isSound(Path device) throws InterruptedException {
         Ended replayed =

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The disks that images hold, raw or in qcow2, for VMs that boot them (ADR 146). Programs of squashfs-tools-ng and QEMU read them, confined
- * as an image's author may have written anything (ST1). Any thread may call.
+ * Extracts the raw or qcow2 boot disk contained in an image (ADR 146). Images are untrusted, so squashfs-tools-ng and
+ * qemu-img run in a sandbox. Thread-safe.
  */
 public final class ImageDisks {
     private static final Duration LIST_LIMIT = Duration.ofMinutes(1);
@@ -32,7 +32,7 @@ public final class ImageDisks {
     private final Pool pool;
     private final Qcow2 qcow2;
 
-    /** @param pool where a disk in qcow2 lies while it is unpacked */
+    /** @param pool holds a qcow2 file while it is converted */
     public ImageDisks(Pool pool) {
         this(pool, new Qcow2("qemu-img"));
     }
@@ -43,14 +43,14 @@ public final class ImageDisks {
     }
 
     /**
-     * Writes the disk that an image holds, its one file in {@code /disk}, to a device that reads zero.
+     * Copies the image's disk, the only file in {@code /disk}, to a zeroed device.
      *
-     * @param vmId whose device it is
-     * @param image a squashfs
-     * @param most bytes that the device has
-     * @return bytes of the disk; more than {@code most}: the device holds a part of it, or nothing
-     * @throws ToolException if there is no such file, more than one, or it is no disk that can be read
-     * @throws PoolException if this node lacks the room or a program for it
+     * @param vmId the VM that owns the device
+     * @param image a squashfs file
+     * @param most the size of the device in bytes
+     * @return the size of the disk; if it exceeds the size of the device, the copy is incomplete
+     * @throws ToolException if {@code /disk} does not contain exactly one file, or that file is not a readable disk
+     * @throws PoolException if this node lacks the free space or a required program
      */
     public long copy(String vmId, Path image, Path device, long most) throws InterruptedException {
         try {
@@ -68,7 +68,7 @@ public final class ImageDisks {
         }
     }
 
-    /** The name of the one that there is. */
+    /** Returns the path of the only file in {@code /disk}. */
     private String file(Path image) throws IOException, InterruptedException {
         Ended listed = confinement.read(image, LIST_LIMIT, List.of("rdsquashfs", "-l", "/disk", "/dev/stdin"));
         List<Matcher> files = listed.output()
@@ -94,7 +94,8 @@ public final class ImageDisks {
             if (unpacked > most) {
                 return unpacked;
             }
-            // Its readers go back and forth. The tables of a full disk are less than a sixteenth of it.
+            // qcow2 needs random access, so extract it first. The metadata of a full disk is less than a sixteenth of
+            // its size.
             long room = most + most / 16 + (1 << 20);
             try (Draft packed = pool.draft(vmId + "packed", room)) {
                 long length = copy(process, bytes, packed.path(), room);
@@ -110,7 +111,7 @@ public final class ImageDisks {
         }
     }
 
-    /** @return all that there are, also if they are more than {@code most}, and not all copied */
+    /** @return the total length of the stream, even if it exceeds the limit and was not fully copied */
     private static long copy(Process process, InputStream bytes, Path device, long most)
             throws IOException, InterruptedException {
         try (FileChannel out = FileChannel.open(device, StandardOpenOption.WRITE)) {
@@ -120,7 +121,7 @@ public final class ImageDisks {
                     return at + chunk.length + bytes.transferTo(OutputStream.nullOutputStream());
                 }
                 if (!Arrays.equals(chunk, 0, chunk.length, ZEROS, 0, chunk.length)) {
-                    // A hole of the disk stays one.
+                    // Skip zeros to keep the device sparse.
                     ByteBuffer part = ByteBuffer.wrap(chunk);
                     for (long to = at; part.hasRemaining(); ) {
                         to += out.write(part, to);
@@ -130,7 +131,7 @@ public final class ImageDisks {
             }
             if (process.waitFor() != 0) {
                 throw new ToolException(
-                        "the image's disk cannot be read: rdsquashfs ended with " + process.exitValue());
+                        "the image's disk cannot be read: rdsquashfs exited with status " + process.exitValue());
             }
             return at;
         }

@@ -7,21 +7,22 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Devices of volumes and their snapshots. Calls block and may take as long as copying a device; any thread may call, one call per volume
- * at a time. Ids are checked: anything but {@code prefix_lowercase} is refused with {@code IllegalArgumentException}.
+ * Stores the devices of volumes and their snapshots. Calls block, possibly for as long as copying a device takes.
+ * Thread-safe, but calls for one volume must not overlap. An id not of the form {@code prefix_lowercase} causes an
+ * {@code IllegalArgumentException}.
  */
 public interface Pool {
     String name();
 
-    /** Probed once, except for space. */
+    /** Returns the pool's properties. Only the space figures are read on each call. */
     Facts facts();
 
     /**
-     * What a pool is (ST2).
+     * The properties of a pool.
      *
      * @param kind {@code dir}
-     * @param method how snapshots are made: {@code reflink} or {@code copy}
-     * @param degraded why no new volume is made here; null: the pool works
+     * @param method how snapshots are taken: {@code reflink} or {@code copy}
+     * @param degraded why the pool accepts no new volumes; null if it is healthy
      */
     record Facts(
             String kind,
@@ -29,81 +30,82 @@ public interface Pool {
             long capacityBytes,
             long freeBytes,
             @Nullable String degraded) {
-        /** Below a fifth it is time to say so (ST3). */
+        /** Returns whether less than 20 % is free, which raises a node condition. */
         public boolean isLow() {
             return freeBytes * 5 < capacityBytes;
         }
 
-        /** Below a tenth nothing new is made (ST3). */
+        /** Returns whether less than 10 % is free, which blocks new devices and snapshots. */
         public boolean isFull() {
             return freeBytes * 10 < capacityBytes;
         }
     }
 
-    /** Whether a VM must not write while a snapshot is taken. */
+    /** Returns whether a VM must be paused while a snapshot is taken. */
     boolean pausesWriters();
 
-    /** Where a volume's device is; empty if it is not here. */
+    /** Returns the path of a volume's device, or empty if it is not in this pool. */
     Optional<Path> device(String volumeId);
 
-    /** Length of a device. */
+    /** Returns the size of a device in bytes. */
     long size(String volumeId);
 
     /**
-     * Begins a new device. Drafts of the volume that were left over are gone.
+     * Stages a new device, replacing any leftover staged device of the volume.
      *
-     * @throws PoolException {@code POOL_LOW_SPACE}, or {@code DRIVER_ERROR} if the volume is here already or the pool is degraded
+     * @throws PoolException {@code POOL_LOW_SPACE}, or {@code DRIVER_ERROR} if the volume already exists or the pool is
+     *     degraded
      */
     Draft draft(String volumeId, long bytes);
 
     /**
-     * Makes a device longer; what is added reads zero. A shorter length is refused by a bug's exception.
+     * Extends a device with zeros. A smaller size is a bug and causes an {@code IllegalStateException}.
      *
-     * @throws PoolException {@code BUSY} if a VM has it
+     * @throws PoolException {@code BUSY} if a VM is using it
      */
     void grow(String volumeId, long bytes);
 
     /**
-     * Whether nobody has the device now.
+     * Returns whether no VM is using the device.
      *
      * @throws PoolException {@code NOT_ON_NODE}
      */
     boolean isFree(String volumeId);
 
     /**
-     * Frees a device and its snapshots; fine if there are none.
+     * Deletes a device and its snapshots, if they exist.
      *
-     * @throws PoolException {@code BUSY} if a VM has it
+     * @throws PoolException {@code BUSY} if a VM is using it
      */
     void delete(String volumeId);
 
-    /** Where a snapshot is; it is never written. */
+    /** Returns the path of a snapshot, which is read-only. */
     Optional<Path> snapshot(String volumeId, String snapshotId);
 
     List<String> snapshots(String volumeId);
 
     /**
-     * Freezes the device's bytes of now under a name.
+     * Takes a snapshot of a device.
      *
-     * @param cancelled asked now and then while bytes are copied
-     * @return length of the snapshot
+     * @param cancelled polled during the copy
+     * @return the size of the snapshot
      * @throws PoolException {@code POOL_LOW_SPACE}, {@code NOT_ON_NODE}, {@code CANCELLED}
      */
     long takeSnapshot(String volumeId, String snapshotId, BooleanSupplier cancelled);
 
     /**
-     * Gives a device the bytes of another one or of a snapshot, to which nobody writes meanwhile. One that is there already has all of
-     * them at once, or stays as it is.
+     * Creates or atomically replaces a device with a copy of another device or a snapshot.
      *
-     * @param source of this pool
-     * @param cancelled asked now and then while bytes are copied
-     * @return its length
-     * @throws PoolException {@code POOL_LOW_SPACE}, {@code CANCELLED}, or {@code BUSY} if a VM has what would be replaced
+     * @param source a file in this pool that is not written during the copy
+     * @param cancelled polled during the copy
+     * @return the size of the device
+     * @throws PoolException {@code POOL_LOW_SPACE}, {@code CANCELLED}, or {@code BUSY} if a VM is using the device to
+     *     be replaced
      */
     long fill(String volumeId, Path source, BooleanSupplier cancelled);
 
     void deleteSnapshot(String volumeId, String snapshotId);
 
-    /** Frees what an agent that died was filling. Called before anything else. */
+    /** Deletes staged devices left by a crashed agent. Must be called first. */
     void removeDrafts();
 }

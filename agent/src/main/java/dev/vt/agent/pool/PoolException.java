@@ -3,19 +3,19 @@ package dev.vt.agent.pool;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A pool could not do what was asked; nothing of it is left. */
+/** Thrown when a pool operation fails. The operation leaves nothing behind. */
 public final class PoolException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Why; the name in lower case is the reason code of storage.md §4. */
+    /** The cause of the failure, with the reason code reported to servers. */
     public enum Problem {
-        /** Less than a tenth of the pool is free (ST3), or no room at all. */
+        /** Less than a tenth of the pool is free, or the disk is full. */
         POOL_LOW_SPACE("pool_low_space"),
-        /** There is no such device or snapshot (ST10). */
+        /** The device or snapshot does not exist. */
         NOT_ON_NODE("not_on_node"),
-        /** A VM has the device. */
+        /** A VM is using the device. */
         BUSY("busy"),
-        /** It was told to stop. */
+        /** The operation was cancelled. */
         CANCELLED("cancelled"),
         DRIVER_ERROR("driver_error");
 
@@ -41,7 +41,7 @@ public final class PoolException extends RuntimeException {
         this(problem, message, null);
     }
 
-    /** What a failure of a file means for what was to be done with it. */
+    /** Wraps an I/O error, classifying a full disk as {@code POOL_LOW_SPACE}. */
     static PoolException failed(String what, IOException cause) {
         String text = String.valueOf(cause.getMessage());
         boolean full = text.contains("No space left") || text.contains("Disk quota exceeded");

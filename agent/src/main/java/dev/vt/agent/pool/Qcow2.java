@@ -9,30 +9,33 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Disks in qcow2, by QEMU's {@code docs/interop/qcow2} (its numbers are big-endian). An image's author wrote them, and could have whoever
- * opens one open files of this machine, too: what names another file is refused by its header, before any program sees it. Any thread may
- * call.
+ * Validates and converts qcow2 disks (QEMU's {@code docs/interop/qcow2}; numbers are big-endian). The files are
+ * untrusted and could make a reader open files on the host, so a header that refers to another file is rejected before
+ * any program sees it. Thread-safe.
  */
 final class Qcow2 {
-    /** Of version 3. That of version 2 is shorter; something else follows. */
+    /** The header length of version 3. The version 2 header is shorter and followed by other data. */
     static final int HEADER_BYTES = 104;
 
     private static final int MAGIC = 0x514649fb;
     private static final long EXTERNAL_DATA = 1L << 2;
-    /** Another compression than zlib, and L2 entries with subclusters. Other bits say that it is damaged, or what nobody knows yet. */
+    /**
+     * The accepted incompatible features: non-zlib compression and extended L2 entries. Other bits indicate damage or
+     * an unknown feature.
+     */
     private static final long HARMLESS = 1L << 3 | 1L << 4;
 
     private static final Duration CHECK_LIMIT = Duration.ofMinutes(1);
     private static final Duration UNPACK_LIMIT = Duration.ofMinutes(15);
-    /** Nothing is probed, and no other file is opened. */
+    /** Disables format probing and backing files. */
     private static final String SOURCE =
             "json:{\"driver\":\"qcow2\",\"backing\":null,\"file\":{\"driver\":\"file\",\"filename\":\"/dev/stdin\"}}";
 
     private static final String TARGET =
             "json:{\"driver\":\"raw\",\"file\":{\"driver\":\"file\",\"filename\":\"/dev/stdout\"}}";
-    /** Of {@code qemu-img check}: nothing is wrong; room is taken that nobody uses. */
+    /** The accepted exit codes of {@code qemu-img check}: no errors, and leaked clusters only. */
     private static final List<Integer> WHOLE = List.of(0, 3);
-    /** Of what starts a program that is not there. */
+    /** The exit code if the program is not installed. */
     private static final int MISSING = 127;
 
     private final Confinement confinement = new Confinement();
@@ -48,14 +51,14 @@ final class Qcow2 {
     }
 
     /**
-     * Length of the disk that is in it.
+     * Validates the header and returns the virtual size of the disk.
      *
-     * @param begin its first {@code HEADER_BYTES}
-     * @throws ToolException if it is more than one file, encrypted, or otherwise nothing to open
+     * @param begin the first {@code HEADER_BYTES} of the file
+     * @throws ToolException if the disk refers to other files, is encrypted or is otherwise unsupported
      */
     static long diskBytes(byte[] begin) {
         if (begin.length < HEADER_BYTES) {
-            throw refused("ends within its header: put a whole one into the image");
+            throw refused("has a truncated header: put a complete file into the image");
         }
         ByteBuffer header = ByteBuffer.wrap(begin);
         int version = header.getInt(4);
@@ -81,21 +84,21 @@ final class Qcow2 {
     }
 
     /**
-     * Writes the disk to a device that reads zero and is long enough. Its header was found to be harmless.
+     * Converts the disk to raw format on a zeroed device of sufficient size. The header must have been validated.
      *
-     * @throws ToolException if it is damaged
-     * @throws PoolException if this node lacks the room or the program for it
+     * @throws ToolException if the disk is damaged
+     * @throws PoolException if this node lacks the free space or the program
      */
     void unpack(Path packed, Path device) throws InterruptedException {
-        // To convert it is no proof: what was cut off reads as zeros.
+        // Check first: conversion succeeds on a truncated file and reads the missing part as zeros.
         Ended checked = confinement.run(packed, CHECK_LIMIT, List.of(program, "check", SOURCE));
         if (checked.status() == MISSING) {
             throw new PoolException(
                     Problem.DRIVER_ERROR,
-                    "an image's disk is in qcow2, and " + program + " is not here: install the package qemu-utils");
+                    "an image's disk is in qcow2, and " + program + " is not installed: install the package qemu-utils");
         }
         if (!WHOLE.contains(checked.status())) {
-            throw refused("is damaged or cut off: " + checked.output());
+            throw refused("is damaged or truncated: " + checked.output());
         }
         List<String> convert = List.of(program, "convert", "-n", "--target-is-zero", SOURCE, TARGET);
         Ended converted = confinement.run(packed, device, UNPACK_LIMIT, convert);

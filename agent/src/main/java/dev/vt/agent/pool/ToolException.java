@@ -1,6 +1,6 @@
 package dev.vt.agent.pool;
 
-/** A program could not be run, or did not end with what it should: mostly because of what it was given to read. */
+/** Thrown when an external program cannot be run or fails, usually because of its input. */
 public final class ToolException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

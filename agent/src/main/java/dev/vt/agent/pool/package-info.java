@@ -1,17 +1,18 @@
 /**
- * Where volumes' blocks lie (storage.md §2): a {@link dev.vt.agent.pool.Pool} keeps devices and snapshots, knows nothing of instances,
- * and calls no server.
+ * Block storage for volumes and VM disks. A {@link dev.vt.agent.pool.Pool} stores devices and snapshots; it knows
+ * nothing of instances and calls no server.
  *
  * <pre>
- * draft ─commit─► device ─snapshot─► snapshot
- *   └─close─► nothing                (an agent that dies leaves drafts, which the next one removes)
+ * staged ─commit─► device ─snapshot─► snapshot
+ *   └─close─► deleted                 (start-up removes what a crashed agent staged)
  * </pre>
  *
- * <p>A device or snapshot is whole as soon as it has its name: what is being filled is a {@link dev.vt.agent.pool.Draft}. Programs that
- * parse file systems get drafts only, as {@link dev.vt.agent.pool.Confinement} runs them (ST1).
+ * <p>A device or snapshot is complete as soon as it has its name; until then it is a
+ * {@link dev.vt.agent.pool.StagedDevice}. Programs that parse file systems get only staged devices, and run in a
+ * {@link dev.vt.agent.pool.ToolSandbox}.
  *
- * <p>A device's lock is flock(2) on its open file. A VM takes it before it runs a byte and holds it as long as its process lives, whatever
- * becomes of the agent; the pool takes it to change or free a device.
+ * <p>A device is locked with flock(2). A VM takes the lock before it runs and holds it for the life of its process,
+ * even if the agent exits. The pool takes the lock to change or delete a device.
  */
 @NullMarked
 package dev.vt.agent.pool;

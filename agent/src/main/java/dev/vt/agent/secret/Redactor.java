@@ -10,8 +10,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Replaces exact secret values of at least 8 bytes, and their base64 and URL forms, by {@code [redacted:KEY]} (LG16). Works on
- * one line at a time; immutable until wiped.
+ * Replaces secret values of at least 8 bytes, and their base64 and URL encodings, with {@code [redacted:KEY]}. Works on
+ * one line at a time. Immutable until wiped.
  */
 final class Redactor {
     private static final int SHORTEST = 8;
@@ -24,11 +24,11 @@ final class Redactor {
         this.patterns = patterns;
     }
 
-    /** @param file a canonical secrets file (SE1): header, then {@code KEY=VALUE} lines */
+    /** @param file a canonical secrets file: a header, then {@code KEY=VALUE} lines */
     static Redactor of(byte[] file) {
         List<Pattern> patterns = new ArrayList<>();
         SecretValues.of(file).forEach((key, value) -> add(key, value, patterns));
-        // Longest first: a value that holds another one must not be cut by it.
+        // Longest first, so that a value that contains another is replaced whole.
         patterns.sort(Comparator.comparingInt((Pattern p) -> p.value().length).reversed());
         return new Redactor(List.copyOf(patterns));
     }

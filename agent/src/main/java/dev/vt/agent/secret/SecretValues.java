@@ -6,13 +6,13 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Reads a canonical secrets file (SE1): a header, then {@code KEY=VALUE} lines. */
+/** Parses a canonical secrets file: a header, then {@code KEY=VALUE} lines. */
 public final class SecretValues {
     private static final byte[] BASE64 = "base64:".getBytes(StandardCharsets.US_ASCII);
 
     private SecretValues() {}
 
-    /** By key, in the order of the file; the caller wipes them. A line that is none is left out. */
+    /** Returns the values by key, in file order, skipping malformed lines. The caller must wipe them. */
     public static Map<String, byte[]> of(byte[] file) {
         Map<String, byte[]> out = new LinkedHashMap<>();
         int begin = 0;

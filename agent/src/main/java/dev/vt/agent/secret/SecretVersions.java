@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Any thread may call; one fetch at a time. */
+/** Caches the secret versions that this node's instances use. Thread-safe; fetches run one at a time. */
 public final class SecretVersions implements NodeServices.Secrets {
     private static final Logger log = LoggerFactory.getLogger(SecretVersions.class);
     private static final String MOUNT = "vt-secrets";
@@ -34,15 +34,18 @@ public final class SecretVersions implements NodeServices.Secrets {
     private final Map<String, Held> held = new HashMap<>();
     private final Map<String, String> users = new HashMap<>();
 
-    /** Where versions come from: a server. */
+    /** Fetches secret versions from a server. */
     public interface Source {
-        /** @throws SecretsUnavailableException with a detail of secrets.md §5 */
+        /** @throws SecretsUnavailableException with the detail code to report */
         byte[] fetch(String instanceId, String versionId) throws SecretsUnavailableException, InterruptedException;
     }
 
     private record Held(byte[] file, Redactor redactor) {}
 
-    /** @param directory becomes a tmpfs if the agent may mount one; without a tmpfs versions are in memory only */
+    /**
+     * @param directory mounted as a tmpfs if the agent is permitted to; without a tmpfs, versions are held only in
+     *     memory
+     */
     public SecretVersions(Path directory, Source source) {
         this.directory = directory;
         this.source = source;
@@ -109,7 +112,7 @@ public final class SecretVersions implements NodeServices.Secrets {
         }
     }
 
-    /** Replaces secret values of the instance's version in a line of its log (LG16). */
+    /** Redacts the instance's secret values in a log line. */
     public byte[] redact(String instanceId, byte[] line) {
         Redactor redactor;
         synchronized (this) {
@@ -123,14 +126,14 @@ public final class SecretVersions implements NodeServices.Secrets {
         return redactor.apply(line);
     }
 
-    /** At start, when all instances are known: files that none of them uses are removed. */
+    /** Deletes the files of all other versions. Called at start-up, once all instances are known. */
     public synchronized void retainOnly(Set<String> versions) {
         if (!filesAllowed) {
             return;
         }
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
-                // Directories are others': keys of backups that run.
+                // Directories hold the keys of running backups.
                 if (!versions.contains(file.getFileName().toString()) && !Files.isDirectory(file)) {
                     Files.deleteIfExists(file);
                 }
@@ -140,7 +143,7 @@ public final class SecretVersions implements NodeServices.Secrets {
         }
     }
 
-    /** Removes every secrets file of a node whose agent does not run, and the tmpfs if the agent had mounted one. */
+    /** Deletes all secrets files, and unmounts the tmpfs if the agent mounted it. The agent must not be running. */
     public static void forget(Path directory) {
         try {
             if (!Files.isDirectory(directory)) {
@@ -157,12 +160,12 @@ public final class SecretVersions implements NodeServices.Secrets {
         }
     }
 
-    /** The versions held now, by name. */
+    /** Returns the ids of the cached versions. */
     synchronized Set<String> versions() {
         return new TreeSet<>(held.keySet());
     }
 
-    /** @throws StateFiles.StateException nothing has changed */
+    /** @throws StateFiles.StateException if the file cannot be deleted; nothing has changed */
     private void wipe(String version) {
         StateFiles.delete(directory.resolve(version));
         Held gone = held.remove(version);
@@ -194,11 +197,14 @@ public final class SecretVersions implements NodeServices.Secrets {
         try {
             StateFiles.write(directory.resolve(versionId), content);
         } catch (StateFiles.StateException e) {
-            log.error("secret file could not be kept version={}", versionId, e);
+            log.error("secret file could not be saved version={}", versionId, e);
         }
     }
 
-    /** Swap would write secrets to a disk, and so would a directory that is not a tmpfs: then there are no files. */
+    /**
+     * Prepares the tmpfs and returns whether files may be used. They may not with swap or without a tmpfs, because
+     * secrets could reach a disk.
+     */
     private static boolean prepare(Path directory) {
         try {
             Files.createDirectories(directory);

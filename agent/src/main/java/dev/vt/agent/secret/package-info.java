@@ -1,8 +1,8 @@
 /**
- * Secrets files on a node (secrets.md §5): fetched by version, kept in memory and on a tmpfs so that a VM can boot while
- * servers are away, wiped when no instance uses them.
+ * Secrets files on a node. They are fetched by version, cached in memory and on a tmpfs so that a VM can boot while the
+ * servers are unreachable, and wiped when no instance uses them.
  *
- * <p><b>Architecture Invariant:</b> a value is never a {@code String}, never logged, never on a disk.
+ * <p><b>Architecture Invariant:</b> a value is never a {@code String}, never logged and never on a disk.
  */
 @NullMarked
 package dev.vt.agent.secret;

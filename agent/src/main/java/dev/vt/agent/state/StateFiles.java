@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes, reads and sets aside state files. Stateless. */
+/** Reads, writes and quarantines the agent's state files. Stateless. */
 public final class StateFiles {
-    /** Ignores unknown fields: a newer agent's file, or a newer server's plan, still reads (RT7). */
+    /** Ignores unknown fields, so that files from a newer agent and plans from a newer server can be read. */
     public static final ObjectMapper LENIENT =
             Json.MAPPER.copy().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
@@ -27,11 +27,11 @@ public final class StateFiles {
     private static final String CORRUPT = ".json.corrupt";
     private static final Logger log = LoggerFactory.getLogger(StateFiles.class);
 
-    /** What every change of the agent's state goes through: records, secrets files, devices of volumes. */
+    /** The file operations behind every change of the agent's state: records, secrets files and volume devices. */
     interface Disk {
         void write(Path file, byte[] content) throws IOException;
 
-        /** Gives a finished file its name, in place of what may have it. */
+        /** Atomically renames a finished file, replacing the target. */
         void publish(Path finished, Path target) throws IOException;
 
         void delete(Path file) throws IOException;
@@ -54,12 +54,12 @@ public final class StateFiles {
         };
     }
 
-    /** Another one only in tests, which let it fail at every write there is. */
+    /** Replaced only by tests, which inject a failure at each write. */
     static volatile Disk disk = Disk.REAL;
 
     private StateFiles() {}
 
-    /** The agent's own state could not be written or read: its disk is in trouble. */
+    /** Thrown when a disk error prevents reading or writing the agent's state. */
     public static final class StateException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -68,24 +68,24 @@ public final class StateFiles {
         }
     }
 
-    /** Turns a file's bytes into a value. */
+    /** Parses the content of a file. */
     @FunctionalInterface
     public interface Reader<T> {
         T read(byte[] bytes) throws IOException;
     }
 
-    /** For its one owner, who begins. */
+    /** Creates a private directory and removes leftover temporary files. Its sole owner calls this at start-up. */
     public static void makeDirectory(Path directory) {
         try {
             Files.createDirectories(directory);
             Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
         } catch (IOException e) {
-            throw new StateException("make " + directory.getFileName(), e);
+            throw new StateException("create " + directory.getFileName(), e);
         }
         removeUnfinished(directory);
     }
 
-    /** Temporary files of an owner that was killed while it wrote; called by the next one before it writes. */
+    /** Removes temporary files left by a process that was killed while writing. Call it before the first write. */
     public static void removeUnfinished(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             for (Path file : files.toList()) {
@@ -98,7 +98,7 @@ public final class StateFiles {
         }
     }
 
-    /** Temporary file, fsync, rename, fsync of the directory; mode 0600. */
+    /** Writes a file atomically and durably, with mode 0600: temporary file, fsync, rename, fsync of the directory. */
     public static void write(Path file, byte[] content) {
         try {
             disk.write(file, content);
@@ -107,7 +107,7 @@ public final class StateFiles {
         }
     }
 
-    /** And what may have been set aside of it. */
+    /** Deletes a file and its quarantined copy, if any. */
     public static void delete(Path file) {
         try {
             disk.delete(file);
@@ -117,17 +117,20 @@ public final class StateFiles {
         }
     }
 
-    /** As {@link DurableFiles#publish}, for who has errors of its own. */
+    /** Like {@link DurableFiles#publish}, for callers that handle {@code IOException}. */
     public static void publish(Path finished, Path target) throws IOException {
         disk.publish(finished, target);
     }
 
-    /** Removes a file if it is there, for who has errors of its own. */
+    /** Deletes a file if it exists, for callers that handle {@code IOException}. */
     public static void remove(Path file) throws IOException {
         disk.delete(file);
     }
 
-    /** Empty if there is no such file, or it was unreadable and now is called {@code *.corrupt}. */
+    /**
+     * Reads a file. Returns empty if it does not exist, or if it cannot be parsed, in which case it is renamed to
+     * {@code *.corrupt}.
+     */
     public static <T> Optional<T> read(Path file, Reader<T> reader) {
         byte[] bytes;
         try {
@@ -140,16 +143,16 @@ public final class StateFiles {
         try {
             return Optional.of(reader.read(bytes));
         } catch (IOException | IllegalArgumentException e) {
-            log.error("state file is not readable, set aside file={}", file.getFileName(), e);
+            log.error("state file is corrupt, renaming it to *.corrupt file={}", file.getFileName(), e);
             setAside(file);
             return Optional.empty();
         }
     }
 
     /**
-     * The records of a directory, one {@code <id>.json} each.
+     * The records in a directory, one {@code <id>.json} each.
      *
-     * @param unreadable ids whose file cannot be read, now or before: what it was about is unknown, not absent (RT9)
+     * @param unreadable the ids whose file is corrupt or was quarantined earlier; their state is unknown, not absent
      */
     public record Found<T>(List<T> records, List<String> unreadable) {}
 
@@ -161,7 +164,7 @@ public final class StateFiles {
                 String name = file.getFileName().toString();
                 if (name.endsWith(CORRUPT)) {
                     String id = name.substring(0, name.length() - CORRUPT.length());
-                    // With a file beside it, it is known again.
+                    // A newer state file supersedes the quarantined one.
                     if (!Files.exists(directory.resolve(id + JSON))) {
                         unreadable.add(id);
                     }
@@ -182,7 +185,7 @@ public final class StateFiles {
         try {
             Files.move(file, asideOf(file), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new StateException("set aside " + file.getFileName(), e);
+            throw new StateException("quarantine " + file.getFileName(), e);
         }
     }
 

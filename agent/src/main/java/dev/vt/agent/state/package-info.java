@@ -1,4 +1,4 @@
-/** Files that hold the agent's state: whole or absent after a crash, never half (RT9). */
+/** The agent's state files. Writes are atomic, so a crash never leaves a partial file. */
 @NullMarked
 package dev.vt.agent.state;
 

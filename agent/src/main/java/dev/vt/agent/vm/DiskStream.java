@@ -16,8 +16,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.function.BooleanSupplier;
 
 /**
- * A disk on its way to another node: its length; pieces, each with its offset and length, and none for holes; -1; the SHA-256 of all that came
- * before. The receiver answers with one byte once it has everything on its disk. Offsets are checked: what comes is another machine's word.
+ * The wire format for copying a disk to another node: the size; chunks with offset and length, skipping holes; -1; and
+ * the SHA-256 of the preceding data. The receiver replies with one byte once the disk is durable. It validates all
+ * offsets, because the sender is not trusted.
  */
 final class DiskStream {
     private static final int PIECE = 256 << 10;
@@ -27,10 +28,10 @@ final class DiskStream {
 
     private DiskStream() {}
 
-    /** Returns once the other side has it. */
+    /** Sends a disk and waits for the receiver's acknowledgement. */
     static long send(Path device, ByteChannelPair peer, BooleanSupplier cancelled) throws IOException {
         MessageDigest digest = sha256();
-        // Not closed here: the connection is its owner's.
+        // Not closed here, because the caller owns the connection.
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(peer.output(), 2 * PIECE));
         try (DiskFile map = DiskFile.read(device);
                 RandomAccessFile disk = new RandomAccessFile(device.toFile(), "r")) {
@@ -56,18 +57,18 @@ final class DiskStream {
             out.write(digest.digest());
             out.flush();
             if (peer.input().read() != KEPT) {
-                throw new IOException("the other node did not keep the disk");
+                throw new IOException("the other node did not acknowledge the disk");
             }
             return size;
         }
     }
 
-    /** Whatever disk of the VM is here is an old one, and replaced. */
+    /** Receives a disk, replacing any stale disk of the VM on this node. */
     static long receive(Pool pool, String vmId, ByteChannelPair peer, BooleanSupplier cancelled) throws IOException {
         MessageDigest digest = sha256();
         DataInputStream in = new DataInputStream(peer.input());
         long size = in.readLong();
-        require(size > 0 && size <= LARGEST, "its length");
+        require(size > 0 && size <= LARGEST, "size out of range");
         digest.update(header(size, 0));
         pool.delete(vmId);
         try (Draft draft = pool.draft(vmId, size)) {
@@ -76,7 +77,7 @@ final class DiskStream {
                 for (long at = in.readLong(); at != END; at = in.readLong()) {
                     requireWanted(cancelled);
                     int length = in.readInt();
-                    require(at >= 0 && length > 0 && length <= PIECE && at <= size - length, "a piece of it");
+                    require(at >= 0 && length > 0 && length <= PIECE && at <= size - length, "chunk out of range");
                     in.readFully(piece, 0, length);
                     digest.update(header(at, length));
                     digest.update(piece, 0, length);
@@ -84,7 +85,7 @@ final class DiskStream {
                     disk.write(piece, 0, length);
                 }
             }
-            require(MessageDigest.isEqual(in.readNBytes(digest.getDigestLength()), digest.digest()), "its checksum");
+            require(MessageDigest.isEqual(in.readNBytes(digest.getDigestLength()), digest.digest()), "checksum mismatch");
             draft.commit();
         }
         peer.output().write(KEPT);
@@ -100,7 +101,7 @@ final class DiskStream {
 
     private static void require(boolean holds, String what) throws IOException {
         if (!holds) {
-            throw new IOException("the other node sent a disk that cannot be: " + what);
+            throw new IOException("the other node sent an invalid disk: " + what);
         }
     }
 
@@ -114,7 +115,7 @@ final class DiskStream {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -31,29 +31,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is done with disks of VMs. Each piece of work leaves the whole of what it makes, or nothing: one whose end nobody knows, because the
- * agent was killed, is simply done again. Thread-safe.
+ * Implements the operations on VM disks: snapshot, clone, revert, create and migrate. Each is atomic, so an operation
+ * interrupted by a crash of the agent is simply repeated. Thread-safe.
  */
 final class DiskWork {
-    /** What a VM's guest does while its disk is read. */
+    /** The state of a VM's guest while its disk is read. */
     enum Guest {
-        /** There is none. */
+        /** The VM is not running. */
         OFF,
-        /** People hold it still, with what it has not written yet in its memory. */
+        /** The user has paused the VM, which may have unwritten data in memory. */
         PAUSED,
         RUNNING
     }
 
     private static final Logger log = LoggerFactory.getLogger(DiskWork.class);
 
-    /** Of a transfer: each is another connection, perhaps by another server. */
+    /** The number of attempts for a transfer. Each uses a new connection, possibly through another server. */
     private static final int TRIES = 5;
 
     private static final Duration RELEASED = Duration.ofSeconds(10);
-    /** For the other node's end of a move to be known. */
+    /** How long the source waits for the servers to decide the result of a migration. */
     private static final Duration DECISION = Duration.ofSeconds(15);
 
-    /** Copying fills the node's disk. */
+    /** Limited because a copy saturates the node's disk. */
     private static final int AT_ONCE = 2;
 
     private final Pool pool;
@@ -61,7 +61,10 @@ final class DiskWork {
     private final Transfers transfers;
     private final Instances runs;
     private final Semaphore permits = new Semaphore(AT_ONCE, true);
-    /** Whoever sends has a permit; if who receives needed one too, two nodes that send to each other could wait for ever. */
+    /**
+     * Receivers are not limited. If they needed a permit like senders, two nodes that send to each other could
+     * deadlock.
+     */
     private final Semaphore arrivals = new Semaphore(Integer.MAX_VALUE);
 
     DiskWork(Pool pool, Guests guests, Transfers transfers, Instances runs) {
@@ -79,8 +82,8 @@ final class DiskWork {
         String vmId = vm.vmId();
         return cancellation -> switch (operation.kind()) {
             case SNAPSHOT -> {
-                // One of this name that is there already stays until the new one is whole: servers may know of it,
-                // though this node forgot.
+                // An existing snapshot with this id stays until the new one is complete. The servers may know of it
+                // even if this node has lost its record.
                 String snapshotId = named(operation.snapshotId());
                 yield read(
                         vmId,
@@ -123,7 +126,7 @@ final class DiskWork {
         };
     }
 
-    /** Begins with which boot of the guest comes: none, of one that is off. */
+    /** Sends the guest's boot id, which opens every transfer. It is empty for a stopped VM. */
     private static void greet(Transfers.Connection peer, String bootId) throws IOException {
         new DataOutputStream(peer.output()).writeUTF(bootId);
     }
@@ -133,7 +136,10 @@ final class DiskWork {
         return JobEnd.snapshot("application", DiskStream.send(device(vmId), peer, cancellation::isCancelled));
     }
 
-    /** Once it stands still on both nodes, neither lets it go on before servers have said where; whoever is left alone asks them to end it. */
+    /**
+     * Live-migrates a VM. Once it is paused on both nodes, neither resumes it until the servers decide. If no decision
+     * arrives, the source reports a failure to force one.
+     */
     private JobEnd sendRunning(String vmId, Transfers.Connection peer) throws IOException, InterruptedException {
         greet(peer, runs.status(vmId).map(ReportedStatus::bootId).orElse(""));
         Migration sent = runs.send(vmId, peer);
@@ -142,13 +148,13 @@ final class DiskWork {
                     .putLong(sent.pause().toMillis())
                     .array());
         } catch (IOException e) {
-            log.warn("the other node may not know that it has a VM vm={}", vmId, e);
+            log.warn("could not confirm the handover to the other node vm={}", vmId, e);
             return JobEnd.failed("migration_failed", "");
         }
         log.info("vm sent vm={} pause_ms={} bytes={}", vmId, sent.pause().toMillis(), sent.bytes());
-        // The plan ends this when it is decided.
+        // The plan cancels this job once the servers have decided.
         Thread.sleep(DECISION);
-        return JobEnd.failed("migration_failed", "the other node did not say that it has it");
+        return JobEnd.failed("migration_failed", "the other node did not confirm that it received the VM");
     }
 
     private JobEnd receiveRunning(PlannedVm vm, String bootId, Transfers.Connection peer)
@@ -163,20 +169,20 @@ final class DiskWork {
                     stood[0] = release(peer) + (System.nanoTime() - begin) / 1_000_000;
                     return Duration.ofMillis(stood[0]);
                 });
-        return JobEnd.moved("it was here after it had stood still for " + stood[0] + " ms", pool.size(vm.vmId()));
+        return JobEnd.moved("the VM arrived after a pause of " + stood[0] + " ms", pool.size(vm.vmId()));
     }
 
     private static long release(Transfers.Connection peer) throws InterruptedException {
         try {
             return ByteBuffer.wrap(peer.hear(RELEASED)).getLong();
         } catch (IOException | BufferUnderflowException e) {
-            // Not to be tried again: the other node may have given it up.
+            // Must not be retried, because the other node may have released the VM.
             throw new VmDriverException(
-                    VmDriverException.Kind.TRANSIENT, "migration", "the other node did not give it up", e);
+                    VmDriverException.Kind.TRANSIENT, "migration", "the other node did not release the VM", e);
         }
     }
 
-    /** One half of a migration. */
+    /** The sending or receiving side of a migration. */
     @FunctionalInterface
     private interface Half {
         JobEnd run(Transfers.Connection peer) throws IOException, InterruptedException;
@@ -187,14 +193,14 @@ final class DiskWork {
             try (Transfers.Connection peer = transfers.open(operation.operationId())) {
                 return half.run(peer);
             } catch (VmDriverException | BootException | IllegalStateException e) {
-                log.warn("a VM that runs could not be moved operation={}", operation.operationId(), e);
+                log.warn("live migration failed operation={}", operation.operationId(), e);
                 return JobEnd.failed("migration_failed", "");
             } catch (IOException e) {
                 if (cancellation.isCancelled() || tries == TRIES) {
-                    log.warn("a disk could not be moved operation={}", operation.operationId(), e);
+                    log.warn("disk transfer failed operation={}", operation.operationId(), e);
                     return JobEnd.failed("transfer_failed", "");
                 }
-                log.info("moving a disk begins anew operation={}", operation.operationId(), e);
+                log.info("retrying disk transfer operation={}", operation.operationId(), e);
             }
         }
     }

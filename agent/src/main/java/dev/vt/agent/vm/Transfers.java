@@ -21,13 +21,19 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connections to the other node of a migration, by way of the server that asks both for them. Safe for any thread. */
+/**
+ * Opens connections to the other node of a migration, relayed by the server that requests them from both nodes.
+ * Thread-safe.
+ */
 public final class Transfers {
     private static final Logger log = LoggerFactory.getLogger(Transfers.class);
 
     private final Map<String, BlockingQueue<NodePlaneBlockingV2Stub>> awaited = new ConcurrentHashMap<>();
 
-    /** A server asks for one; what nobody here waits for has begun already, or is over. */
+    /**
+     * Handles a server's request for a connection. Ignores it if no operation is waiting, because the transfer has
+     * already started or finished.
+     */
     public void asked(String operationId, NodePlaneBlockingV2Stub plane) {
         BlockingQueue<NodePlaneBlockingV2Stub> waiting = awaited.get(operationId);
         if (waiting != null) {
@@ -35,7 +41,7 @@ public final class Transfers {
         }
     }
 
-    /** Waits until a server asks, for as long as it takes. */
+    /** Waits without a timeout for a server's request, then opens the connection. */
     Connection open(String operationId) throws IOException, InterruptedException {
         BlockingQueue<NodePlaneBlockingV2Stub> waiting = new ArrayBlockingQueue<>(1);
         awaited.put(operationId, waiting);
@@ -46,13 +52,16 @@ public final class Transfers {
         }
     }
 
-    /** One thread reads, another may write, and one may hear words; a thread of its own takes what comes apart, a few pieces ahead. */
+    /**
+     * A connection that carries a byte stream and separate control messages. One thread may read, one may write and one
+     * may receive control messages. An internal thread demultiplexes the input, a few chunks ahead.
+     */
     static final class Connection implements ByteChannelPair {
         private static final int MOST = 256 << 10;
         private static final int AHEAD = 8;
 
         private final BlockingClientCall<TransferPiece, TransferPiece> call;
-        /** Each ends with nothing. */
+        /** An empty element marks the end of each queue. */
         private final BlockingQueue<Optional<ByteString>> words = new ArrayBlockingQueue<>(AHEAD);
 
         private final BlockingQueue<Optional<ByteString>> data = new ArrayBlockingQueue<>(AHEAD);
@@ -77,12 +86,12 @@ public final class Transfers {
                         }
                     }
                 } catch (StatusException e) {
-                    log.info("a transfer has ended status={}", e.getStatus().getCode());
+                    log.info("transfer ended status={}", e.getStatus().getCode());
                 }
                 words.put(Optional.empty());
                 data.put(Optional.empty());
             } catch (InterruptedException e) {
-                // Closed: nobody reads any more.
+                // The connection was closed.
                 Thread.currentThread().interrupt();
             }
         }
@@ -91,7 +100,7 @@ public final class Transfers {
             try {
                 call.write(piece);
             } catch (StatusException e) {
-                throw new IOException("the other node is gone", e);
+                throw new IOException("lost the connection to the other node", e);
             } catch (InterruptedException e) {
                 throw interrupted(e);
             }
@@ -101,11 +110,11 @@ public final class Transfers {
             write(TransferPiece.newBuilder().setWord(ByteString.copyFrom(word)).build());
         }
 
-        /** @throws IOException if nothing is said in time */
+        /** @throws IOException if no control message arrives in time */
         byte[] hear(Duration limit) throws IOException, InterruptedException {
             Optional<ByteString> word = words.poll(limit.toMillis(), TimeUnit.MILLISECONDS);
             if (word == null || word.isEmpty()) {
-                throw new IOException("the other node says nothing");
+                throw new IOException("the other node sent no control message");
             }
             return word.get().toByteArray();
         }
@@ -129,7 +138,7 @@ public final class Transfers {
                 try {
                     Optional<ByteString> next = data.take();
                     if (next.isEmpty()) {
-                        data.put(next); // also for whoever asks again
+                        data.put(next); // for later reads
                     }
                     return next;
                 } catch (InterruptedException e) {
@@ -181,7 +190,7 @@ public final class Transfers {
 
         @Override
         public void close() {
-            call.cancel("the transfer is over", null);
+            call.cancel("transfer closed", null);
             reader.interrupt();
         }
     }

@@ -25,15 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives one VM, on its own virtual thread: lets one run after another begin on its disk, never two. What a run is, an instance's actor
- * does; this one is told of its statuses, and tells servers.
+ * Drives one standalone VM on its own virtual thread, and ensures that at most one run uses its disk at a time. An
+ * instance actor executes each run; this actor receives the run's statuses and reports the VM's status to the servers.
  */
 final class VmActor {
     private static final Logger log = LoggerFactory.getLogger(VmActor.class);
     private static final Duration RUN_ENDS = Duration.ofSeconds(20);
     private static final Duration LET_GO = Duration.ofSeconds(10);
 
-    /** What others tell a VM; each replaces an older one of its kind, so nobody ever waits. */
+    /** A message to a VM's actor. Each replaces an older one of its kind, so senders never block. */
     private sealed interface Message {
         record Desire(PlannedVm vm) implements Message {}
 
@@ -54,10 +54,10 @@ final class VmActor {
     private final VmOutbox outbox;
     private final Mailbox<Message> mailbox;
     private final AtomicReference<VmRecord> record;
-    /** Of the newest run; null: there is none. Used by the actor's thread. */
+    /** The status of the newest run; null if there is none. Used by the actor's thread. */
     private @Nullable ReportedStatus run;
 
-    /** What is being done with the disk; null: nothing. Used by the actor's thread. */
+    /** The running disk operation; null if there is none. Used by the actor's thread. */
     private @Nullable JobThread<Operation> work;
 
     private volatile boolean finished;
@@ -108,7 +108,7 @@ final class VmActor {
 
     void run() throws InterruptedException {
         if (mailbox.isClosed()) {
-            return; // it failed, and was closed before it could start anew
+            return; // closed before the supervisor could restart it
         }
         VmReport unheard = record().reported();
         if (unheard != null && record().acknowledged() && unheard.status().equals("deleted")) {
@@ -136,7 +136,7 @@ final class VmActor {
                     try {
                         handle(message.get());
                     } catch (StateFiles.StateException e) {
-                        // It is said once, and the disk's trouble passes.
+                        // The message is not sent again, so retry it once the disk recovers.
                         mailbox.putBack(message.get());
                         throw e;
                     }
@@ -149,7 +149,7 @@ final class VmActor {
         }
     }
 
-    /** What is not finished is done again by whoever comes next. */
+    /** Cancels the running disk operation. The next actor repeats it. */
     private void letGo() {
         JobThread<Operation> running = work;
         work = null;
@@ -163,7 +163,7 @@ final class VmActor {
         }
     }
 
-    /** The actor failed too often (RT1); what runs is left as it is. */
+    /** Reports an error after the actor failed too often. A running VM is left as it is. */
     void giveUp() {
         say(new VmReport(id(), record().lastEpoch(), "error", "driver_start_failed", "agent_internal", null));
     }
@@ -173,7 +173,7 @@ final class VmActor {
             case Message.Desire(PlannedVm wanted) -> {
                 VmRecord known = record();
                 if (wanted.runEpoch() < known.lastEpoch()) {
-                    log.warn("vm refused, its epoch is over vm={} epoch={}", wanted.vmId(), wanted.runEpoch());
+                    log.warn("ignoring vm assignment with a stale epoch vm={} epoch={}", wanted.vmId(), wanted.runEpoch());
                 } else if (wanted.generation() >= known.desired().generation()) {
                     boolean stays = isMoving() && wanted.operation() == null;
                     save(known.wanting(wanted));
@@ -181,12 +181,12 @@ final class VmActor {
                             && run != null
                             && !runs.isMoving(id())
                             && wanted.desiredState() != PlannedVm.DesiredState.DELETED) {
-                        // It did not arrive, whatever became of it here.
+                        // The migration failed, so report the VM's state on this node.
                         say(VmReport.of(id(), known.lastEpoch(), run));
                     }
                     VmRecord.Done done = known.done();
                     if (done != null && done.heard() && known.hasDone(wanted.operation())) {
-                        // Asked again: whoever asks has not heard.
+                        // The plan still requests the operation, so the server has not recorded the result.
                         send(done);
                     }
                 }
@@ -201,7 +201,7 @@ final class VmActor {
             case Message.Ran(ReportedStatus status) -> {
                 run = status;
                 if (isMoving()) {
-                    // Where it runs from now on says how it is.
+                    // The node on which the VM resumes reports its status.
                     return;
                 }
                 say(VmReport.of(id(), record().lastEpoch(), status));
@@ -223,7 +223,7 @@ final class VmActor {
         finished = true;
     }
 
-    /** Does what is to be done now; its end comes as a message. */
+    /** Starts the next step. Its result arrives as a message. */
     private void advance() throws InterruptedException {
         if (finished) {
             return;
@@ -239,7 +239,7 @@ final class VmActor {
             if (wanted.desiredState() != PlannedVm.DesiredState.DELETED) {
                 runs.stay(wanted.vmId());
             } else if (!runs.leave(wanted.vmId())) {
-                log.error("a vm that is elsewhere is not proven gone vm={}", wanted.vmId());
+                log.error("could not confirm the removal of a migrated vm vm={}", wanted.vmId());
                 return;
             }
         }
@@ -248,7 +248,7 @@ final class VmActor {
             case PAUSED -> keep(wanted, DesiredState.PAUSED);
             case STOPPED -> {
                 if (run != null && !run.status().equals("stopped")) {
-                    // Also one that failed, which may else be tried again.
+                    // Includes a failed run, which might otherwise be retried.
                     tell(wanted, DesiredState.STOPPED, null);
                 } else if (wanted.runEpoch() > record().lastEpoch()) {
                     callOff(wanted);
@@ -269,14 +269,14 @@ final class VmActor {
                 && (operation.kind() == Operation.Kind.SEND || operation.kind() == Operation.Kind.RECEIVE);
     }
 
-    /** Begins or calls off what shall be done with the disk; true while nothing else may use it. */
+    /** Starts or cancels the planned disk operation. Returns true while it needs exclusive use of the disk. */
     private boolean isWorkedOn(PlannedVm wanted) {
         Operation operation = wanted.operation();
         JobThread<Operation> running = work;
         if (running == null) {
             disks.keepSnapshots(wanted.vmId(), wanted.snapshots());
             if (operation == null || record().hasDone(operation)) {
-                // Where a VM that moves belongs is for the servers to say.
+                // The servers decide where a migrating VM belongs.
                 return isMoving();
             }
             running = begin(wanted, operation);
@@ -293,7 +293,7 @@ final class VmActor {
 
     private JobThread<Operation> begin(PlannedVm wanted, Operation operation) {
         String vmId = wanted.vmId();
-        log.info("work on a disk begins vm={} operation={} kind={}", vmId, operation.operationId(), operation.kind());
+        log.info("disk operation started vm={} operation={} kind={}", vmId, operation.operationId(), operation.kind());
         ReportedStatus last = run;
         DiskWork.Guest guest = last == null || hasEnded(last)
                 ? DiskWork.Guest.OFF
@@ -319,7 +319,7 @@ final class VmActor {
         work = null;
         Operation operation = ended.job();
         log.info(
-                "work on a disk ended vm={} operation={} reason={} dropped={}",
+                "disk operation finished vm={} operation={} reason={} dropped={}",
                 id(),
                 operation.operationId(),
                 end.reason(),
@@ -327,14 +327,14 @@ final class VmActor {
         if (!ended.isDropped()) {
             VmRecord.Done done = new VmRecord.Done(operation.operationId(), end, false);
             if (operation.kind() == Operation.Kind.RECEIVE) {
-                // Perhaps it runs: then this is the run of that epoch.
+                // If the VM arrived running, that is the run of this epoch.
                 run = runs.status(id()).orElse(null);
                 save(record().at(record().desired().runEpoch()));
             }
             save(record().done(done));
             send(done);
         } else if (operation.targetId() != null) {
-            // Called off: the VM that should have had it is deleted, perhaps before this came to its end.
+            // The clone was cancelled. Its target VM is deleted, possibly before the copy finished.
             disks.free(operation.targetId());
         }
     }
@@ -349,7 +349,7 @@ final class VmActor {
                 () -> mailbox.replace(Message.HeardDone.class::isInstance, new Message.HeardDone(done.operationId())));
     }
 
-    /** A start that never got here does not come later. */
+    /** Records the epoch of a run that was stopped before it reached this node, so that it cannot start later. */
     private void callOff(PlannedVm wanted) throws InterruptedException {
         endRun(wanted);
         save(record().at(wanted.runEpoch()));
@@ -368,15 +368,15 @@ final class VmActor {
         if (wanted.runEpoch() > record().lastEpoch() && !endRun(wanted)) {
             return;
         }
-        // Before anything runs: whatever happens from here on, no lower epoch begins.
+        // Persist the epoch before starting, so that no lower epoch can start afterwards.
         save(record().at(wanted.runEpoch()));
-        log.info("vm run begins vm={} epoch={}", wanted.vmId(), wanted.runEpoch());
+        log.info("vm run starting vm={} epoch={}", wanted.vmId(), wanted.runEpoch());
         run = new ReportedStatus("booting", "", "", "", 0, null);
         say(VmReport.of(wanted.vmId(), wanted.runEpoch(), "starting"));
         tell(wanted, state, wanted.spec());
     }
 
-    /** @return whether nothing is left of the last run; else it is being stopped */
+    /** @return true if the last run has been removed; false if it is still stopping */
     private boolean endRun(PlannedVm wanted) throws InterruptedException {
         ReportedStatus last = run;
         if (last == null) {
@@ -388,7 +388,7 @@ final class VmActor {
         }
         runs.forget(wanted.vmId(), RUN_ENDS);
         run = null;
-        // What it said last is about nothing any more.
+        // Queued statuses belong to the removed run.
         mailbox.discard(Message.Ran.class::isInstance);
         return true;
     }
@@ -401,7 +401,7 @@ final class VmActor {
         return new Assignment(wanted.vmId(), wanted.generation(), state, wanted.stopGraceS(), spec);
     }
 
-    /** The run that a VM wants now. */
+    /** Returns the assignment for the VM's desired run. */
     static Assignment run(PlannedVm wanted) {
         DesiredState state = switch (wanted.desiredState()) {
             case RUNNING -> DesiredState.RUNNING;

@@ -20,9 +20,9 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The disks of VMs: what a VM writes over its image, from its first run to its deletion. Safe for any thread. */
+/** Manages the persistent disks of standalone VMs, from the first run until deletion. Thread-safe. */
 public final class VmDisks implements NodeServices.Scratch {
-    /** Characters of what people are told; programs that read a bad disk may say more. */
+    /** The maximum length of an error detail. Tools may print much more about a bad disk. */
     private static final int MAX_SAID = 400;
 
     private final Pool pool;
@@ -31,7 +31,7 @@ public final class VmDisks implements NodeServices.Scratch {
     private final NodeServices.Scratch boots;
     private final Set<String> made = ConcurrentHashMap.newKeySet();
 
-    /** @param boots has what goes with each boot */
+    /** @param boots provides the disks that last for one boot */
     public VmDisks(Pool pool, FileSystemTools tools, NodeServices.Scratch boots) {
         this.boots = boots;
         this.pool = pool;
@@ -39,7 +39,9 @@ public final class VmDisks implements NodeServices.Scratch {
         this.images = new ImageDisks(pool);
     }
 
-    /** The VM ran here before: its disk is never made again, its absence is told (ST10). */
+    /**
+     * Records that the VM has run here before. A missing disk is then reported as an error and never recreated empty.
+     */
     void expect(String vmId) {
         made.add(vmId);
     }
@@ -62,12 +64,12 @@ public final class VmDisks implements NodeServices.Scratch {
                 long needed = images.copy(vmId, image, disk, bytes);
                 if (needed > bytes) {
                     throw refused(
-                            "the image's disk has " + mebibytes(needed) + "Mi, and the VM's only " + mebibytes(bytes)
-                                    + "Mi: stop the VM, give it more with 'vt vms update --disk', and start it",
+                            "the image's disk needs " + mebibytes(needed) + "Mi, but the VM's disk has only " + mebibytes(bytes)
+                                    + "Mi: stop the VM, enlarge its disk with 'vt vms update --disk', and start it",
                             null);
                 }
             } catch (ToolException e) {
-                throw refused(e.getMessage() + "; then make a VM of the new image", e);
+                throw refused(e.getMessage() + "; then create a VM from the new image", e);
             }
         });
     }
@@ -81,7 +83,7 @@ public final class VmDisks implements NodeServices.Scratch {
         return Math.ceilDiv(bytes, 1L << 20);
     }
 
-    /** Gives a new disk its content. */
+    /** Writes the initial content of a new disk. */
     private interface Filler {
         void fill(Path disk) throws InterruptedException;
     }
@@ -91,7 +93,7 @@ public final class VmDisks implements NodeServices.Scratch {
             Optional<Path> known = pool.device(vmId);
             if (known.isPresent()) {
                 if (pool.size(vmId) < bytes) {
-                    // The guest takes what was added when it mounts it.
+                    // The guest grows the file system when it mounts the disk.
                     pool.grow(vmId, bytes);
                 }
                 return known.get();
@@ -116,7 +118,7 @@ public final class VmDisks implements NodeServices.Scratch {
         return pool;
     }
 
-    /** Frees snapshots that nobody keeps. */
+    /** Deletes the VM's snapshots that are not listed. */
     void keepSnapshots(String vmId, List<String> kept) {
         for (String snapshotId : pool.snapshots(vmId)) {
             if (!kept.contains(snapshotId)) {
@@ -130,13 +132,13 @@ public final class VmDisks implements NodeServices.Scratch {
         return boots.withFiles(vmId, label, files);
     }
 
-    /** What the VM writes stays. */
+    /** Deletes only the per-boot disks. The VM's own disk persists. */
     @Override
     public void delete(String vmId) {
         boots.delete(vmId);
     }
 
-    /** @throws PoolException if a VM has it */
+    /** @throws PoolException if a VM is using the disk */
     void free(String vmId) {
         pool.delete(vmId);
         made.remove(vmId);

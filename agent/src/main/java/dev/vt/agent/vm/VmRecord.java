@@ -8,13 +8,14 @@ import dev.vt.api.node.PlannedVm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object file of one VM, {@code objects/vm/<id>.json} (runtime.md §3); its newest run has one of its own.
+ * The persisted state of one standalone VM, {@code objects/vm/<id>.json}. Its newest run has a separate file.
  *
- * @param desired newest wish
- * @param lastEpoch of the newest run that began here, or was called off: none with this epoch or a lower one begins any more (H1)
- * @param reported what was last put in the outbox
- * @param acknowledged whether a server has it
- * @param done what was last done with the disk; absent: nothing yet
+ * @param desired the newest desired state
+ * @param lastEpoch the epoch of the newest run that started or was cancelled here; no run with this or a lower epoch
+ *     may start
+ * @param reported the last status put in the outbox
+ * @param acknowledged whether a server has stored that status
+ * @param done the last completed disk operation, if any
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -24,7 +25,11 @@ record VmRecord(
         @Nullable VmReport reported,
         boolean acknowledged,
         @Nullable Done done) {
-    /** @param heard whether a server knows */
+    /**
+     * A completed disk operation.
+     *
+     * @param heard whether a server has acknowledged the result
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     record Done(String operationId, JobEnd end, boolean heard) {}
 

@@ -7,11 +7,11 @@ import dev.vt.agent.instance.ReportedStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VM's status on its way to servers.
+ * A VM status to send to the servers.
  *
- * @param runEpoch of the run that it is about
- * @param status {@code starting running paused stopping stopped error deleted}
- * @param reason scheduler.md §5; empty if none
+ * @param runEpoch the epoch of the run that it describes
+ * @param status one of {@code starting running paused stopping stopped error deleted}
+ * @param reason the reason code; empty if none
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -26,7 +26,7 @@ public record VmReport(
         return new VmReport(vmId, runEpoch, status, "", "", null);
     }
 
-    /** What a run is, in the words that people have for VMs. */
+    /** Maps the status of a run to the status of its VM. */
     static VmReport of(String vmId, int runEpoch, ReportedStatus run) {
         String status = switch (run.status()) {
             case "ready" -> "running";

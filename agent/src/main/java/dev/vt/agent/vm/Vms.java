@@ -20,7 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The VMs of people on this node, one actor each. Desires come from the planner's thread; anybody may look. */
+/**
+ * The standalone VMs on this node, each with its own actor. The plan's thread sets desired state; any thread may read.
+ */
 public final class Vms {
     private static final Logger log = LoggerFactory.getLogger(Vms.class);
     private static final Duration CLOSE = Duration.ofSeconds(20);
@@ -34,10 +36,10 @@ public final class Vms {
     private final Instances runs;
     private final Map<String, VmActor> actors = new ConcurrentHashMap<>();
     private final Map<String, Thread> threads = new ConcurrentHashMap<>();
-    /** VMs whose file cannot be read: what runs of them is left alone until a plan names them (RT9). */
+    /** VMs with an unreadable state file. They are left untouched until a plan contains them. */
     private final Set<String> unknown = ConcurrentHashMap.newKeySet();
 
-    /** @param objects the agent's object files, a directory per kind */
+    /** @param objects the root of the agent's state files, with one directory per kind */
     public Vms(
             NodeServices node,
             VmDisks disks,
@@ -55,22 +57,22 @@ public final class Vms {
         StateFiles.makeDirectory(files);
     }
 
-    /** Where the runs of VMs have their object files. */
+    /** Returns the directory of the state files of VM runs. */
     public static Path runFiles(Path objects) {
         return objects.resolve("vm-run");
     }
 
     /**
-     * Starts the actors of all object files. The driver must have adopted its VMs before (RT10).
+     * Starts an actor for each state file. The drivers must have adopted their VMs first.
      *
-     * @return ids of VMs of which something cannot be read
+     * @return the ids of VMs whose own or run's state file is unreadable
      */
     public Set<String> load() {
         Set<String> unreadable = new TreeSet<>(runs.load());
         StateFiles.Found<VmRecord> found = StateFiles.readAll(files, VmRecord.class);
         for (String vmId : found.unreadable()) {
             if (isGone(vmId)) {
-                // Killed while it forgot the VM.
+                // The agent was killed while it removed the VM's state.
                 StateFiles.delete(files.resolve(vmId + ".json"));
             } else {
                 unknown.add(vmId);
@@ -81,26 +83,26 @@ public final class Vms {
         return unreadable;
     }
 
-    /** Whether neither a disk nor a run of it is on this node. */
+    /** Returns whether this node has neither a disk nor a run of the VM. */
     private boolean isGone(String vmId) {
         return disks.pool().device(vmId).isEmpty()
                 && !runs.ids().contains(vmId)
                 && !runs.unreadable().contains(vmId);
     }
 
-    /** VMs that are there, perhaps, and of which nothing is known. */
+    /** Returns the ids of VMs with an unreadable state file. They may still exist. */
     public Set<String> unreadable() {
         return new TreeSet<>(unknown);
     }
 
-    /** What the plan wants. A VM that it does not name is left alone, as its disk is. */
+    /** Sets the desired state of the VMs. A VM that the plan omits is left untouched, and so is its disk. */
     public void desire(List<PlannedVm> planned) {
         for (PlannedVm vm : planned) {
             VmActor known = actors.get(vm.vmId());
             if (known != null) {
                 known.desire(vm);
             } else if (unknown.contains(vm.vmId())) {
-                log.warn("vm whose file is unreadable is taken for what the plan says vm={}", vm.vmId());
+                log.warn("rebuilding unreadable vm state from the plan vm={}", vm.vmId());
                 start(found(vm));
                 unknown.remove(vm.vmId());
             } else {
@@ -109,29 +111,29 @@ public final class Vms {
         }
     }
 
-    /** VMs that this node knows, running or not. */
+    /** Returns the ids of all VMs known to this node, running or not. */
     public Set<String> ids() {
         Set<String> ids = new TreeSet<>(runs.ids());
         ids.addAll(actors.keySet());
         return ids;
     }
 
-    /** The channel of a VM that runs: for exec. */
+    /** Returns the channel of a running VM, for exec sessions. */
     public Optional<GuestChannel> execChannel(String vmId) {
         return runs.execChannel(vmId);
     }
 
-    /** Ends the actors, not the VMs (RT2); returns when all have let go. */
+    /** Stops the actors and waits for them. The VMs keep running. */
     public void close() throws InterruptedException {
         actors.values().forEach(VmActor::close);
-        // First: a VM may wait for the end of its run.
+        // Close the runs first, because a VM's actor may be waiting for its run to end.
         runs.close();
         for (Thread thread : threads.values()) {
             thread.join(CLOSE);
         }
     }
 
-    /** What runs is the run that the plan names: there is one at a time. */
+    /** Rebuilds a lost record. A VM has one run at a time, so an active run must be the one in the plan. */
     private VmRecord found(PlannedVm vm) {
         boolean runs = this.runs
                 .status(vm.vmId())
@@ -142,12 +144,12 @@ public final class Vms {
 
     private void start(VmRecord record) {
         if (runs.unreadable().contains(record.id())) {
-            // Adopted, or ended, as the VM shall run or not.
+            // Adopts or destroys the run, according to the VM's desired state.
             runs.desire(VmActor.run(record.desired()));
         }
         VmActor actor = new VmActor(
                 files.resolve(record.id() + ".json"), runs, disks, diskWork, outbox, node.timeline(), record);
-        // Known before it runs: from here on it misses no status of its run.
+        // Register the actor before it starts, so that it misses no status of its run.
         actors.put(record.id(), actor);
         Thread thread = supervisor.start(
                 "vm/" + record.id(),
@@ -167,7 +169,7 @@ public final class Vms {
         }
     }
 
-    /** The guests of VMs, as copies of their disks see them. */
+    /** Gives disk operations access to the guests of standalone VMs. */
     private final class RunningGuests implements Guests {
         @Override
         public Optional<GuestChannel> channel(String vmId) {
@@ -185,13 +187,13 @@ public final class Vms {
         }
     }
 
-    /** A run's status needs no server: what became of the VM is told by the VM. */
+    /** Passes a run's status to the VM's actor, which reports to the servers, and acknowledges it locally. */
     private void ran(InstanceReport report, Runnable onAcknowledged) {
         VmActor actor = actors.get(report.instanceId());
         if (actor != null) {
             actor.ran(report.status());
         }
-        // Not on this thread: it is the run's own, and would wait for itself.
+        // This is the run's own thread, which could block on its own mailbox.
         Thread.ofVirtual().start(onAcknowledged);
     }
 }

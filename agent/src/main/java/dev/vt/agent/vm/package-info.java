@@ -1,6 +1,7 @@
 /**
- * VMs that people own (cluster.md §5), on their node. A VM is a series of runs on one disk: each run lives as an instance does
- * ({@link dev.vt.agent.instance}), and this package says when the next may begin, so that no VM ever runs twice (H1).
+ * Standalone VMs on their node. A VM is a series of runs on one persistent disk. Each run has the lifecycle of an
+ * instance ({@link dev.vt.agent.instance}); this package decides when the next run may start, so that two runs of a VM
+ * never overlap.
  */
 @NullMarked
 package dev.vt.agent.vm;

@@ -19,7 +19,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends a snapshot's bytes to its repository, holes as zeros, and says what they were (storage.md §5). */
+/** Uploads a snapshot to its backup repository, with holes as zeros, and reports its size and SHA-256. */
 final class BackupJob implements JobThread.Body {
     private static final Logger log = LoggerFactory.getLogger(BackupJob.class);
 
@@ -59,7 +59,7 @@ final class BackupJob implements JobThread.Body {
         }
     }
 
-    /** First, for the store may need the room; the backup is made whatever becomes of this. */
+    /** Prunes obsolete backups first, because the store may need the space. A failure does not prevent the backup. */
     private void free(Repository repository, Cancellation cancellation) {
         if (job.obsolete().isEmpty()) {
             return;
@@ -68,7 +68,7 @@ final class BackupJob implements JobThread.Body {
             node.backups().forget(repository, Set.copyOf(job.obsolete()), cancellation);
         } catch (BackupException e) {
             log.warn(
-                    "pruned backups still take space volume={} reason={}",
+                    "could not prune obsolete backups volume={} reason={}",
                     job.volumeId(),
                     e.problem().code(),
                     e);
@@ -84,7 +84,7 @@ final class BackupJob implements JobThread.Body {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

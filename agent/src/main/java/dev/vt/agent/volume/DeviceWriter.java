@@ -6,9 +6,9 @@ import java.io.RandomAccessFile;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
-/** Writes a stream onto a device that reads zero, leaving holes where it is zero, and hashes it. Not for several threads. */
+/** Writes a stream to a zeroed device, leaving holes for blocks of zeros, and computes its SHA-256. Not thread-safe. */
 final class DeviceWriter extends OutputStream {
-    /** Of the file systems that devices lie on, and a multiple of every block size of ext4. */
+    /** A multiple of the block size of the pool's file system and of every ext4 block size. */
     private static final int BLOCK = 64 << 10;
 
     private static final byte[] ZEROS = new byte[BLOCK];
@@ -29,7 +29,7 @@ final class DeviceWriter extends OutputStream {
         return digest;
     }
 
-    /** Of the stream. */
+    /** Returns the length of the stream. */
     long length() {
         return length;
     }
@@ -68,7 +68,7 @@ final class DeviceWriter extends OutputStream {
         filled = 0;
     }
 
-    /** Writes what is left; the device stays open. */
+    /** Writes the last block. Does not close the device. */
     @Override
     public void close() throws IOException {
         writeBlock();

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What an ext4 superblock says of whose it is and how far it reaches: the block at 1024 (the kernel's
- * Documentation/filesystems/ext4/super.rst). Its numbers are compared with what is known, and used for nothing else.
+ * Reads the UUID and size from the ext4 superblock at offset 1024 (the kernel's
+ * Documentation/filesystems/ext4/super.rst). The values are untrusted and are only compared with expected ones.
  */
 final class Ext4Superblock {
     private static final int AT = 1024;
@@ -26,7 +26,7 @@ final class Ext4Superblock {
 
     private Ext4Superblock() {}
 
-    /** Empty if the device is shorter than that. */
+    /** Returns empty if the device is too short. */
     private static Optional<ByteBuffer> read(Path device) throws IOException {
         ByteBuffer block = ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN);
         try (FileChannel channel = FileChannel.open(device, StandardOpenOption.READ)) {
@@ -48,7 +48,7 @@ final class Ext4Superblock {
                 .isPresent();
     }
 
-    /** Whether the file system ends within its device: the copy of a device may have been cut short. */
+    /** Returns whether the file system fits in its device. It does not if a copy of the device was truncated. */
     static boolean isWhole(Path device, long deviceBytes) throws IOException {
         return read(device)
                 .filter(block -> {

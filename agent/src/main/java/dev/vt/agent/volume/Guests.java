@@ -5,24 +5,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The instances of this node, as volumes see them. Any thread may call. */
+/** Gives storage code access to the guests that use its disks. Thread-safe. */
 public interface Guests {
-    /** The channel of an instance, if it is open. */
+    /** Returns the channel of an instance if it is open. */
     Optional<GuestChannel> channel(String instanceId);
 
-    /** Whose VMs, of those that the driver knows, were given a volume; also one that has ended and is not removed yet. */
+    /**
+     * Returns the ids of the VMs that have this volume attached, including VMs that have exited but are not yet
+     * removed.
+     */
     List<String> holders(String volumeId);
 
     /**
-     * Holds an instance's VM still. Its actor lets it go on at the limit, or when the instance shall stop.
+     * Pauses an instance's VM. Its actor resumes it after the limit, or earlier if the instance must stop.
      *
-     * @return empty if there is no VM that runs
+     * @return empty if no VM is running
      */
     Optional<Pause> pause(String instanceId, Duration limit) throws InterruptedException;
 
-    /** A VM that is held still. */
+    /** The handle of a paused VM. */
     interface Pause {
-        /** @return whether it stood still until now */
+        /**
+         * Resumes the VM.
+         *
+         * @return whether it stayed paused until this call
+         */
         boolean end() throws InterruptedException;
     }
 }

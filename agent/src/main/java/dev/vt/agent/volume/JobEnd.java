@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 
 /**
- * How a job ended.
+ * The result of a job.
  *
- * @param reason storage.md §4 to §6; empty: it succeeded
- * @param consistency of a snapshot: {@code application} or {@code crash}
- * @param sizeBytes read or written
- * @param storedBytes that a backup added to its store
- * @param plaintextSha256 of a backup's or restore's bytes, hex
+ * @param reason the reason code of the failure; empty on success
+ * @param consistency the consistency of a snapshot: {@code application} or {@code crash}
+ * @param sizeBytes the number of bytes read or written
+ * @param storedBytes the number of bytes that a backup added to its store
+ * @param plaintextSha256 the hex SHA-256 of the data backed up or restored
  */
 @JsonNaming(SnakeCaseStrategy.class)
 public record JobEnd(
@@ -26,7 +26,7 @@ public record JobEnd(
         return new JobEnd("", "", consistency, sizeBytes, 0, "");
     }
 
-    /** @param detail for people */
+    /** @param detail a message for the user */
     public static JobEnd moved(String detail, long sizeBytes) {
         return new JobEnd("", detail, "", sizeBytes, 0, "");
     }

@@ -4,9 +4,9 @@ import dev.vt.api.node.VolumeJob;
 import java.util.concurrent.Semaphore;
 
 /**
- * How many jobs run on the node at once (storage.md §4, ST16).
+ * The limits on concurrent volume jobs on a node.
  *
- * @param backups also of restores: both fill the node's line
+ * @param backups shared by backups and restores, because both saturate the node's uplink
  */
 record JobLimits(Semaphore snapshots, Semaphore backups) {
     static JobLimits standard() {

@@ -7,10 +7,10 @@ import dev.vt.api.node.VolumeJob;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object file of one job, {@code objects/job/<id>.json}: it was begun, so it is never begun again.
+ * The persisted state of one job, {@code objects/job/<id>.json}. A job that has a record is never started again.
  *
- * @param end absent while it runs
- * @param acknowledged whether a server has heard the end
+ * @param end the result; absent while the job runs
+ * @param acknowledged whether a server has stored the result
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -3,9 +3,9 @@ package dev.vt.agent.volume;
 import java.time.Instant;
 
 /**
- * A job's status on its way to servers.
+ * A job status to send to the servers.
  *
- * @param status {@code running succeeded failed}
- * @param end {@link JobEnd#NONE} while it runs
+ * @param status {@code running}, {@code succeeded} or {@code failed}
+ * @param end {@link JobEnd#NONE} while the job runs
  */
 public record JobReport(String jobId, String status, JobEnd end, Instant reportedAt) {}

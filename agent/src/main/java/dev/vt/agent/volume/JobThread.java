@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One piece of work on a disk, on a platform thread of its own: it copies blocks by system calls that hold their thread. Ends with exactly
- * one call of {@code ended}, after everything that the job does not leave behind is gone.
+ * Runs one disk job on its own platform thread, because the system calls that copy blocks would pin a virtual thread.
+ * Calls {@code ended} exactly once, after the job has removed its temporary data.
  *
- * @param <J> what the plan says of it
+ * @param <J> the job's description in the plan
  */
 public final class JobThread<J> {
     private static final Logger log = LoggerFactory.getLogger(JobThread.class);
 
-    /** The work. */
+    /** The code of a job. */
     @FunctionalInterface
     public interface Body {
         JobEnd run(Cancellation cancellation) throws InterruptedException;
@@ -34,9 +34,9 @@ public final class JobThread<J> {
     private volatile boolean dropped;
 
     /**
-     * @param name for logs: ids of the job and of what it is about
-     * @param permits of the node for jobs of this kind; waited for first
-     * @param ended told on the job's thread
+     * @param name the ids of the job and its subject, for logs
+     * @param permits the node's concurrency limit for this kind of job; a permit is acquired first
+     * @param ended called on the job's thread
      */
     public JobThread(J job, String name, Instant deadline, Semaphore permits, Body body, Consumer<JobEnd> ended) {
         this.job = job;
@@ -54,18 +54,18 @@ public final class JobThread<J> {
         return job;
     }
 
-    /** When it has taken too long. */
+    /** Returns when the job times out. */
     Instant deadline() {
         return deadline;
     }
 
-    /** Ends it, with {@code timeout}. */
+    /** Cancels the job, which then fails with {@code timeout}. */
     public void cancel() {
         cancellation.cancel();
         thread.interrupt();
     }
 
-    /** The plan does not name it any more: nobody wants to hear how it ends. */
+    /** Cancels a job that has left the plan. Its result is not reported. */
     public void drop() {
         dropped = true;
         cancel();

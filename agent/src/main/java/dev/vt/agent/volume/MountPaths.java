@@ -3,14 +3,14 @@ package dev.vt.agent.volume;
 import java.util.Arrays;
 import java.util.List;
 
-/** Where a volume may be mounted (RT20): the agent's gate, between the server's and init's. Pure. */
+/** Validates the mount path of a volume. The server and the guest's init check the path too. */
 public final class MountPaths {
     private static final List<String> RESERVED = List.of("/proc", "/sys", "/dev", "/run/secrets", "/run/vt");
     private static final int MAX = 1023;
 
     private MountPaths() {}
 
-    /** Absolute, plain, and not at, under or above what the guest needs itself. */
+    /** Returns whether the path is absolute, normalized, and not at, below or above a path that the guest reserves. */
     public static boolean isAllowed(String path) {
         if (!path.startsWith("/") || path.length() < 2 || path.length() > MAX || path.indexOf('\0') >= 0) {
             return false;

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The object files of volumes and their jobs (RT9). Each is written by its volume's actor only.
+ * Reads and writes the state files of volumes and their jobs. Only a volume's actor writes its files.
  *
- * @param volumes directory of the former
- * @param jobs directory of the latter
+ * @param volumes the directory of volume files
+ * @param jobs the directory of job files
  */
 public record ObjectFiles(Path volumes, Path jobs) {
-    /** @param parent {@code objects/} of the agent's data directory */
+    /** @param parent {@code objects/} in the agent's data directory */
     public static ObjectFiles below(Path parent) {
         ObjectFiles files = new ObjectFiles(parent.resolve("volume"), parent.resolve("job"));
         StateFiles.makeDirectory(files.volumes());
@@ -38,9 +38,11 @@ public record ObjectFiles(Path volumes, Path jobs) {
     }
 
     /**
-     * A volume whose file cannot be read is unknown until a plan names it: its device stays, with its lock.
+     * Loads the readable records. A volume with an unreadable file is unknown until a plan contains it; its device and
+     * lock are untouched.
      *
-     * @param isHere whether a volume has a device; the file of one that has none is what a killed agent left of it, and goes
+     * @param isHere tests whether a volume has a device; if not, its unreadable file is a leftover of a killed agent
+     *     and is deleted
      */
     List<VolumeRecord> loadVolumes(Predicate<String> isHere) {
         StateFiles.Found<VolumeRecord> found = StateFiles.readAll(volumes, VolumeRecord.class);
@@ -50,7 +52,7 @@ public record ObjectFiles(Path volumes, Path jobs) {
 
     List<JobRecord> loadJobs() {
         StateFiles.Found<JobRecord> found = StateFiles.readAll(jobs, JobRecord.class);
-        // What a plan still names is done again, and nothing else hangs on a job's file.
+        // A job that is still in the plan runs again, and nothing else depends on its file.
         found.unreadable().forEach(this::deleteJob);
         return found.records();
     }

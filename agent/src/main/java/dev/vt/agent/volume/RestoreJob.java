@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills a new volume from a backup (storage.md §6). It is there once its bytes are those that were backed up and its file system is sound; a
- * failure leaves no device (ST19).
+ * Restores a backup into a new volume. The device is committed only if the checksum matches and the file system check
+ * passes; a failure leaves no device.
  */
 final class RestoreJob implements JobThread.Body {
     private static final Logger log = LoggerFactory.getLogger(RestoreJob.class);
@@ -47,11 +47,11 @@ final class RestoreJob implements JobThread.Body {
             DeviceWriter written = write(draft, repository.get(), backupId, cancellation);
             String sha256 = HexFormat.of().formatHex(written.digest().digest());
             if (!sha256.equals(job.plaintextSha256())) {
-                return notIntact("bytes differ from those backed up");
+                return notIntact("the checksum does not match the backup");
             }
             if (!Ext4Superblock.hasUuid(draft.path(), volume.fsUuid())
                     || !node.tools().isSound(draft.path())) {
-                return notIntact("the file system is not sound");
+                return notIntact("the file system check failed");
             }
             draft.commit();
             return new JobEnd("", "", "", written.length(), 0, sha256);
@@ -72,7 +72,7 @@ final class RestoreJob implements JobThread.Body {
     }
 
     private JobEnd notIntact(String why) {
-        log.error("restored bytes are destroyed job={} volume={} why={}", job.jobId(), volume.volumeId(), why);
+        log.error("restored data failed verification and was discarded job={} volume={} why={}", job.jobId(), volume.volumeId(), why);
         return JobEnd.failed("integrity_check_failed", why);
     }
 }

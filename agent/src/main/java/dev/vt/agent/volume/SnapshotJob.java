@@ -5,14 +5,14 @@ import dev.vt.agent.pool.Pool;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Keeps a volume's bytes of now (storage.md §4). */
+/** Takes a snapshot of a volume. */
 final class SnapshotJob implements JobThread.Body {
     private final Pool pool;
     private final Guests guests;
     private final Supplier<VolumeRecord> current;
     private final String snapshotId;
 
-    /** @param current the volume's record of now: it may have waited for its turn */
+    /** @param current returns the volume's current record, which may change while the job waits for a permit */
     SnapshotJob(Pool pool, Guests guests, Supplier<VolumeRecord> current, String snapshotId) {
         this.pool = pool;
         this.guests = guests;

@@ -11,16 +11,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies the bytes that a disk has at one moment, though a guest writes to it (storage.md §4). The guest is asked to hold its file system still,
- * for two seconds at most; one that does not only makes the copy {@code crash} consistent. Where bytes are not shared its VM is held still as
- * well. Thread-safe.
+ * Takes a point-in-time copy of a disk that a guest is writing to. The guest gets two seconds to freeze its file
+ * system; if it does not, the copy is only {@code crash} consistent. On pools without reflinks the VM is also paused.
+ * Thread-safe.
  */
 public final class StillCopy {
     private static final Logger log = LoggerFactory.getLogger(StillCopy.class);
     private static final Duration QUIESCE = Duration.ofSeconds(2);
-    /** Of the guest's own, after which it thaws though nobody says so. */
+    /** The guest thaws automatically after this time. */
     private static final Duration THAW_AFTER = Duration.ofSeconds(5);
-    /** That a frozen file system still was frozen, whichever clock is a little off. */
+    /** How long the file system is certain to stay frozen, allowing for clock drift. */
     private static final Duration CERTAINLY_FROZEN = Duration.ofSeconds(4);
 
     private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
@@ -30,7 +30,7 @@ public final class StillCopy {
     private final String deviceId;
     private final String fsUuid;
 
-    /** @param fsUuid as the guest knows the disk's file system */
+    /** @param fsUuid the UUID by which the guest identifies the file system */
     public StillCopy(Pool pool, Guests guests, String deviceId, String fsUuid) {
         this.pool = pool;
         this.guests = guests;
@@ -39,9 +39,9 @@ public final class StillCopy {
     }
 
     /**
-     * @param holder the instance or VM whose guest has the disk
-     * @param copy gives the length
-     * @param undo of the copy: the guest did not stand still
+     * @param holder the instance or VM that uses the disk
+     * @param copy performs the copy and returns its size
+     * @param undo deletes the copy if the VM did not stay paused
      */
     public JobEnd run(String holder, LongSupplier copy, Runnable undo) throws InterruptedException {
         Optional<GuestChannel> channel = guests.channel(holder);
@@ -61,7 +61,7 @@ public final class StillCopy {
     private JobEnd copyPaused(String holder, LongSupplier copy, Runnable undo, boolean frozen, long frozenAt)
             throws InterruptedException {
         Optional<Guests.Pause> pause = guests.pause(holder, MAX_PAUSE);
-        // While the VM stands still its own timer does, too.
+        // The guest's thaw timer does not run while the VM is paused.
         boolean application = frozen && isStill(frozenAt);
         long bytes;
         boolean stood = false;
@@ -90,7 +90,7 @@ public final class StillCopy {
             return channel.freeze(fsUuid, THAW_AFTER, QUIESCE);
         } catch (ChannelException e) {
             log.info("guest did not freeze device={} detail={}", deviceId, e.detail());
-            // It may yet: then it shall not stay so.
+            // The freeze may still complete, so undo it.
             thaw(channel);
             return false;
         }
@@ -100,7 +100,7 @@ public final class StillCopy {
         try {
             channel.thaw(fsUuid);
         } catch (ChannelException e) {
-            log.info("thaw not sent, the guest's timer does it device={} detail={}", deviceId, e.detail());
+            log.info("could not send thaw, the guest will thaw on its timer device={} detail={}", deviceId, e.detail());
         }
     }
 }

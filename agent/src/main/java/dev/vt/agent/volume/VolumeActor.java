@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Drives one volume, on its own virtual thread: looks at what is wanted and what is there, and does the next thing, until nothing is left to
- * do before a message or a job's deadline.
+ * Drives the lifecycle of one volume on its own virtual thread. It compares desired and actual state and takes one step
+ * at a time; when no step is possible, it waits for a message or a job's deadline.
  */
 final class VolumeActor {
     private static final Logger log = LoggerFactory.getLogger(VolumeActor.class);
@@ -33,20 +33,32 @@ final class VolumeActor {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
     private static final Duration MAX_RETRY = Duration.ofMinutes(5);
 
-    /** What others tell a volume. */
+    /** A message to a volume's actor. */
     sealed interface Message {
-        /** @param jobs of the plan that name this volume */
+        /**
+         * Sets the desired state.
+         *
+         * @param jobs the plan's jobs for this volume
+         */
         record Desire(PlannedVolume volume, List<VolumeJob> jobs) implements Message {}
 
-        /** @param answer a path, or {@link AttachRefused} */
+        /**
+         * Attaches the volume to an instance.
+         *
+         * @param answer completed with the device's path, or with {@link AttachRefused}
+         */
         record Attach(String instanceId, WorkloadSpec.Mount mount, CompletableFuture<Path> answer) implements Message {}
 
-        /** @param status {@code IN_USE}, {@code DETACHING}, or {@code AVAILABLE}: the VM is proven gone */
+        /**
+         * Reports a change of the attached instance.
+         *
+         * @param status {@code IN_USE}, {@code DETACHING}, or {@code AVAILABLE} once the VM is confirmed to have exited
+         */
         record Holder(String instanceId, Status status) implements Message {}
 
         record JobEnded(String jobId, JobEnd end) implements Message {}
 
-        /** The plan does not say a word about it: it is left alone (RT5), but for what is over. */
+        /** The plan omits the volume. Its data is left untouched, and only finished state is cleaned up. */
         record Unnamed() implements Message {}
 
         record Heard(Status status) implements Message {}
@@ -59,7 +71,10 @@ final class VolumeActor {
     private final AtomicReference<VolumeRecord> record;
     private final VolumeJobs jobs;
     private boolean named = true;
-    /** A making, finding or freeing that failed is tried again then, or when a plan comes; MAX: none has. */
+    /**
+     * When to retry a failed create, lookup or delete; {@link Instant#MAX} if none has failed. A new plan retries
+     * immediately.
+     */
     private Instant retryAt = Instant.MAX;
 
     private Duration retryDelay = FIRST_RETRY;
@@ -73,7 +88,7 @@ final class VolumeActor {
         this.jobs = new VolumeJobs(node, limits, known, new JobListener());
     }
 
-    /** The newest desire replaces older ones, never waits. */
+    /** Sets the desired state, replacing older ones in the mailbox. Never blocks. */
     void desire(PlannedVolume volume, List<VolumeJob> wanted) {
         mailbox.replace(Message.Desire.class::isInstance, new Message.Desire(volume, wanted));
     }
@@ -82,12 +97,12 @@ final class VolumeActor {
         mailbox.replace(Message.Unnamed.class::isInstance, new Message.Unnamed());
     }
 
-    /** Waits while the mailbox is full; false if nobody will ever read it. */
+    /** Blocks while the mailbox is full. Returns false if the message cannot be delivered. */
     boolean tell(Message message) {
         return mailbox.tell(message);
     }
 
-    /** A snapshot for others to look at. */
+    /** Returns the current state. Any thread may call. */
     VolumeRecord record() {
         return Objects.requireNonNull(record.get());
     }
@@ -100,14 +115,14 @@ final class VolumeActor {
         mailbox.close();
     }
 
-    /** The actor failed too often (RT1): nobody gets the volume. */
+    /** Puts the volume in the error state after the actor failed too often. It can no longer be attached. */
     void giveUp() {
         save(record().withError("driver_error", "agent_internal"));
     }
 
     void run() throws InterruptedException {
         if (mailbox.isClosed()) {
-            return; // it failed, and was closed before it could start anew
+            return; // closed before the supervisor could restart it
         }
         try {
             resume();
@@ -123,7 +138,7 @@ final class VolumeActor {
                     try {
                         handle(message.get());
                     } catch (StateFiles.StateException e) {
-                        // It is said once, and the disk's trouble passes.
+                        // The message is not sent again, so retry it once the disk recovers.
                         mailbox.putBack(message.get());
                         throw e;
                     }
@@ -186,11 +201,11 @@ final class VolumeActor {
         }
         if (!known.wasThere() && known.planned().desired() == Desired.PRESENT && !(there && isTheVolume(pool))) {
             if (mayTry()) {
-                // Whoever brings it may not be done.
+                // The device may still be being copied to this node.
                 tryLater();
             }
             return there
-                    ? becomeError("fs_mismatch", "the device here is another volume's, or is cut short")
+                    ? becomeError("fs_mismatch", "the device on this node belongs to another volume or is truncated")
                     : becomeError("not_on_node", "");
         }
         if (!there
@@ -209,7 +224,7 @@ final class VolumeActor {
         return jobs.begin(pool, this::record);
     }
 
-    /** A device that others brought here is looked at before anybody gets it (storage.md §8). */
+    /** Verifies the UUID and size of a device that was copied to this node, before it can be attached. */
     private boolean isTheVolume(Pool pool) {
         String id = record().id();
         Path device = pool.device(id).orElseThrow();
@@ -217,7 +232,7 @@ final class VolumeActor {
             return Ext4Superblock.hasUuid(device, record().planned().fsUuid())
                     && Ext4Superblock.isWhole(device, pool.size(id));
         } catch (IOException e) {
-            log.warn("device not read volume={}", id, e);
+            log.warn("could not read device volume={}", id, e);
             return false;
         }
     }
@@ -240,15 +255,15 @@ final class VolumeActor {
         try (Draft draft = pool.draft(known.id(), wanted.sizeBytes())) {
             node.tools().makeExt4(draft.path(), wanted.fsUuid());
             draft.commit();
-            log.info("volume made volume={} pool={} size_bytes={}", known.id(), pool.name(), wanted.sizeBytes());
+            log.info("volume created volume={} pool={} size_bytes={}", known.id(), pool.name(), wanted.sizeBytes());
             save(known.withStatus(Status.AVAILABLE, wanted.sizeBytes()));
             return true;
         } catch (PoolException e) {
-            log.warn("volume not made volume={}", known.id(), e);
+            log.warn("could not create volume volume={}", known.id(), e);
             tryLater();
             return becomeError(e.problem().code(), "");
         } catch (ToolException e) {
-            log.warn("volume not made volume={}", known.id(), e);
+            log.warn("could not create volume volume={}", known.id(), e);
             tryLater();
             return becomeError("driver_error", "mkfs");
         } catch (InterruptedException e) {
@@ -287,7 +302,7 @@ final class VolumeActor {
             tryLater();
             return becomeError(e.problem().code(), "");
         }
-        log.info("volume freed volume={}", known.id());
+        log.info("volume deleted volume={}", known.id());
         save(known.withStatus(Status.DELETED, 0));
         return true;
     }
@@ -334,7 +349,10 @@ final class VolumeActor {
         }
     }
 
-    /** ST6 and ST10, at this gate alone. */
+    /**
+     * Enforces two rules, independently of the servers: a volume has at most one holder, and a missing device is never
+     * replaced by an empty one.
+     */
     private Path attach(String instanceId, WorkloadSpec.Mount mount) throws AttachRefused {
         VolumeRecord known = record();
         Pool pool = node.pool(known.planned().pool()).orElseThrow(() -> new AttachRefused("not_on_node"));
@@ -366,7 +384,7 @@ final class VolumeActor {
             save(known.withHolder(instanceId).withStatus(Status.ATTACHING, pool.size(known.id())));
             return pool.device(known.id()).orElseThrow(() -> new AttachRefused("not_on_node"));
         } catch (PoolException e) {
-            log.warn("volume not attached volume={} instance={}", known.id(), instanceId, e);
+            log.warn("could not attach volume volume={} instance={}", known.id(), instanceId, e);
             throw new AttachRefused(e.problem() == PoolException.Problem.NOT_ON_NODE ? "not_on_node" : "busy");
         }
     }
@@ -380,7 +398,7 @@ final class VolumeActor {
         save(next.withStatus(change.status(), known.sizeBytes()));
     }
 
-    /** Saves what changed and tells the servers. */
+    /** Persists the record and reports its status. */
     private void save(VolumeRecord next) {
         keep(next);
         log.info(
@@ -412,7 +430,7 @@ final class VolumeActor {
                         () -> tell(new Message.Heard(status)));
     }
 
-    /** Why an instance does not get a volume: a detail of {@code volume_attach_failed} (runtime.md §4). */
+    /** Thrown when a volume cannot be attached. The message is the detail code of {@code volume_attach_failed}. */
     static final class AttachRefused extends Exception {
         private static final long serialVersionUID = 1L;
 

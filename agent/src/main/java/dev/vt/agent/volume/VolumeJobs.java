@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The jobs of one volume, each run once: what the plan names is begun, at most one of a kind at a time, and its end told until the plan no
- * longer names it. Owned by the volume's actor, on its thread.
+ * Runs the planned jobs of one volume, each once and at most one of each kind at a time. A result is reported until the
+ * job leaves the plan. Used by the thread of the volume's actor.
  */
 final class VolumeJobs {
     private static final Logger log = LoggerFactory.getLogger(VolumeJobs.class);
@@ -29,17 +29,17 @@ final class VolumeJobs {
     private final VolumeServices node;
     private final JobLimits limits;
     private final Listener listener;
-    /** Begun ones, by id. */
+    /** The jobs that have started, by id. */
     private final Map<String, JobRecord> records = new HashMap<>();
 
     private final Map<String, JobThread<VolumeJob>> running = new HashMap<>();
     private List<VolumeJob> wanted = List.of();
 
-    /** Told on other threads. */
+    /** Receives job events, on other threads. */
     interface Listener {
         void ended(String jobId, JobEnd end);
 
-        /** A server has heard it. */
+        /** Called when a server has acknowledged the result. */
         void heard(String jobId, JobEnd end);
     }
 
@@ -50,7 +50,7 @@ final class VolumeJobs {
         known.forEach(record -> records.put(record.id(), record));
     }
 
-    /** After a restart of the agent: what ran is over, and nothing of it is left. */
+    /** Recovers after an agent restart: undoes and fails the interrupted jobs, and resends unacknowledged results. */
     void resume(Pool pool) {
         for (JobRecord record : List.copyOf(records.values())) {
             if (record.end() == null && !running.containsKey(record.id())) {
@@ -62,13 +62,13 @@ final class VolumeJobs {
         }
     }
 
-    /** What the job would have left if it had come to its end; that it did was not saved, so nobody knows. */
+    /** Deletes the job's output. The job may have finished without its result being saved. */
     private static void undo(Pool pool, VolumeJob job) {
         switch (job.kind()) {
             case SNAPSHOT -> pool.deleteSnapshot(job.volumeId(), job.jobId());
             case RESTORE -> pool.delete(job.volumeId());
             case BACKUP -> {
-                // What it left in the store goes with a later one (ST15, ADR 159).
+                // A later backup prunes any partial data in the store (ADR 159).
             }
         }
     }
@@ -84,7 +84,7 @@ final class VolumeJobs {
         for (JobRecord record : List.copyOf(records.values())) {
             if (record.end() != null && record.acknowledged()) {
                 if (ids.contains(record.id())) {
-                    // Asked again: whoever asks has not heard.
+                    // The plan still contains the job, so the server has not recorded the result.
                     keep(record.withAcknowledged(false));
                     send(record);
                 } else {
@@ -94,7 +94,7 @@ final class VolumeJobs {
         }
     }
 
-    /** Begins the next one; false if there is none that may begin now. */
+    /** Starts the next job. Returns false if none can start now. */
     boolean begin(Pool pool, Supplier<VolumeRecord> volume) {
         Set<VolumeJob.Kind> busy =
                 running.values().stream().map(thread -> thread.job().kind()).collect(Collectors.toSet());
@@ -108,7 +108,7 @@ final class VolumeJobs {
     }
 
     private void begin(Pool pool, Supplier<VolumeRecord> volume, VolumeJob job) {
-        log.info("job begins job={} kind={} volume={}", job.jobId(), job.kind(), job.volumeId());
+        log.info("job started job={} kind={} volume={}", job.jobId(), job.kind(), job.volumeId());
         JobRecord record = JobRecord.begun(job);
         keep(record);
         send(record);
@@ -155,7 +155,7 @@ final class VolumeJobs {
         }
     }
 
-    /** Snapshots that the plan does not keep, and no job makes or reads, are freed. */
+    /** Deletes the snapshots that the plan does not list and that no job creates or reads. */
     void freeSnapshots(Pool pool, PlannedVolume volume) {
         Set<String> kept = new HashSet<>(volume.snapshots());
         kept.addAll(records.keySet());
@@ -174,13 +174,13 @@ final class VolumeJobs {
         });
         for (String snapshotId : pool.snapshots(volume.volumeId())) {
             if (!kept.contains(snapshotId)) {
-                log.info("snapshot freed volume={} snapshot={}", volume.volumeId(), snapshotId);
+                log.info("snapshot deleted volume={} snapshot={}", volume.volumeId(), snapshotId);
                 pool.deleteSnapshot(volume.volumeId(), snapshotId);
             }
         }
     }
 
-    /** Whether a device must not be written now, for it is being copied or filled. */
+    /** Returns whether a job is copying or filling the device, so that it must not be written. */
     boolean needsQuiet(Pool pool) {
         return running.values().stream().anyMatch(thread -> switch (thread.job().kind()) {
             case SNAPSHOT -> pool.pausesWriters();
@@ -189,7 +189,7 @@ final class VolumeJobs {
         });
     }
 
-    /** Whether a device that is there is not yet known to be whole. */
+    /** Returns whether a restore is running, so that an existing device is not yet known to be complete. */
     boolean isFilling() {
         return running.values().stream().anyMatch(thread -> thread.job().kind() == VolumeJob.Kind.RESTORE);
     }
@@ -207,7 +207,7 @@ final class VolumeJobs {
         List.copyOf(records.keySet()).forEach(this::forget);
     }
 
-    /** The first deadline of those that run. */
+    /** Returns the earliest deadline of the running jobs. */
     Instant deadline() {
         return running.values().stream()
                 .filter(thread -> !thread.isCancelled())
@@ -224,7 +224,7 @@ final class VolumeJobs {
         }
     }
 
-    /** The actor ends: what runs ends with it, and is {@code agent_restarted} at the next start. */
+    /** Cancels the running jobs when the actor stops. The next start reports them as {@code agent_restarted}. */
     void letGo() {
         running.values().forEach(JobThread::cancel);
         try {

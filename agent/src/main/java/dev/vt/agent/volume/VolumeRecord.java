@@ -9,12 +9,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The object file of one volume, {@code objects/volume/<id>.json}.
+ * The persisted state of one volume, {@code objects/volume/<id>.json}.
  *
- * @param planned the newest plan's word
- * @param reason of {@code error}; else empty
- * @param holder the instance that has it; absent: none
- * @param acknowledged whether a server has heard this status
+ * @param planned the newest desired state
+ * @param reason the reason code in status {@code error}; otherwise empty
+ * @param holder the instance that it is attached to, if any
+ * @param acknowledged whether a server has stored this status
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -27,7 +27,7 @@ record VolumeRecord(
         long sizeBytes,
         boolean acknowledged) {
 
-    /** Where a volume is; its name in lower case is what servers hear. */
+    /** The lifecycle status of a volume. The name in lower case is reported to servers. */
     enum Status {
         @JsonProperty("creating")
         CREATING,
@@ -55,7 +55,10 @@ record VolumeRecord(
         return new VolumeRecord(planned, Status.CREATING, "", "", null, 0, true);
     }
 
-    /** Then it is never made again, though a plan may still say so: servers learn late that it was made (ST10). */
+    /**
+     * Returns whether the device has ever existed. If so, it is never recreated empty, even if a stale plan still
+     * requests creation.
+     */
     boolean wasThere() {
         return sizeBytes > 0;
     }

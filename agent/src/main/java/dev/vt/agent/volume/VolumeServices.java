@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What volumes need from their node. Every part may be called from any thread.
+ * The node's services that volumes use. All of them are thread-safe.
  *
- * @param pools by name
+ * @param pools the pools by name
  */
 public record VolumeServices(
         Map<String, Pool> pools,
@@ -26,19 +26,19 @@ public record VolumeServices(
         pools = Map.copyOf(pools);
     }
 
-    /** Keys and stores of jobs. */
+    /** Provides the backup store and key for a job. */
     @FunctionalInterface
     public interface Credentials {
         /**
-         * Asks the servers, and waits some minutes for those that are not reached.
+         * Asks the servers, retrying unreachable ones for several minutes.
          *
-         * @param path of the repository within the store
-         * @return empty if none of them gives it
+         * @param path the repository's path within the store
+         * @return empty if no server provides it
          */
         Optional<Repository> forJob(String jobId, String path) throws InterruptedException;
     }
 
-    /** Takes statuses to servers; resends until one acknowledged. */
+    /** Delivers statuses to the servers, resending until one acknowledges. */
     public interface Outbox {
         /** @param onAcknowledged called once when a server has stored this status or a newer one of the volume */
         void report(VolumeReport report, Runnable onAcknowledged);

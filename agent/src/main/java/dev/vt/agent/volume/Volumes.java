@@ -26,10 +26,13 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The volumes this node knows, one actor each. Desires come from the planner's thread; instances attach from theirs; anybody may look. */
+/**
+ * The volumes on this node, each with its own actor. The plan's thread sets desired state, and instances attach volumes
+ * from their own threads. Any thread may read.
+ */
 public final class Volumes implements NodeServices.Volumes {
     private static final Logger log = LoggerFactory.getLogger(Volumes.class);
-    /** A device is made meanwhile, at most. */
+    /** Long enough for the actor to finish creating the device first. */
     private static final Duration ATTACH_LIMIT = Duration.ofMinutes(2);
 
     private final VolumeServices node;
@@ -44,7 +47,7 @@ public final class Volumes implements NodeServices.Volumes {
         this.supervisor = supervisor;
     }
 
-    /** Starts the actors of all object files; what was being filled when the last agent ended is gone. */
+    /** Deletes leftover staged devices and starts an actor for each state file. */
     public void load() {
         node.pools().values().forEach(Pool::removeDrafts);
         Map<String, List<JobRecord>> jobs = node.files().loadJobs().stream()
@@ -54,7 +57,7 @@ public final class Volumes implements NodeServices.Volumes {
             start(record, own == null ? List.of() : own);
         }
         jobs.values().stream().flatMap(List::stream).forEach(orphan -> {
-            log.warn("job of an unknown volume is forgotten job={}", orphan.id());
+            log.warn("removing job of an unknown volume job={}", orphan.id());
             node.files().deleteJob(orphan.id());
         });
     }
@@ -64,7 +67,7 @@ public final class Volumes implements NodeServices.Volumes {
                 .anyMatch(pool -> pool.device(volumeId).isPresent());
     }
 
-    /** What the plan wants; called before its instances are told. */
+    /** Sets the desired state of the volumes. Called before the plan's instances are updated. */
     public void desire(List<PlannedVolume> planned, List<VolumeJob> jobs) {
         Map<String, List<VolumeJob>> byVolume = jobs.stream().collect(Collectors.groupingBy(VolumeJob::volumeId));
         for (PlannedVolume volume : planned) {
@@ -80,13 +83,15 @@ public final class Volumes implements NodeServices.Volumes {
         });
     }
 
-    /** Of a volume whose file was lost an instance may run. */
+    /**
+     * Starts the actor of a volume without a record. If its state file was lost, an instance may already be using it.
+     */
     private VolumeActor begin(PlannedVolume volume) {
         String holder =
                 node.guests().holders(volume.volumeId()).stream().findFirst().orElse(null);
         VolumeActor actor = start(VolumeRecord.fresh(volume).withHolder(holder), List.of());
         if (holder != null && node.guests().holders(volume.volumeId()).isEmpty()) {
-            // It ended before there was anybody to tell.
+            // The VM exited before the actor existed to be notified.
             actor.tell(new Message.Holder(holder, Status.AVAILABLE));
         }
         return actor;
@@ -124,7 +129,7 @@ public final class Volumes implements NodeServices.Volumes {
         }
     }
 
-    /** Nobody waits for an attachment any more that may yet be made. */
+    /** Releases an abandoned attachment, which the actor may still complete. */
     private static void release(Running running, String instanceId) {
         running.actor().tell(new Message.Holder(instanceId, Status.AVAILABLE));
     }
@@ -152,13 +157,13 @@ public final class Volumes implements NodeServices.Volumes {
         }
     }
 
-    /** At start, when every VM is known: nobody else can have a volume. */
+    /** Releases the volumes held by any other instance. Called at start-up, once all VMs are known. */
     public void releaseExcept(Set<String> instanceIds) {
         for (Running running : actors.values()) {
             String holder = running.actor().record().holder();
             if (holder != null && !instanceIds.contains(holder)) {
                 log.warn(
-                        "holder of volume is gone volume={} instance={}",
+                        "releasing volume of an instance that no longer exists volume={} instance={}",
                         running.actor().record().id(),
                         holder);
                 running.actor().tell(new Message.Holder(holder, Status.AVAILABLE));
@@ -166,14 +171,14 @@ public final class Volumes implements NodeServices.Volumes {
         }
     }
 
-    /** By name. */
+    /** Returns the pools, sorted by name. */
     public List<Pool> pools() {
         return node.pools().values().stream()
                 .sorted(Comparator.comparing(Pool::name))
                 .toList();
     }
 
-    /** Ends the actors and their jobs; VMs keep their disks. */
+    /** Stops the actors and cancels their jobs. VMs keep their disks. */
     public void close() throws InterruptedException {
         actors.values().forEach(running -> running.actor().close());
         for (Running running : actors.values()) {
@@ -194,7 +199,7 @@ public final class Volumes implements NodeServices.Volumes {
                 actor::giveUp);
         actors.put(record.id(), new Running(actor, thread));
         if (actor.isForgotten()) {
-            // It was over before it was in the map.
+            // The actor finished before it was added to the map.
             actors.remove(record.id());
         }
         return actor;

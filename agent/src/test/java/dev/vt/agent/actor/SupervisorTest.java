@@ -15,7 +15,6 @@ class SupervisorTest {
     private final ManualTimeline timeline = new ManualTimeline();
     private final Supervisor supervisor = new Supervisor(timeline, new Random(1));
 
-    /** RT1. */
     @Test
     void anActorThatThrowsMoreThanFiveTimesInFiveMinutesIsGivenUp() throws Exception {
         AtomicInteger runs = new AtomicInteger();
@@ -40,7 +39,6 @@ class SupervisorTest {
         assertThat(givenUp).isTrue();
     }
 
-    /** RT1. */
     @Test
     void failuresLongAgoAreForgotten() throws Exception {
         AtomicInteger runs = new AtomicInteger();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The engine against a store that is a directory (storage.md §5, §10). Needs restic. */
+/** Tests the engine against a directory store. Needs restic. */
 @Tag("slow")
 class ResticEngineTest {
     private static final String PATH = "clu_a/org_b/vol_c";
@@ -83,7 +83,7 @@ class ResticEngineTest {
         }
     }
 
-    /** §10.10: what did not change is not stored again. */
+    /** Unchanged data is not stored again. */
     @Test
     void aSecondBackupStoresTheDifferenceOnly() {
         device = new byte[32 << 20];
@@ -95,7 +95,7 @@ class ResticEngineTest {
         assertThat(restore(KEY, "bak_2")).isEqualTo(device);
     }
 
-    /** ST17: the bytes of what was pruned go, and nothing else does. */
+    /** Pruning frees the data of the pruned backups and nothing else. */
     @Test
     void whatIsForgottenIsFreed() throws Exception {
         engine.forget(repository(KEY), Set.of("bak_0"), new Cancellation());
@@ -115,7 +115,7 @@ class ResticEngineTest {
         assertThat(restore(KEY, "bak_3")).isEqualTo(device);
     }
 
-    /** §10.4 and §10.9: whoever frees has the repository alone, and may be killed while it does. */
+    /** Pruning locks the repository exclusively, and may be killed while it holds the lock. */
     @Test
     void anExclusiveLockIsRespectedWhileItsOwnerLivesAndNoLonger() throws Exception {
         backup(TAG, device);
@@ -130,7 +130,7 @@ class ResticEngineTest {
         backup("bak_2", device);
     }
 
-    /** By a check that reads 1 KiB a second. */
+    /** Holds the lock with a check that reads 1 KiB per second. */
     private Process lockExclusively() throws Exception {
         Path password = Files.write(directory.resolve("password"), KEY);
         Path repository = store.resolve(PATH);
@@ -164,7 +164,7 @@ class ResticEngineTest {
         assertProblem(Problem.KEY_UNAVAILABLE, () -> restore(wrong, TAG));
     }
 
-    /** ST14: neither an error nor an early end is taken for the end of the device. */
+    /** Neither a read error nor a short stream is mistaken for the end of the device. */
     @Test
     void aStreamThatBreaksOffIsNoBackup() {
         assertProblem(Problem.READ_FAILED, () -> backup(TAG, new FailingStream(device), device.length));
@@ -182,7 +182,7 @@ class ResticEngineTest {
         assertProblem(Problem.BACKUP_NOT_USABLE, () -> restore(KEY, "bak_2"));
     }
 
-    /** §10.6: a byte flipped in each kind of object is found. */
+    /** A flipped byte is detected in each kind of object. */
     @Test
     void aFlippedByteIsFound() throws Exception {
         backup(TAG, device);
@@ -200,7 +200,7 @@ class ResticEngineTest {
             assertThatThrownBy(() -> restore(KEY, TAG)).as(kind).isInstanceOf(BackupException.class);
             Files.write(victim, good);
         }
-        // Each of several packs holds something: the last flip is undone, so all is well again.
+        // The last flip has been undone, so the restore succeeds again.
         assertThat(restore(KEY, TAG)).isEqualTo(device);
     }
 
@@ -211,7 +211,7 @@ class ResticEngineTest {
         assertThat(Files.exists(store)).isFalse();
     }
 
-    /** §10.7, with an endpoint that refuses: an answer within the time of one call. */
+    /** An endpoint that refuses connections causes a failure within one command timeout. */
     @Test
     void cancellingEndsItAtOnce() throws Exception {
         Cancellation cancellation = new Cancellation();
@@ -238,7 +238,7 @@ class ResticEngineTest {
         assertProblem(Problem.BACKUP_NOT_USABLE, () -> restore(KEY, TAG));
     }
 
-    /** §10.17: the store, the key and the program of any distribution are enough. */
+    /** The store, the key and stock restic are enough to read a backup. */
     @Test
     void stockResticReadsIt() throws Exception {
         backup(TAG, device);
@@ -261,7 +261,7 @@ class ResticEngineTest {
         assertThat(Files.readAllBytes(target.resolve("volume.raw"))).isEqualTo(device);
     }
 
-    /** §10.7: what the store says becomes the reason, for restores as for backups. */
+    /** The store's response determines the reason code, for both restores and backups. */
     @ParameterizedTest
     @CsvSource({"403, AccessDenied, STORE_CREDENTIALS", "0, none, STORE_UNREACHABLE"})
     void anS3StoreThatRefusesIsNoEmptyStore(int status, String code, Problem problem) throws Exception {
@@ -293,7 +293,7 @@ class ResticEngineTest {
         if (status == 0) {
             s3.stop(0);
         }
-        // One that refuses has to be heard; of one that is away, silence says the same.
+        // Allow time for a rejection to arrive. For an unreachable store, a timeout gives the same result.
         ResticEngine hasty = new ResticEngine(memory, "restic", Duration.ofSeconds(status == 0 ? 3 : 20));
         try {
             Repository repository = new Repository(away, PATH, KEY.clone());
@@ -360,7 +360,7 @@ class ResticEngineTest {
                         BackupException.class, e -> assertThat(e.problem()).isEqualTo(problem));
     }
 
-    /** Fails in its middle. */
+    /** A stream that fails halfway. */
     private static final class FailingStream extends InputStream {
         private final InputStream bytes;
         private int left;

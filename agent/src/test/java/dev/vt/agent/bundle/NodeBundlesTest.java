@@ -30,7 +30,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RT15, RT18, runtime.md §16.24. */
 class NodeBundlesTest {
     @TempDir
     Path directory;
@@ -144,7 +143,7 @@ class NodeBundlesTest {
                 + bundles.observed().path("boots");
     }
 
-    /** RT11: instances boot again before a server has said anything. */
+    /** After a host reboot, instances boot before any server responds. */
     @Test
     void theDefaultHoldsAfterARebootOfTheHost() throws Exception {
         String id = "inst_00000000000000000000000001";

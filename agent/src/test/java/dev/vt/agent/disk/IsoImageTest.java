@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Read by programs that others wrote; needs genisoimage. */
+/** Reads the images with third-party tools. Needs genisoimage. */
 class IsoImageTest {
     @TempDir
     Path directory;

@@ -10,7 +10,6 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RT34. */
 class ScratchDisksTest {
     private static final long SIZE = 4L << 30;
 
@@ -18,7 +17,7 @@ class ScratchDisksTest {
     void eachIsAnEmptyFileSystemOfItsSizeAndTakesHardlyAnyRoom(@TempDir Path directory) throws Exception {
         ScratchDisks disks = new ScratchDisks(directory);
         Path first = disks.create("inst_1", SIZE);
-        Files.write(first, new byte[] {1}); // what one boot leaves is gone with the next
+        Files.write(first, new byte[] {1}); // data from one boot must not survive to the next
         for (Path disk : List.of(disks.create("inst_1", SIZE), disks.create("inst_2", SIZE))) {
             assertThat(disk).hasSize(SIZE);
             assertThat(HostCommand.run(List.of("e2fsck", "-fn", disk.toString())))

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** EX8, EX10. */
 class SessionOutputTest {
     private static final byte[] EXIT = {ExecFrames.EXIT, '{', '}'};
 
@@ -22,7 +21,7 @@ class SessionOutputTest {
         return frame;
     }
 
-    /** The connection is cut again and again, and what was on its way is gone each time. */
+    /** The connection drops repeatedly, losing the frames in flight each time. */
     @Test
     void aClientHasEveryByteOnceHoweverOftenItWasCutOff() throws Exception {
         for (long seed = 1; seed <= 40; seed++) {

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class WindowSizeTest {
-    /** EX7: whoever drags a window for a second makes a program draw 30 times, and at last in the size that stays. */
+    /** Dragging a window for a second causes at most 30 redraws, the last one at the final size. */
     @Test
     void manySizesBecomeFewAndTheLastOneIsAmongThem() throws InterruptedException {
         Told guest = new Told();
@@ -35,7 +35,7 @@ class WindowSizeTest {
     private static final class Told implements ExecSession {
         private final BlockingQueue<Integer> columns = new LinkedBlockingQueue<>();
 
-        /** All sizes up to this one. */
+        /** Returns all sizes received up to this one. */
         List<Integer> until(int last) throws InterruptedException {
             List<Integer> told = new ArrayList<>();
             do {

@@ -36,7 +36,7 @@ class CollectorAccessTest {
                 .getBytes(UTF_8);
     }
 
-    /** One certificate for both ends, signed by itself. */
+    /** Returns one self-signed certificate for both ends. */
     private Map<String, byte[]> certificate() throws Exception {
         Path store = directory.resolve("store");
         Process keytool = new ProcessBuilder(
@@ -72,7 +72,7 @@ class CollectorAccessTest {
                 (new String(key, UTF_8) + new String(certificate, UTF_8)).getBytes(UTF_8));
     }
 
-    /** RFC 5425: both ends show a certificate, and neither takes another. */
+    /** Mutual TLS (RFC 5425): each end presents a certificate and rejects untrusted ones. */
     @Test
     void syslogGoesOverTlsWithACertificateForEachEnd() throws Exception {
         Map<String, byte[]> values = certificate();
@@ -102,7 +102,7 @@ class CollectorAccessTest {
                 try (SSLSocket socket = (SSLSocket) server.accept()) {
                     socket.startHandshake();
                 } catch (IOException expected) {
-                    // The client does not go on.
+                    // The client aborts the handshake.
                     return;
                 }
             });

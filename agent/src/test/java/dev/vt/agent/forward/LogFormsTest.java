@@ -11,7 +11,7 @@ import dev.vt.kernel.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What collectors see, and how they are named. */
+/** Tests the formats and field names that collectors receive. */
 class LogFormsTest {
     private static final String WHOSE =
             "\"org_id\":\"org_1\",\"app_id\":\"app_1\",\"env_id\":\"env_1\",\"process_type\":\"web\","
@@ -29,7 +29,7 @@ class LogFormsTest {
     private static final ObjectNode GAP =
             record("\"type\":\"gap\",\"count\":3,\"from_seq\":9,\"to_seq\":11,\"reason\":\"rate\"");
 
-    /** RFC 5424 §6, with the length of RFC 6587 §3.4.1 in bytes. */
+    /** RFC 5424 section 6, with the length in bytes as in RFC 6587 section 3.4.1. */
     @Test
     void syslogMessagesHaveTheirLengthBeforeThem() {
         String data =

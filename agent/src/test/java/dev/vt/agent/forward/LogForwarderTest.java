@@ -123,7 +123,7 @@ class LogForwarderTest {
                 List.of(new LogRecord(seq, LogRecord.Stream.STDOUT, text.getBytes(UTF_8), false, false)));
     }
 
-    /** Takes one connection, and so many records of it. */
+    /** Accepts one connection and reads this many records. */
     private Socket take(ServerSocket collector, int records) throws IOException {
         Socket socket = collector.accept();
         BufferedReader lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
@@ -133,7 +133,7 @@ class LogForwarderTest {
         return socket;
     }
 
-    /** Takes one connection up to a line, or to its end. */
+    /** Accepts one connection and reads up to a line, or until it closes. */
     private void takeAll(ServerSocket collector, String last) throws IOException {
         try (Socket socket = collector.accept()) {
             BufferedReader lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
@@ -160,7 +160,7 @@ class LogForwarderTest {
         return collector;
     }
 
-    /** The connection breaks with lines on their way, the collector is away for a while, the agent starts again. */
+    /** The connection breaks with lines in flight, the collector is down for a while, and the agent restarts. */
     @Test
     void aCollectorGetsEveryLineThoughConnectionsBreak() throws Exception {
         LogStore store = store();
@@ -183,7 +183,7 @@ class LogForwarderTest {
             write(again, "inst_1", 3);
             forward(again, collector.getLocalPort());
             int before = got.size();
-            // The first one may have left a connection behind.
+            // The first forwarder may have left a connection behind.
             while (!lines().contains("line 13")) {
                 takeAll(collector, "line 13");
             }
@@ -196,7 +196,7 @@ class LogForwarderTest {
         assertThat(lines()).hasSize(14);
     }
 
-    /** Its sockets' buffers fill, then nothing moves; the workload's lines are stored all the same. */
+    /** The socket buffers fill and forwarding stalls, but the workload's lines are still stored. */
     @Test
     void aCollectorThatReadsNothingStopsNobodyAndIsLeft() throws Exception {
         LogStore store = store();
@@ -231,7 +231,7 @@ class LogForwarderTest {
         assertThat(lines + counted).as("each line, or a gap that covers it").isEqualTo(2001);
     }
 
-    /** A fake of an OpenTelemetry collector: answers as it is told, then takes everything but one line. */
+    /** A fake OpenTelemetry collector. It returns the scripted responses, then accepts everything except one line. */
     private static final class Collector implements AutoCloseable {
         private final HttpServer server;
         private final List<Integer> answers = new CopyOnWriteArrayList<>();
@@ -345,7 +345,7 @@ class LogForwarderTest {
         }
     }
 
-    /** An agent that is told of another collector under the same name goes on where the first one was. */
+    /** A new collector with the same name resumes from the previous one's checkpoint. */
     @Test
     void aFileIsRotatedAndOutlivesARestartWithoutHalfLines() throws Exception {
         Path file = directory.resolve("archive.ndjson");

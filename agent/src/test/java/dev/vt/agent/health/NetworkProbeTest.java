@@ -39,7 +39,6 @@ class NetworkProbeTest {
         }
     }
 
-    /** §16.17. */
     @Test
     void anAnswerWithoutEndIsNotReadToItsEnd() throws Exception {
         try (ServerSocket server = new ServerSocket(0, 1, LOOPBACK)) {

@@ -33,7 +33,7 @@ class CachedImagesTest {
     private static final WorkloadSpec.Image IMAGE = new WorkloadSpec.Image(
             "a:8440/acme/web:1", "a:8440/acme/web", null, "sha256:" + "0".repeat(64), "linux", "amd64");
 
-    /** Pulls as it is told to by repository, and remembers what was asked. */
+    /** A cache with a scripted result per repository, which records its requests. */
     private static final class Registries implements ImageCache {
         private final Map<String, ImageFailure> failing = new HashMap<>();
         private final List<String> asked = new ArrayList<>();

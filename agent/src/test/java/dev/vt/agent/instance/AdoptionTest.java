@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What the next agent makes of the instances it finds. */
+/** Tests how a restarted agent recovers the instances that it finds. */
 class AdoptionTest extends SimulatedInstances {
-    /** RT10, at every phase: same boot id, no second VM. */
+    /** In every phase, the instance retains its boot id and no second VM is created. */
     @Test
     void anotherAgentAdoptsAndTheBootIdStays() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
@@ -33,7 +33,7 @@ class AdoptionTest extends SimulatedInstances {
                 .containsExactly("booting", "ready");
     }
 
-    /** RT10: an agent that dies while it boots a guest finishes what it began. */
+    /** If the agent crashes during a boot, the next agent completes it. */
     @Test
     void anAgentThatDiesWhileBootingGoesOnWithTheSameGuest() throws Exception {
         script.guests(id -> GuestScript.healthy().startingAfter(Duration.ofMillis(300)));
@@ -44,7 +44,6 @@ class AdoptionTest extends SimulatedInstances {
         assertThat(script.count("create", ID)).isEqualTo(1);
     }
 
-    /** RT10. */
     @Test
     void aVmThatDiedWithoutAnAgentIsRestartedByPolicy() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
@@ -59,7 +58,7 @@ class AdoptionTest extends SimulatedInstances {
         awaitPhase(Phase.STARTING);
     }
 
-    /** RT11: a reboot of the host is nobody's failed boot. */
+    /** A host reboot does not count as a failed boot. */
     @Test
     void afterAHostRebootItBootsAtOnce() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
@@ -88,7 +87,6 @@ class AdoptionTest extends SimulatedInstances {
         assertThat(script.count("create", ID)).isEqualTo(1);
     }
 
-    /** RT10. */
     @Test
     void anAgentThatDiesWhileStoppingGoesOnStopping() throws Exception {
         script.guests(id -> GuestScript.healthy().ignoringStop());
@@ -103,7 +101,7 @@ class AdoptionTest extends SimulatedInstances {
         assertThat(host.vmCount()).isZero();
     }
 
-    /** RT9: a file that cannot be read is unknown, not absent; with a plan that names it the VM is kept. */
+    /** An unreadable state file means unknown, not absent. The VM is retained if the plan contains it. */
     @Test
     void aTornObjectFileCostsNoVm() throws Exception {
         instances.desire(Workloads.of(ID).running(1));

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Whether cloud-init understands it, a Debian says in e2e/images.sh. */
+/** Tests the generated files. e2e/images.sh checks that Debian's cloud-init accepts them. */
 class CloudInitTest {
     @Test
     void aVmIsToldItsNameAndItsNetworks() throws Exception {

@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runtime.md §15: from a snapshot, and in a VM that waits. */
+/** Tests starts from a base snapshot and from a standby VM. */
 class FastStartsTest extends SimulatedInstances {
-    /** RT37: what waits becomes the instance, and another waits in its place. */
+    /** The standby VM becomes the instance, and the pool is refilled. */
     @Test
     void anInstanceBeginsInAVmThatWaits() throws Exception {
         beginWithStandbys(2);
@@ -27,14 +27,14 @@ class FastStartsTest extends SimulatedInstances {
         awaitStandbys(2);
         assertThat(host.vmCount()).isEqualTo(3);
 
-        // The next agent adopts the instance, and ends what still waits.
+        // The next agent adopts the instance and destroys the remaining standby VMs.
         standbyShapes = List.of();
         replaceAgent();
         assertThat(new SimDriver(host).adopt()).extracting(VmState::id).containsExactly(ID);
         Await.until("channel", () -> instances.execChannel(ID).isPresent());
     }
 
-    /** RT37: a standby VM that has ended, or whose guest does not answer, costs the instance nothing but time. */
+    /** A standby VM that has exited or does not respond only delays the start. */
     @Test
     void aStandbyVmThatIsOfNoUseIsCountedAndNeverShown() throws Exception {
         beginWithStandbys(1);
@@ -52,10 +52,10 @@ class FastStartsTest extends SimulatedInstances {
         assertThat(statuses()).doesNotContain("failed");
     }
 
-    /** RT37: their memory is used memory, and an instance that needs it gets it. */
+    /** Standby VMs count against the memory budget, and are evicted for an instance that needs the memory. */
     @Test
     void standbyVmsGiveTheirMemoryToAnInstanceThatHasNone() throws Exception {
-        hostMemory = 2L << 30; // 1433 MiB to be given out
+        hostMemory = 2L << 30; // 1433 MiB allocatable
         beginWithStandbys(2);
         assertThat(standbys.reservedBytes()).isEqualTo(128L << 20);
         instances.desire(Workloads.of(ID).memory(1400L << 20).running(1));
@@ -75,7 +75,6 @@ class FastStartsTest extends SimulatedInstances {
         awaitStandbys(2);
     }
 
-    /** RT18. */
     @Test
     void standbyVmsAreReplacedWhenAnotherKernelIsTheDefault() throws Exception {
         beginWithStandbys(1);
@@ -113,7 +112,7 @@ class FastStartsTest extends SimulatedInstances {
                         .orElseThrow();
     }
 
-    /** RT36, RT37: the first boot of a shape is cold and waits for nothing; what follows starts from the snapshot made behind it. */
+    /** The first boot of a shape is cold and does not wait. Later boots use the snapshot created in the background. */
     @Test
     void afterTheFirstColdBootOfAShapeTheNextStartsFromASnapshot() {
         startFromSnapshot(ID);
@@ -124,7 +123,7 @@ class FastStartsTest extends SimulatedInstances {
         assertThat(snapshots.counts()).isEqualTo(new SnapshotStarts.Counts(1, 1, 0));
     }
 
-    /** RT37: a restore that fails is a cold boot, counted; the instance shows nothing of it. */
+    /** A failed restore is counted and falls back to a cold boot, without affecting the instance's status. */
     @Test
     void aRestoreThatFailsIsAColdBootAndTheSnapshotIsMadeAnew() {
         startFromSnapshot(ID);

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** From the start of a workload until it is ready for the first time. */
+/** Tests the time from the start of a workload until it is first ready. */
 class FirstReadinessTest extends SimulatedInstances {
     private static final Health DEFAULT_CHECK = new Health("tcp", 8080, null, 10, 2, 10, 1, 3);
 

@@ -152,7 +152,7 @@ class GuestConfigsTest {
                 .hasMessage("driver_start_failed/config_invalid");
     }
 
-    /** A VM of a person has the name that others know it by, and keeps what it wrote. */
+    /** A standalone VM uses its name as host name and has a persistent disk. */
     @Test
     void aVmIsCalledByItsName() {
         WorkloadSpec spec =

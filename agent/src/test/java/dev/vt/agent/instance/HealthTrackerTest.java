@@ -6,7 +6,6 @@ import dev.vt.api.node.WorkloadSpec.Health;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** RT30. */
 class HealthTrackerTest {
     private static final Instant START = Instant.parse("2026-11-21T10:00:00Z");
     private static final Health CHECK = new Health("tcp", 80, null, 10, 2, 10, 2, 3);

@@ -23,9 +23,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** An instance's life under one agent. */
+/** Tests the lifecycle of an instance under one agent. */
 class InstanceActorTest extends SimulatedInstances {
-    /** A copy of a disk holds its VM still: not longer than it says, and not when the instance shall stop. */
+    /** A pause for a disk copy ends at its limit, or when the instance must stop. */
     @Test
     void aVmThatIsHeldStillGoesOn() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
@@ -49,7 +49,7 @@ class InstanceActorTest extends SimulatedInstances {
         assertThat(instances.pause(ID, Duration.ofMinutes(1))).isEmpty();
     }
 
-    /** A VM's actor says both in one breath, when the VM has moved away. */
+    /** A VM's actor sends both messages back to back after the VM has migrated away. */
     @Test
     void oneThatHasJustBeenToldToStopIsForgotten() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
@@ -59,7 +59,7 @@ class InstanceActorTest extends SimulatedInstances {
         assertThat(vmPhase()).isEqualTo(VmState.Phase.ABSENT);
     }
 
-    /** An agent that died while it copied a disk left the VM standing still. */
+    /** The previous agent crashed during a disk copy and left the VM paused. */
     @Test
     void aVmThatWasLeftStandingStillIsAdoptedAndGoesOn() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
@@ -71,7 +71,7 @@ class InstanceActorTest extends SimulatedInstances {
         assertThat(script.count("create", ID)).isEqualTo(1);
     }
 
-    /** An agent that died before it had paused a VM leaves that to the next one, whose channel to the guest is not open then. */
+    /** The previous agent crashed before pausing the VM. The next one pauses it before the guest channel is open. */
     @Test
     void theActorOfAPausedVmWithoutAChannelSleeps() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
@@ -104,7 +104,7 @@ class InstanceActorTest extends SimulatedInstances {
         assertThat(statuses()).containsExactly("booting", "ready");
     }
 
-    /** RT31: 2 s, 4 s, 8 s, 16 s with jitter, then a crash loop that is tried again each five minutes. */
+    /** The backoff is 2 s, 4 s, 8 s and 16 s with jitter, followed by a crash loop with a retry every five minutes. */
     @Test
     void aCrashingWorkloadBacksOffAndEndsInACrashLoop() {
         script.guests(id -> GuestScript.healthy().exitingAfter(Duration.ZERO, 3));
@@ -175,7 +175,6 @@ class InstanceActorTest extends SimulatedInstances {
         assertThat(newest().status().exitCode()).isNull();
     }
 
-    /** RT21. */
     @Test
     void aGuestThatNeverStartsIsKilledAtItsDeadline() {
         script.guests(id -> GuestScript.healthy().startingAfter(Duration.ofHours(1)));
@@ -223,7 +222,7 @@ class InstanceActorTest extends SimulatedInstances {
         assertThat(script.count("create", ID)).isZero();
     }
 
-    /** A boot is called off in the moment in which it succeeds. */
+    /** A boot is cancelled at the moment that it succeeds. */
     @Test
     void aStopThatMeetsTheEndOfABootEndsTheVm() {
         for (int round = 0; round < 300; round++) {
@@ -241,7 +240,6 @@ class InstanceActorTest extends SimulatedInstances {
         });
     }
 
-    /** RT30. */
     @Test
     void healthMakesReadyWithdrawsAndAtLastRestarts() {
         probeAnswers.put(ID, Optional.of("refused"));
@@ -260,7 +258,7 @@ class InstanceActorTest extends SimulatedInstances {
         advanceUntil(Duration.ofSeconds(10), Phase.READY);
         probeAnswers.put(ID, Optional.of("refused"));
         advanceUntil(Duration.ofSeconds(10), Phase.UNREADY);
-        // Three times failure times interval and not a step more, or the wait before the next try passes as well.
+        // Advance exactly 3 × failure × interval; any more would also pass the restart backoff.
         timeline.advance(Duration.ofSeconds(90));
         awaitPhase(Phase.BACKOFF);
         assertThat(newest().status().reason()).isEqualTo("healthcheck_failed");
@@ -327,7 +325,6 @@ class InstanceActorTest extends SimulatedInstances {
         awaitPhase(Phase.STARTING);
     }
 
-    /** RT8. */
     @Test
     void aKnownInstanceNeverChangesItsSpec() {
         instances.desire(Workloads.of(ID).running(1));
@@ -343,7 +340,7 @@ class InstanceActorTest extends SimulatedInstances {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);
         Await.until("channel", this::channelOpen);
-        // The host's side of a virtio port takes one connection: another one ends the agent's.
+        // The host side of a virtio port accepts one connection, so a second one closes the agent's.
         new SimDriver(host).control(ID).close();
         timeline.advance(Duration.ofSeconds(1));
         Await.until("channel again", () -> {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** RT31. */
 class RestartPolicyTest {
     private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
     private static final Outcome CRASH = new Exited(1, null, false, "");

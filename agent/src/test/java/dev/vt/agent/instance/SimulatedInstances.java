@@ -38,7 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Instances over simulated VMs, on a clock that the test moves. */
+/** Base class for tests of instances with simulated VMs and a manual clock. */
 abstract class SimulatedInstances {
     static final String ID = "inst_00000000000000000000000001";
     static final String OTHER_ID = "inst_00000000000000000000000002";
@@ -205,7 +205,7 @@ abstract class SimulatedInstances {
                 () -> instances.views().stream().anyMatch(view -> view.phase() == phase));
     }
 
-    /** Steps on when the last step's probe has answered or will not come, so that no phase is stepped over. */
+    /** Advances the clock only when no probe is pending, so that no phase is skipped. */
     void advanceUntil(Duration step, Phase phase) {
         Await.until(phase.toString(), () -> {
             int before = probes.get();

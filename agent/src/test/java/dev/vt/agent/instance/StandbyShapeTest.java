@@ -21,15 +21,15 @@ class StandbyShapeTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "count=2|wants memory",
-                "memory=32Mi|wants memory",
-                "memory=2Gi|wants memory",
-                "memory=256M|wants memory",
-                "memory=256Mi,count=0|wants count",
-                "memory=256Mi,count=65|wants count",
-                "memory=256Mi,vcpus=x|wants vcpus",
-                "memory=256Mi,memory=1Gi|names memory twice",
-                "memory=256Mi,|wants KEY=VALUE",
+                "count=2|requires memory",
+                "memory=32Mi|requires memory",
+                "memory=2Gi|requires memory",
+                "memory=256M|requires memory",
+                "memory=256Mi,count=0|requires count",
+                "memory=256Mi,count=65|requires count",
+                "memory=256Mi,vcpus=x|requires vcpus",
+                "memory=256Mi,memory=1Gi|sets memory twice",
+                "memory=256Mi,|must be KEY=VALUE",
                 "memory=256Mi,cpu=1|count, driver, kernel, memory, vcpus"
             })
     void saysWhatIsWrong(String text, String problem) {

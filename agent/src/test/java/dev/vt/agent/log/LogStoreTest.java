@@ -57,7 +57,6 @@ class LogStoreTest {
         assertThat(first.path("ts").asText()).isEqualTo(clock.instant().toString());
     }
 
-    /** LG2. */
     @Test
     void bytesThatAreNotTextTravelAsBase64() throws Exception {
         LogStore store = store();
@@ -69,7 +68,6 @@ class LogStoreTest {
         assertThat(record.path("truncated").asBoolean()).isTrue();
     }
 
-    /** LG6. */
     @Test
     void aHoleInTheNumberingIsAGapWhereItHappened() throws Exception {
         LogStore store = store();
@@ -82,7 +80,7 @@ class LogStoreTest {
         assertThat(records.get(1).path("to_seq").asLong()).isEqualTo(4);
     }
 
-    /** LG5, LG7: a disk that takes nothing costs lines and no more; where they were is said once it does again (LG6). */
+    /** A failing disk loses lines and has no other effect. A gap marks them once it recovers. */
     @Test
     void aLogDiskThatFailsLosesLinesAndSaysSo() throws Exception {
         LogStore store = store();
@@ -112,7 +110,6 @@ class LogStoreTest {
         assertThat(store.storedUpTo("inst_1", "boot_2")).isZero();
     }
 
-    /** LG1. */
     @Test
     void timeNeverFallsWithinABoot() throws Exception {
         LogStore store = store();
@@ -124,7 +121,9 @@ class LogStoreTest {
                 .isEqualTo(records.get(0).path("ts").asText());
     }
 
-    /** LG4: cut the newest segment at every byte; the reader and the next writer see whole records, a prefix of what was. */
+    /**
+     * Truncates the newest segment at every byte. The reader and the next writer must see a prefix of complete records.
+     */
     @Test
     void aTornTailIsCutToTheLastWholeRecord() throws Exception {
         LogStore whole = store();
@@ -214,7 +213,7 @@ class LogStoreTest {
         assertThat(left.getFirst().path("seq").asLong()).isGreaterThan(100);
     }
 
-    /** LG8: per instance by boot and number, across instances by time. */
+    /** Records are ordered by boot and sequence number within an instance, and by time across instances. */
     @Test
     void mergesInstancesByTime() throws Exception {
         LogStore store = store();
@@ -253,7 +252,6 @@ class LogStoreTest {
                 .containsExactly("apple", "pear");
     }
 
-    /** LG10. */
     @Test
     void followPassesOverBootsUntilItIsCancelled() throws Exception {
         LogStore store = store();
@@ -293,7 +291,7 @@ class LogStoreTest {
         assertThat(directory.resolve("inst_1")).doesNotExist();
     }
 
-    /** §7: an environment may want its lines to go sooner, or to stay. */
+    /** An environment may set a shorter or longer retention. */
     @Test
     void anEnvironmentSaysHowLongItsLinesAreKept() throws Exception {
         LogStore store = store();
@@ -306,7 +304,7 @@ class LogStoreTest {
         assertThat(lines(store, query())).isEmpty();
     }
 
-    /** LG6: delivered and dropped are all that was emitted, and the hole stands where it happened. */
+    /** Delivered plus dropped lines equal the emitted lines, and the gap is at the position of the loss. */
     @Test
     void whatComesTooFastIsAGapAndTheRestIsThere() throws Exception {
         LogStore store = store(new LogLimits(ENOUGH, ENOUGH, 100, 1000, ENOUGH));
@@ -329,7 +327,10 @@ class LogStoreTest {
         assertThat(next).isEqualTo(emitted + 1);
     }
 
-    /** The org that has most pays for the node's quota, with its oldest; a reader who was in there is told (LG9). */
+    /**
+     * The org that uses the most loses its oldest segments to the node quota. A reader of those segments receives a
+     * gap.
+     */
     @Test
     void theNodesQuotaTakesTheOldestOfTheLargestOrg() throws Exception {
         LogStore store = store(new LogLimits(6 << 20, ENOUGH, ENOUGH, ENOUGH, ENOUGH));
@@ -353,7 +354,7 @@ class LogStoreTest {
         assertThat(lines(store, other)).containsExactly("kept");
     }
 
-    /** An instance that was silent for a week goes on in a new file, not in one that is deleted. */
+    /** An instance that was silent for a week continues in a new file, not in a deleted one. */
     @Test
     void linesAfterALongSilenceAreStored() throws Exception {
         LogStore store = store();
@@ -369,7 +370,7 @@ class LogStoreTest {
         assertThat(lines(store, query())).containsExactly("after", "later");
     }
 
-    /** What is sealed takes less of the disk, and is read as if it were not; also when it is packed under the reader. */
+    /** Sealed segments are compressed transparently, even while they are being read. */
     @Test
     void sealedSegmentsArePackedAndReadAsBefore() throws Exception {
         LogStore store = store();
@@ -395,14 +396,14 @@ class LogStoreTest {
         for (int cut : List.of(5, whole.length / 2)) {
             Files.write(segments.getFirst().file(), Arrays.copyOf(whole, cut));
             List<String> left = new ArrayList<>(lines(store, query()));
-            // Where lines are hidden a gap says so.
+            // A gap marks the missing lines.
             left.remove("");
             assertThat(new HashSet<>(wanted).containsAll(left)).isTrue();
             assertThat(left).hasSizeBetween(100, 999);
         }
         Files.write(segments.getFirst().file(), whole);
 
-        // A crash between the two steps of packing leaves both; another boot seals the last one.
+        // A crash between the two steps of compression leaves both files. A new boot seals the last segment.
         try (InputStream packed =
                 new GZIPInputStream(Files.newInputStream(segments.getFirst().file()))) {
             Files.copy(packed, first.file());
@@ -416,7 +417,7 @@ class LogStoreTest {
         assertThat(lines(late, query())).hasSize(1002).contains("last words").doesNotContain("repeated");
     }
 
-    /** Empty ones are work, too. */
+    /** Empty lines count against the rate limit too. */
     @Test
     void theRateBoundsHowManyLinesComeHoweverShortTheyAre() throws Exception {
         LogStore store = store(new LogLimits(ENOUGH, ENOUGH, 1000, 10_000, ENOUGH));
@@ -441,7 +442,7 @@ class LogStoreTest {
                 .allMatch(record -> record.path("partial").asBoolean());
     }
 
-    /** Of the node's rate each that writes has its share; who is silent takes none. */
+    /** Writing instances share the node's rate equally; idle ones do not count. */
     @Test
     void instancesThatWriteShareTheNodesRate() throws Exception {
         LogStore store = store(new LogLimits(ENOUGH, ENOUGH, 1000, 1000, 1200));
@@ -449,7 +450,7 @@ class LogStoreTest {
             for (String instance : List.of("inst_1", "inst_2", "inst_3")) {
                 LogOrigin origin = new LogOrigin("org_1", "app_1", "env_1", "web", instance, "rel_1", "node_1");
                 for (int i = 1; i <= 20; i++) {
-                    // A hundred bytes, with what is stored beside them.
+                    // 100 bytes, including the per-line overhead.
                     store.append(origin, "boot_1", List.of(line(second * 20L + i, "x".repeat(36))));
                 }
             }
@@ -461,7 +462,9 @@ class LogStoreTest {
                 .hasSizeBetween(60, 100);
     }
 
-    /** LG12: it stands still while three mebibytes come, then hears how much it missed and goes on with what is new; history misses nothing. */
+    /**
+     * A follower stalls while 3 MiB arrive, then receives a gap and continues with new lines. History stays complete.
+     */
     @Test
     void aFollowerThatStallsIsToldOfAGapAndCatchesUp() throws Exception {
         LogStore store = store();
@@ -505,7 +508,7 @@ class LogStoreTest {
                 .allMatch(gap -> gap.path("reason").asText().equals("slow_reader"));
         long missed = gaps.stream().mapToLong(gap -> gap.path("count").asLong()).sum();
         assertThat(sink.records.size() - gaps.size() + missed)
-                .as("delivered and dropped is all (LG6)")
+                .as("delivered plus dropped lines equal the emitted lines")
                 .isEqualTo(last);
         assertThat(store.losses().observed().path("slow_reader").asLong()).isEqualTo(missed);
         assertThat(missed).as("about all but half a mebibyte").isBetween(2000L, 2900L);
@@ -518,7 +521,7 @@ class LogStoreTest {
         assertThat(lines(store, query())).hasSize(last);
     }
 
-    /** What packing cannot make smaller. */
+    /** Returns incompressible text. */
     private static String noise(int bytes) {
         byte[] drawn = new byte[bytes];
         ThreadLocalRandom.current().nextBytes(drawn);

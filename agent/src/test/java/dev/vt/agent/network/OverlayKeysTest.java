@@ -13,7 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** O2, O12. */
 class OverlayKeysTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 

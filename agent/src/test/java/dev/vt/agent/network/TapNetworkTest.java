@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** W1, W2. */
 class TapNetworkTest {
     private static final String ID = "inst_01k9zj3v8q7h2m4n5p6r7s8t9v";
 

@@ -53,7 +53,7 @@ class PlanDecisionTest {
         assertThat(decide(newer, 0, Set.of())).isInstanceOf(PlanDecision.Refuse.class);
     }
 
-    /** RT6: more than five and more than half. */
+    /** A mass stop is more than five and more than half of the running instances. */
     @Test
     void aMassStopIsHeldUntilItIsConfirmed() {
         assertThat(decide(keeping(5, 11), 0, ids(11))).isEqualTo(held("6 of 11 would stop"));

@@ -36,7 +36,6 @@ class PlanDocumentTest {
             PlannedVolume.Desired.PRESENT,
             List.of("snap_1"));
 
-    /** RT7. */
     @Test
     void ignoresFieldsOfANewerServer() {
         plan.put("later", 1);
@@ -47,7 +46,7 @@ class PlanDocumentTest {
         assertThat(read.plan().instances()).hasSize(1);
     }
 
-    /** RT7: each required field of a workload, one at a time. */
+    /** Removes each required field of a workload in turn. */
     @Test
     void anAssignmentThatLacksARequiredFieldFailsAlone() {
         List<String> optional = List.of("deploy_id", "health", "secrets", "boot", "manifest_hash", "group_spec_hash");
@@ -75,7 +74,7 @@ class PlanDocumentTest {
         }
     }
 
-    /** Ids become file names and UUIDs arguments: what is neither is no plan. */
+    /** Ids become file names and UUIDs become command arguments, so a plan with malformed ones is rejected. */
     @ParameterizedTest
     @CsvSource({
         "volume_id, ../../etc/passwd",

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pool of sparse files, by whatever method the directory of the tests allows. */
+/** Tests the sparse file pool with the snapshot method that the test directory supports. */
 class DirPoolTest extends PoolContract {
     @TempDir
     Path directory;
@@ -33,7 +33,6 @@ class DirPoolTest extends PoolContract {
         return names;
     }
 
-    /** ST3. */
     @Test
     void nothingNewIsMadeWhenLittleIsFree() throws Exception {
         long[] free = {50};
@@ -52,7 +51,7 @@ class DirPoolTest extends PoolContract {
         assertThat(contents()).hasSize(2);
     }
 
-    /** ST2: old volumes work on, nothing new is made. */
+    /** In a degraded pool, existing volumes keep working and no new ones are created. */
     @Test
     void aPoolWhoseProbeFailsIsDegradedUntilItWorks() throws Exception {
         create(DirPool.open("default", directory));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ST1, and making file systems the same twice. */
+/** Tests the sandboxed file system tools, including that their output is reproducible. */
 class FileSystemToolsTest {
     private static final String UUID = "6ba7b810-9dad-41d1-80b4-00c04fd430c8";
 
@@ -44,7 +44,7 @@ class FileSystemToolsTest {
         assertThat(Files.getAttribute(device, "unix:uid")).isEqualTo(Files.getAttribute(directory, "unix:uid"));
     }
 
-    /** Of a volume in use when its bytes were taken: the journal is replayed, and then it must be in order. */
+    /** A copy of a volume in use must pass the check after its journal is replayed. */
     @Test
     void aJournalToReplayIsNoDefect() throws Exception {
         tools.makeExt4(device, UUID);
@@ -67,7 +67,7 @@ class FileSystemToolsTest {
     void anEmptyOrBrokenDeviceIsNotSound() throws Exception {
         assertThat(tools.isSound(device)).isFalse();
         tools.makeExt4(device, UUID);
-        // An inode table full of noise, as fuzzed by a guest (storage.md §10.14): the host is unharmed, and says no.
+        // A guest filled the inode table with noise. The check fails without harming the host.
         byte[] noise = new byte[64 << 10];
         new Random(7).nextBytes(noise);
         try (RandomAccessFile file = new RandomAccessFile(device.toFile(), "rw")) {

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** ADR 146. Needs squashfs-tools-ng and qemu-utils, and root to have a full disk. */
+/**
+ * Tests the extraction of boot disks (ADR 146). Needs squashfs-tools-ng, qemu-utils, and root to simulate a full disk.
+ */
 class ImageDisksTest {
     private static final String VM = "vm_1";
     private static final long ROOM = 64 << 20;
@@ -70,7 +72,7 @@ class ImageDisksTest {
         }
     }
 
-    /** As distributions publish them, and as QEMU could have written them otherwise. */
+    /** Covers the format that distributions publish and other variants that QEMU can write. */
     @Test
     void aDiskInQcow2IsWhatQemuMakesOfIt() throws Exception {
         byte[] disk = disk();
@@ -89,7 +91,7 @@ class ImageDisksTest {
         }
     }
 
-    /** Clusters that say that they are zero, over bytes that are not; and a snapshot, which is not the disk. */
+    /** Zero clusters hide the data below them, and an internal snapshot is not part of the disk. */
     @Test
     void onlyWhatTheDiskHasNowIsUnpacked() throws Exception {
         byte[] disk = disk();
@@ -112,7 +114,7 @@ class ImageDisksTest {
         assertHolds(device, new byte[0]);
     }
 
-    /** What is on the node's disks never gets into a guest's. */
+    /** Files on the node never leak into a guest's disk. */
     @Test
     void noOtherFileIsFollowed() throws Exception {
         Path secret = directory.resolve("passwd");
@@ -137,7 +139,7 @@ class ImageDisksTest {
         }
     }
 
-    /** Should the header ever be read otherwise than QEMU does. */
+    /** A second defence, in case the header check and QEMU ever disagree. */
     @Test
     void theProgramItselfIsToldToFollowNoBackingFile() throws Exception {
         Path secret = directory.resolve("passwd");
@@ -151,14 +153,14 @@ class ImageDisksTest {
     @Test
     void whatIsNoWholeDiskIsRefused() throws Exception {
         byte[] whole = Files.readAllBytes(qcow2(disk(), "-c"));
-        assertRefused(Arrays.copyOf(whole, whole.length / 2), "cut off");
-        assertRefused(Arrays.copyOf(whole, 200), "cut off");
+        assertRefused(Arrays.copyOf(whole, whole.length / 2), "truncated");
+        assertRefused(Arrays.copyOf(whole, 200), "truncated");
         assertRefused(Arrays.copyOf(whole, 100), "header");
         assertRefused(changed(whole, header -> header.putInt(4, 1)), "version 1");
         assertRefused(changed(whole, header -> header.putInt(32, 2)), "encrypted");
         assertRefused(changed(whole, header -> header.putLong(72, 1 << 1)), "0x2");
         assertRefused(changed(whole, header -> header.putLong(72, 1L << 63)), "0x8000000000000000");
-        // Clusters of 2 GiB, tables of 32 GiB, and tables that are not there.
+        // Clusters of 2 GiB, tables of 32 GiB, and missing tables.
         assertRefused(changed(whole, header -> header.putInt(20, 31)), "cluster size");
         assertRefused(changed(whole, header -> header.putInt(36, -1)), "L1 table");
         assertRefused(changed(whole, header -> header.putInt(56, -1)), "eference count table");
@@ -210,7 +212,7 @@ class ImageDisksTest {
         return copy;
     }
 
-    /** These bytes, then zeros, and holes where it is zero. */
+    /** Asserts that the device holds these bytes followed by zeros, and is sparse. */
     private static void assertHolds(Path device, byte[] disk) throws IOException {
         assertThat(Files.size(device)).isEqualTo(ROOM);
         try (InputStream bytes = Files.newInputStream(device)) {
@@ -222,7 +224,7 @@ class ImageDisksTest {
         assertThat(taken).isLessThanOrEqualTo(disk.length == 0 ? 0 : (2 << 20) + 65536);
     }
 
-    /** 3 MiB, of which the second is zero. */
+    /** Returns 3 MiB of data in which the second MiB is zero. */
     private static byte[] disk() {
         byte[] disk = new byte[3 << 20];
         new Random(1).nextBytes(disk);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What every pool promises (storage.md §2, §10), whatever its method. */
+/** The contract of every pool, regardless of its snapshot method. */
 abstract class PoolContract {
     private static final String VOLUME = "vol_0000000000000000000000000a";
     private static final String SNAPSHOT = "snap_0000000000000000000000000b";
@@ -26,10 +26,10 @@ abstract class PoolContract {
 
     private Pool pool;
 
-    /** The same place each time, as after a restart of the agent. */
+    /** Opens the same pool on each call, as after an agent restart. */
     protected abstract Pool newPool() throws IOException;
 
-    /** Names of everything in the pool, but for its own directories. */
+    /** Returns the names of all files in the pool, excluding its own directories. */
     protected abstract List<String> contents() throws IOException;
 
     @BeforeEach
@@ -38,7 +38,7 @@ abstract class PoolContract {
         assertThat(contents()).isEmpty();
     }
 
-    /** ST4: also where the volume before it had written. */
+    /** This also holds where a previous volume had data. */
     @Test
     void aNewDeviceReadsZeroWhoeverHadTheBlocksBefore() throws Exception {
         create(pool);
@@ -59,7 +59,7 @@ abstract class PoolContract {
         assertThat(contents()).isEmpty();
     }
 
-    /** Of an agent that died in the middle. */
+    /** The staged device is left by a crashed agent. */
     @Test
     void leftoverDraftsAreRemoved() throws Exception {
         pool.draft(VOLUME, SIZE);
@@ -70,7 +70,7 @@ abstract class PoolContract {
         assertThat(next.device(VOLUME)).isEmpty();
     }
 
-    /** A device is never made in the place of another one (ST10). */
+    /** Creating a device never replaces an existing one. */
     @Test
     void aDeviceIsNotMadeTwice() {
         create(pool);
@@ -93,7 +93,7 @@ abstract class PoolContract {
         assertThat(read(device(), 12345, 6)).isEqualTo("after!");
     }
 
-    /** Holes stay holes: a snapshot of an empty terabyte takes no room. */
+    /** A snapshot of an empty terabyte takes no space. */
     @Test
     void snapshotOfAnEmptyDeviceTakesNoRoom() throws Exception {
         try (Draft draft = pool.draft(VOLUME, 1L << 40)) {
@@ -130,7 +130,7 @@ abstract class PoolContract {
         assertThatThrownBy(() -> pool.grow(VOLUME, SIZE)).isInstanceOf(IllegalStateException.class);
     }
 
-    /** ST6: whoever holds the lock keeps the device as it is. */
+    /** A locked device cannot be changed or deleted. */
     @Test
     void aLockedDeviceIsNeitherGrownNorFreed() throws Exception {
         create(pool);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The pool where blocks can be shared: an XFS of its own in a loop device. Needs root and xfsprogs. */
+/** Tests the pool with reflinks, on XFS in a loop device. Needs root and xfsprogs. */
 @Tag("slow")
 class ReflinkPoolTest extends PoolContract {
     private static Path directory;
@@ -63,7 +63,7 @@ class ReflinkPoolTest extends PoolContract {
         return names;
     }
 
-    /** ST2: found by trying, and nobody has to stand still. */
+    /** The probe detects reflink support, and snapshots need no pause. */
     @Test
     void sharesBlocks() {
         assertThat(newPool().facts().method()).isEqualTo("reflink");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** LG16. */
 class RedactorTest {
     private final Redactor redactor = Redactor.of("""
             # VT_SECRETS_V1

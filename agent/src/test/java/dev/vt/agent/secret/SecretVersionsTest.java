@@ -18,7 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** secrets.md §5. */
 class SecretVersionsTest {
     private static final byte[] FILE = "# VT_SECRETS_V1\nPASSWORD=correct-horse-battery\n".getBytes(UTF_8);
 

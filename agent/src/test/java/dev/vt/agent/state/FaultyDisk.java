@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The disk below one agent's state, on which a change goes wrong when it is told to. Thread-safe; several at once for different agents.
+ * Injects faults into the writes of one agent's state. Thread-safe; different agents may each have one concurrently.
  */
 public final class FaultyDisk implements AutoCloseable {
     private static final Map<Path, FaultyDisk> DISKS = new ConcurrentHashMap<>();
@@ -31,7 +31,7 @@ public final class FaultyDisk implements AutoCloseable {
 
             @Override
             public void delete(Path file) throws IOException {
-                // What is not there is not changed.
+                // Deleting a missing file is not a change.
                 Act act = () -> REAL.delete(file);
                 if (Files.exists(file)) {
                     at(file, new Change(file, Kind.DELETE, act));
@@ -42,17 +42,17 @@ public final class FaultyDisk implements AutoCloseable {
         };
     }
 
-    /** What happens at one change. */
+    /** The fault to inject into one change. */
     public enum Fault {
-        /** No space, an error of the medium: it is told, and nothing has changed. */
+        /** The change fails with a full disk or an I/O error and has no effect. */
         REFUSED,
-        /** It is told, and yet the change is there: the directory could not be synced. */
+        /** The change takes effect but reports an error, because the directory could not be synced. */
         REFUSED_BUT_DONE,
-        /** The agent is killed before the change, in the middle of its temporary file. */
+        /** The agent is killed while writing the temporary file. */
         KILLED_BEFORE,
         /** The agent is killed before it learns that the change is done. */
         KILLED_AFTER,
-        /** The agent is killed, and of the file only the first half is there: the disk lied. */
+        /** The agent is killed, and only the first half of the file reaches the disk despite fsync. */
         TORN;
 
         public boolean kills() {
@@ -100,26 +100,26 @@ public final class FaultyDisk implements AutoCloseable {
         return disk;
     }
 
-    /** After so many changes so many are refused; then it is well again. */
+    /** Lets {@code after} changes succeed, fails the {@code next} ones, then recovers. */
     public synchronized void failFor(int next, int after) {
         good = after;
         bad = next;
         fault = Fault.REFUSED;
     }
 
-    /** Change number {@code n}, from 1, goes wrong, and only this. */
+    /** Fails only change number {@code n}, counted from 1. */
     public synchronized void failAt(int n, Fault how) {
         good = n - 1 - changes.size();
         bad = 1;
         fault = how;
     }
 
-    /** Of the changes from now on number {@code n} goes wrong. */
+    /** Fails change number {@code n}, counted from now. */
     public synchronized void failNext(int n, Fault how) {
         failAt(changes.size() + n, how);
     }
 
-    /** What was changed so far: the file's directory and name. */
+    /** Returns the directory and name of each file changed so far. */
     public synchronized List<String> changes() {
         return List.copyOf(changes);
     }
@@ -128,17 +128,17 @@ public final class FaultyDisk implements AutoCloseable {
         return failed;
     }
 
-    /** Whether the agent on it was killed: nothing that it still does counts. */
+    /** Returns whether the agent was killed. Its further changes have no effect. */
     public boolean isDead() {
         return dead;
     }
 
-    /** The agent on it is killed now. */
+    /** Simulates killing the agent. */
     public void kill() {
         dead = true;
     }
 
-    /** For the next agent; the last one must be gone. */
+    /** Prepares for the next agent. The previous one must have stopped. */
     public void revive() {
         dead = false;
     }
@@ -157,7 +157,7 @@ public final class FaultyDisk implements AutoCloseable {
         try {
             goWrong(change);
         } finally {
-            // Last: the next agent may start as soon as this one is known to be dead.
+            // Set this last, because the next agent may start as soon as it is visible.
             dead = fault.kills();
         }
         throw new IOException(changes.size() % 2 == 0 ? "No space left on device" : "Input/output error");
@@ -183,7 +183,7 @@ public final class FaultyDisk implements AutoCloseable {
         }
     }
 
-    /** Secrets files are on a tmpfs, which loses all or nothing. */
+    /** Secrets files are on a tmpfs, where files cannot be torn. */
     private static boolean isMemory(Path file) throws IOException {
         return Files.getFileStore(file).type().equals("tmpfs");
     }

@@ -29,7 +29,7 @@ class StateFilesTest {
         }
     }
 
-    /** RT9: every torn prefix of a file is set aside, not taken for absent or whole. */
+    /** Every torn prefix of a file is quarantined, and not mistaken for an absent or complete file. */
     @Test
     void aTornFileIsSetAside() throws Exception {
         String whole = "{\"phase\":\"ready\",\"boot\":\"boot_1\"}";

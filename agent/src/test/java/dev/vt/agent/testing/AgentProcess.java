@@ -33,14 +33,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
 /**
- * An agent with real VMs as a process of its own, so that it can be killed; speaks to a {@link FakeServer} without TLS. What the first one
- * of a JVM found out about this machine, the next ones are told: to try KVM takes seconds where it runs nothing.
+ * Runs an agent with real VMs in a separate process, so that it can be killed. It connects to a {@link FakeServer}
+ * without TLS. Later agents in a JVM reuse the first one's self-test, because probing a broken KVM takes seconds.
  */
 public final class AgentProcess implements AutoCloseable {
-    /** Of the mesh. Nodes that share a machine have other names for it, and by it for their control groups. */
+    /** The mesh interface. Nodes that share a host need different names, which also name their cgroups. */
     public static final String DEVICE = "vto" + ProcessHandle.current().pid();
 
-    /** What the driver keeps of its self-test; null: none has ended yet. */
+    /** The driver's cached self-test result; null until one has finished. */
     private static byte[] selfTest;
 
     private final Path savedSelfTest;
@@ -54,7 +54,7 @@ public final class AgentProcess implements AutoCloseable {
         this(dataDir, runDir, server, bundle, nodeId, "qemu");
     }
 
-    /** @param driver the one that new VMs get */
+    /** @param driver the driver for new VMs */
     public AgentProcess(Path dataDir, Path runDir, ServerAddress server, Path bundle, String nodeId, String driver) {
         this.output = dataDir.resolveSibling("agent.log");
         this.savedSelfTest = dataDir.resolve("vm/self-test.json");
@@ -74,7 +74,7 @@ public final class AgentProcess implements AutoCloseable {
                 AgentProcess.class.getName());
     }
 
-    /** @param standbys as {@code --standby} takes them */
+    /** @param standbys values of {@code --standby} */
     public void start(String... standbys) throws IOException {
         synchronized (AgentProcess.class) {
             if (selfTest != null && !Files.exists(savedSelfTest)) {
@@ -94,7 +94,7 @@ public final class AgentProcess implements AutoCloseable {
         return Objects.requireNonNull(new File("/proc/" + process.pid() + "/fd").list()).length;
     }
 
-    /** What its heap holds after a full collection. */
+    /** Returns the agent's heap usage after a full collection. */
     public long liveBytes() throws IOException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
         Process asked = new ProcessBuilder(jcmd, Long.toString(process.pid()), "GC.class_histogram").start();
@@ -116,7 +116,7 @@ public final class AgentProcess implements AutoCloseable {
         return file.exists() ? Files.readString(output) : "";
     }
 
-    /** SIGTERM, and its end. */
+    /** Sends SIGTERM and waits for the exit. */
     @Override
     public void close() {
         if (process != null) {
@@ -131,7 +131,7 @@ public final class AgentProcess implements AutoCloseable {
         removeGroups();
     }
 
-    /** Ends it, and takes the node off the host with all that a test which failed has left. */
+    /** Stops the agent and removes the node from the host, including anything left by a failed test. */
     public void remove() throws IOException, InterruptedException {
         close();
         if (Boolean.getBoolean("vt.printAgentLog")) {
@@ -147,10 +147,10 @@ public final class AgentProcess implements AutoCloseable {
         FileTrees.delete(options.runDir());
     }
 
-    /** Those of VMs go with them; what held them is this JVM's own. */
+    /** Removes this JVM's parent cgroups. The cgroups of VMs are removed with the VMs. */
     private static void removeGroups() {
         for (String hierarchy : List.of("memory", "cpu", "blkio", "pids", "systemd", ".")) {
-            // Stays while a VM is there.
+            // Fails while a VM still exists.
             Path.of("/sys/fs/cgroup", hierarchy, "vt-vms-" + DEVICE).toFile().delete();
         }
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Waits for conditions, never for time. */
+/** Waits for conditions instead of sleeping. */
 public final class Await {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 
 /**
- * Many runs of one scenario with another fault each, side by side, for most of each is waiting. A few of them by default; {@code -Dvt.faults=REGEX}
- * names others ({@code .*}: all, some minutes).
+ * Runs one scenario many times, each with a different fault. Runs are concurrent because they mostly wait. By default
+ * only a sample runs; {@code -Dvt.faults=REGEX} selects cases ({@code .*} runs all and takes minutes).
  */
 public final class Cases {
     private static final int AT_ONCE = 16;
@@ -24,7 +24,7 @@ public final class Cases {
 
     private final Map<String, Case> all = new TreeMap<>();
 
-    /** One run, in a directory of its own. */
+    /** One run, in its own directory. */
     @FunctionalInterface
     public interface Case {
         void run(Path directory) throws Exception;
@@ -34,7 +34,7 @@ public final class Cases {
         all.put(name, one);
     }
 
-    /** @param share one in so many is run by default, evenly */
+    /** @param share by default, one in this many cases runs, evenly spaced */
     public void run(Path directory, int share) throws InterruptedException {
         String wanted = System.getProperty("vt.faults", "");
         List<String> names = List.copyOf(all.keySet());

@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
-/** Image cache without images: for drivers that boot nothing. */
+/** An image cache without real images, for drivers that boot nothing. */
 public final class FakeImages implements ImageCache {
     public final Map<String, String> pins = new ConcurrentHashMap<>();
-    /** What every image is. */
+    /** The root file system of every image. */
     public volatile Path root = Path.of("/nowhere/root.squashfs");
     /** Pulls wait for this, if it is set. */
     public volatile CountDownLatch gate = new CountDownLatch(0);

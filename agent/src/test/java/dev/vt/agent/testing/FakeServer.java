@@ -49,7 +49,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** A node plane in memory, on a free loopback port without TLS: remembers what agents say, says what tests want. */
+/**
+ * An in-memory server for the node API, on a free loopback port without TLS. Records what agents send and sends what
+ * tests ask it to.
+ */
 public final class FakeServer implements AutoCloseable {
     private final Service service = new Service();
     private Server server;
@@ -61,9 +64,9 @@ public final class FakeServer implements AutoCloseable {
     public final List<VolumeStatus> volumes = new CopyOnWriteArrayList<>();
     public final List<VmStatus> vms = new CopyOnWriteArrayList<>();
     public final List<JobStatus> jobs = new CopyOnWriteArrayList<>();
-    /** Key and store of any job; none: unavailable. */
+    /** The key and store for every job; if null, the call fails as unavailable. */
     public volatile JobCredentialsResponse jobCredentials;
-    /** So many of the next requests for them meet a server that is not there. */
+    /** The number of upcoming credential requests that fail as if the server were down. */
     public final AtomicInteger jobCredentialsLost = new AtomicInteger();
 
     public final List<PlanResult> planResults = new CopyOnWriteArrayList<>();
@@ -75,7 +78,7 @@ public final class FakeServer implements AutoCloseable {
     public volatile String pullToken = "";
 
     public volatile boolean acknowledging = true;
-    /** Of two servers with a node each. */
+    /** May be shared by two servers with one node each. */
     public volatile TransferRelay relay = new TransferRelay();
 
     public FakeServer() throws IOException {
@@ -101,7 +104,7 @@ public final class FakeServer implements AutoCloseable {
                 .build();
     }
 
-    /** Goes away as a killed server does. */
+    /** Stops abruptly, like a killed server. */
     public void stop() throws InterruptedException {
         server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
         service.link = null;
@@ -129,7 +132,7 @@ public final class FakeServer implements AutoCloseable {
         }
     }
 
-    /** The newest status of an instance, if it is this one. */
+    /** Waits until an instance's newest status is this one. */
     public InstanceStatus awaitStatus(String instanceId, String status) {
         return awaitStatus(instanceId, status, Duration.ofSeconds(20));
     }
@@ -155,7 +158,7 @@ public final class FakeServer implements AutoCloseable {
                         .filter(s -> s.getStatus().equals(status)));
     }
 
-    /** Waits until the newest status of a VM is this one, of this run. */
+    /** Waits until a VM's newest status is this one, for this run. */
     public VmStatus awaitVm(String vmId, int runEpoch, String status, Duration patience) {
         return Await.value(
                 vmId + " " + status + ", got " + vmHistory(vmId),
@@ -167,7 +170,7 @@ public final class FakeServer implements AutoCloseable {
                                 s.getRunEpoch() == runEpoch && s.getStatus().equals(status)));
     }
 
-    /** Each status with its run: {@code running@1}. */
+    /** Returns each status with its run epoch, such as {@code running@1}. */
     public List<String> vmHistory(String vmId) {
         return vms.stream()
                 .filter(s -> s.getVmId().equals(vmId))
@@ -176,7 +179,7 @@ public final class FakeServer implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits for the end of a job. */
+    /** Waits for a job to finish. */
     public JobStatus awaitJob(String jobId, Duration patience) {
         return Await.value(
                 "end of " + jobId,
@@ -212,7 +215,7 @@ public final class FakeServer implements AutoCloseable {
         server.shutdownNow();
     }
 
-    /** An exec session as the agent dialled it. */
+    /** An exec call from the agent. */
     public static final class ExecCall {
         public final List<byte[]> frames = new CopyOnWriteArrayList<>();
         public volatile boolean ended;
@@ -245,7 +248,7 @@ public final class FakeServer implements AutoCloseable {
             out.onCompleted();
         }
 
-        /** Everything of one frame type, joined. */
+        /** Returns the concatenated payloads of one frame type. */
         public String text(int type) {
             StringBuilder text = new StringBuilder();
             for (byte[] frame : frames) {
@@ -257,7 +260,7 @@ public final class FakeServer implements AutoCloseable {
         }
     }
 
-    /** A log query as the agent dialled it. */
+    /** A log query call from the agent. */
     public static final class LogCall {
         public final List<JsonNode> records = new CopyOnWriteArrayList<>();
         public volatile boolean head;
@@ -327,7 +330,7 @@ public final class FakeServer implements AutoCloseable {
                     ended();
                 }
 
-                // Its successor may have come before.
+                // The next link may already have connected.
                 private void ended() {
                     if (out.equals(link)) {
                         link = null;

@@ -3,7 +3,7 @@ package dev.vt.agent.testing;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The newest kernel bundle that {@code guest/bundle.sh} made here. */
+/** Finds the newest kernel bundle that {@code guest/bundle.sh} has built. */
 public final class KernelBundles {
     private KernelBundles() {}
 

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/** A clock that stands still until a test moves it, and wakes whoever waits for it. */
+/** A clock that moves only when a test advances it, and then wakes its waiters. */
 public final class ManualTimeline implements Timeline {
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     private final AtomicLong looks = new AtomicLong();
@@ -37,7 +37,7 @@ public final class ManualTimeline implements Timeline {
         }
     }
 
-    /** How often somebody asked for the time: who does so all the time does not wait. */
+    /** Returns how often the time was read. A high count indicates busy-waiting. */
     public long looks() {
         return looks.get();
     }

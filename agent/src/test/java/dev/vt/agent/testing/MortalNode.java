@@ -24,8 +24,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * A simulated machine with a server of its own, whose agent dies when its disk says so, and is followed by another. Once dead, an agent changes
- * nothing any more: neither files nor VMs. Used by one thread.
+ * A simulated host with its own server, whose agent is killed by injected disk faults and then restarted. A killed
+ * agent cannot change files or VMs. Used by one thread.
  */
 public final class MortalNode implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -34,14 +34,14 @@ public final class MortalNode implements AutoCloseable {
     public final FakeServer server = new FakeServer();
     public final SimNode node;
     public final FaultyDisk disk;
-    /** Sees each call of the driver before it is made. */
+    /** Called before each call of the driver. */
     public volatile BiConsumer<String, Object[]> watcher = (call, arguments) -> {};
 
     private final boolean reboots;
-    /** How many have started. */
+    /** The number of agents started. */
     private final AtomicInteger agents = new AtomicInteger();
 
-    /** @param reboots whether the machine loses power when its agent dies */
+    /** @param reboots whether the host loses power when its agent is killed */
     public MortalNode(Path directory, boolean reboots) throws IOException {
         this.node = new SimNode(Files.createDirectories(directory), server, Timeline.system());
         this.disk = FaultyDisk.below(node.dataDir, node.runDir());
@@ -49,7 +49,7 @@ public final class MortalNode implements AutoCloseable {
         node.driver = this::mortal;
     }
 
-    /** As a service manager does: an agent that cannot keep its state at its start ends, and is started again. */
+    /** Starts the agent like a service manager, retrying if it cannot save its state at start-up. */
     public void start() throws IOException {
         server.hellos.clear();
         for (int tries = 1; ; tries++) {
@@ -66,7 +66,7 @@ public final class MortalNode implements AutoCloseable {
         Await.until("linked", PATIENCE, () -> !server.hellos.isEmpty() || disk.isDead());
     }
 
-    /** Starts the next agent if the last one has died; false if it lives. */
+    /** Starts a new agent if the last one was killed. Returns false if it is still running. */
     public boolean follow() throws IOException {
         if (!disk.isDead()) {
             return false;
@@ -85,7 +85,7 @@ public final class MortalNode implements AutoCloseable {
         try (Stream<Path> files = Files.list(node.runDir())) {
             files.toList().forEach(DurableFiles::deleteTree);
         }
-        // What was written was written by an earlier boot of this machine.
+        // Make the state files look as if an earlier boot of the host wrote them.
         try (Stream<Path> files = Files.walk(node.dataDir.resolve("objects"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Files.writeString(file, Files.readString(file).replace(ProcessIdentity.currentHostBoot(), "earlier"));
@@ -121,7 +121,7 @@ public final class MortalNode implements AutoCloseable {
         return new SimDriver(node.host).state(vmId).phase() == VmState.Phase.RUNNING;
     }
 
-    /** What is on the machine; nothing, once nobody wants anything of it. */
+    /** Lists everything left on the host. It must be empty after all workloads are deleted. */
     public List<String> leftovers() throws IOException {
         Stream.Builder<String> found = Stream.builder();
         vms().forEach(vm -> found.add("vm " + vm.id()));

@@ -24,8 +24,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * All that a node does in its life, once: a volume is made, an instance with secrets has it, a VM of a person runs beside it, both disks are
- * kept, the secrets change, everything ends. Whatever its disk does meanwhile, the same must come of it. Used by one thread.
+ * A scenario that covers each kind of state change on a node. It creates a volume, attaches it to an instance with
+ * secrets, runs a standalone VM, snapshots both disks, changes the secrets and deletes everything. The result must be
+ * the same under any disk fault. Used by one thread.
  */
 public final class NodeLife implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -40,7 +41,7 @@ public final class NodeLife implements AutoCloseable {
     private final FakeServer server;
     private final SimNode node;
     private final boolean reboots;
-    /** VMs that were begun while another one had their volume. */
+    /** The VMs that were started while another VM had their volume. */
     private final List<String> intruders = new CopyOnWriteArrayList<>();
 
     private long cursor;
@@ -50,7 +51,7 @@ public final class NodeLife implements AutoCloseable {
     private List<PlannedVm> vms = List.of();
     private List<Assignment> instances = List.of();
 
-    /** @param reboots whether the machine loses power when its agent is killed */
+    /** @param reboots whether the host loses power when its agent is killed */
     public NodeLife(Path directory, boolean reboots) throws IOException {
         this.mortal = new MortalNode(directory, reboots);
         this.server = mortal.server;
@@ -86,7 +87,7 @@ public final class NodeLife implements AutoCloseable {
         String kept = keepDisks();
         if (!reboots) {
             assertThat(node.script.count("create", FIRST) + node.script.count("create", VM))
-                    .as("what runs goes on, whatever becomes of the agent")
+                    .as("running workloads survive the agent")
                     .isEqualTo(begun);
         }
         assertThat(read(snapshot(VOLUME, kept))).isEqualTo("synced by the instance");
@@ -126,7 +127,7 @@ public final class NodeLife implements AutoCloseable {
         assertThat(intruders).isEmpty();
     }
 
-    /** A snapshot of each disk; a failed one is asked for again under another name, as people do. */
+    /** Takes a snapshot of each disk. Like a user, it retries a failed one under a new name. */
     private String keepDisks() throws IOException {
         while (true) {
             String id = "snap_" + ++jobs;
@@ -149,7 +150,10 @@ public final class NodeLife implements AutoCloseable {
         }
     }
 
-    /** Sends the plan, and waits; an agent that is killed meanwhile is followed by the next one, which gets it again. */
+    /**
+     * Sends the plan and waits for the condition. If the agent is killed meanwhile, the next one receives the plan
+     * again.
+     */
     private void reach(String what, Callable<Boolean> condition) throws IOException {
         send();
         try {
@@ -205,7 +209,7 @@ public final class NodeLife implements AutoCloseable {
         return new PlannedVolume(VOLUME, cursor + 1, "default", VOLUME_BYTES, "ext4", UUID, desired, snapshots);
     }
 
-    /** Also after a loss of power, when what was saved and said is of the machine's life before. */
+    /** Also correct after a power loss, when the saved and reported states predate the reboot. */
     private boolean runs(String id) {
         return mortal.isRunning(id)
                 && isInstance(id, "ready")

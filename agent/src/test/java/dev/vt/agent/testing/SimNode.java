@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** A simulated machine whose agent can be started, killed and started again. */
+/** A simulated host whose agent can be started, killed and restarted. */
 public final class SimNode implements AutoCloseable {
     public final SimScript script = new SimScript();
     public final SimHost host = new SimHost(script, SimTime.real());
@@ -28,7 +28,7 @@ public final class SimNode implements AutoCloseable {
     private final Path runDir;
     private final FakeServer server;
     private final Timeline timeline;
-    /** What the agent has of the driver. */
+    /** Wraps the driver that the agent uses. */
     public UnaryOperator<VmDriver> driver = UnaryOperator.identity();
 
     public Path bundle = Path.of("sim");
@@ -70,7 +70,7 @@ public final class SimNode implements AutoCloseable {
         return agent;
     }
 
-    /** What a reboot empties. */
+    /** Returns the directory that a reboot empties. */
     public Path runDir() {
         return runDir;
     }
@@ -84,7 +84,7 @@ public final class SimNode implements AutoCloseable {
         return agent;
     }
 
-    /** A tmpfs already, so that the agent mounts none. */
+    /** Returns a directory on an existing tmpfs, so that the agent mounts none. */
     private static Path memoryDirectory() {
         try {
             Path directory = Files.createTempDirectory(Path.of("/dev/shm"), "vt-agent-test");
@@ -94,12 +94,12 @@ public final class SimNode implements AutoCloseable {
         }
     }
 
-    /** The process is gone; VMs stay. */
+    /** Simulates killing the agent. The VMs keep running. */
     public void killAgent() {
         if (agent != null) {
             agent.close();
         }
-        images.pins.clear(); // they were in its memory
+        images.pins.clear(); // they were held in the agent's memory
     }
 
     @Override

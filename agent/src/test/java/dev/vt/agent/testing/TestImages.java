@@ -99,7 +99,7 @@ public final class TestImages implements AutoCloseable {
                         new RegistryCredentials.Bearer(TOKEN.getBytes(StandardCharsets.US_ASCII)));
     }
 
-    /** A workload whose image holds a disk in qcow2 that boots by BIOS: see {@code bootable-disk.sh}. */
+    /** Returns a workload whose image holds a qcow2 disk that boots by BIOS; see {@code bootable-disk.sh}. */
     public Workloads disk(String id, Path directory) throws IOException, InterruptedException {
         Path bundle = KernelBundles.find();
         Path cache = bundle.resolve("../../cache").normalize();

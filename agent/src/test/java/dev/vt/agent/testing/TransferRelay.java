@@ -6,7 +6,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Joins the two nodes of a migration as a server does, and does something to them at one of their pieces. Thread-safe. */
+/** Relays between the two nodes of a migration like a server, and injects a fault at a chosen piece. Thread-safe. */
 public final class TransferRelay {
     private final List<Side> waiting = new ArrayList<>();
     private final List<Side> joined = new ArrayList<>();
@@ -16,7 +16,7 @@ public final class TransferRelay {
 
     private static final class Side {
         private final StreamObserver<TransferPiece> out;
-        /** What it said before the other came. */
+        /** The pieces sent before the other node connected. */
         private final List<TransferPiece> early = new ArrayList<>();
 
         private Side other;
@@ -26,13 +26,13 @@ public final class TransferRelay {
         }
     }
 
-    /** Before piece number {@code n}, from 1, is handed on; once. */
+    /** Runs an action once, before piece number {@code n} (counted from 1) is forwarded. */
     public synchronized void at(int n, Runnable what) {
         at = n;
         act = what;
     }
 
-    /** Both lose each other, and the piece. */
+    /** Disconnects both nodes and drops the piece. */
     public synchronized void cut() {
         List<Side> all = List.copyOf(joined);
         joined.clear();
@@ -50,7 +50,7 @@ public final class TransferRelay {
         try {
             out.onError(Status.UNAVAILABLE.asRuntimeException());
         } catch (RuntimeException e) {
-            // It has ended by itself.
+            // The call has already ended.
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Plans and workloads with the least a test has to say; immutable. */
+/** An immutable builder of workloads and plans with test defaults. */
 public record Workloads(
         String id,
         String repository,
@@ -32,13 +32,13 @@ public record Workloads(
     public static final String CLUSTER = "clu_test";
     private static final String ENV = "env_1";
     public static final String NODE = "node_test";
-    /** Of this JVM alone: agents with real VMs share the machine's routes. */
+    /** Unique to this JVM, because agents with real VMs share the host's routing table. */
     private static final String SUBNET =
             "fd00:7674:1:%x".formatted(0x8000 | (ProcessHandle.current().pid() & 0x7fff));
-    /** Of the node, where its instances' addresses are. */
+    /** The node's address, in the subnet of its instances. */
     public static final String NODE_ADDRESS = SUBNET + "::ffff";
 
-    /** A node alone: no peers, and no instance reaches another. */
+    /** The network of a single node: no peers, and no instance can reach another. */
     private static final NodeNetwork NETWORK = new NodeNetwork(
             SUBNET + "::/64",
             NODE_ADDRESS,
@@ -172,7 +172,7 @@ public record Workloads(
                 boot);
     }
 
-    /** As a VM of a person, wanted running. */
+    /** Returns this workload as a standalone VM that should run. */
     public PlannedVm vm(String name, int runEpoch) {
         WorkloadSpec own = spec();
         WorkloadSpec unowned = new WorkloadSpec(
@@ -201,7 +201,10 @@ public record Workloads(
                 id, runEpoch, runEpoch, PlannedVm.DesiredState.RUNNING, runEpoch > 1, 5, List.of(), null, unowned);
     }
 
-    /** Wanted running, with the parts that a server derives from the manifest's ports, arguments and secrets. */
+    /**
+     * Returns an assignment to run, with the fields that a server derives from the manifest's ports, arguments and
+     * secrets.
+     */
     public Assignment running(
             WorkloadSpec.Process process, @Nullable Secrets delivery, WorkloadSpec.Startup startup, int... ports) {
         WorkloadSpec plain = spec();
@@ -271,12 +274,12 @@ public record Workloads(
         return plan(node, cursor, confirmMassStop, volumes, jobs, List.of(), assignments);
     }
 
-    /** The same plan, with lines of all instances going elsewhere, too. */
+    /** Returns the plan with these log forwarders. */
     public static NodePlan forwarding(NodePlan plan, NodePlan.LogForwarder... forwarders) {
         return logging(plan, List.of(), List.of(forwarders));
     }
 
-    /** The same plan, with secrets left in the lines of all instances. */
+    /** Returns the plan with log redaction disabled for all instances. */
     public static NodePlan unredacted(NodePlan plan) {
         return logging(plan, List.of(ENV), List.of());
     }
@@ -301,7 +304,7 @@ public record Workloads(
                 plan.kernelBundle());
     }
 
-    /** VMs of people, and no instances. */
+    /** Returns a plan with standalone VMs and no instances. */
     public static NodePlan vms(String node, long cursor, PlannedVm... vms) {
         return plan(node, cursor, false, List.of(), List.of(), List.of(vms));
     }

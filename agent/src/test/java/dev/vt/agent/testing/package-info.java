@@ -1,4 +1,4 @@
-/** What the agent's tests share: a server that remembers, workloads to run, an agent over a simulated host. */
+/** Shared test fixtures: a fake server, workloads, and agents on simulated or real hosts. */
 @NullUnmarked
 package dev.vt.agent.testing;
 

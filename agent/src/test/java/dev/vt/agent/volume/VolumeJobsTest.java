@@ -36,7 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A whole agent with simulated VMs and real file systems: what servers hear of volumes and jobs. Needs e2fsprogs and restic. */
+/**
+ * Tests the volume and job statuses that a complete agent reports, with simulated VMs and real file systems. Needs
+ * e2fsprogs and restic.
+ */
 class VolumeJobsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long SIZE = 64L << 20;
@@ -67,7 +70,7 @@ class VolumeJobsTest {
         assertThat(names("partial")).isEmpty();
     }
 
-    /** Storage.md §10.1 and §6: written, frozen, overwritten, backed up, restored: the old bytes. */
+    /** A volume is written, snapshotted, overwritten, backed up and restored. The restore has the snapshot's data. */
     @Test
     void aRestoredVolumeIsWhatItWasAtItsSnapshot() throws Exception {
         node.start();
@@ -94,7 +97,7 @@ class VolumeJobsTest {
         Await.until("no key is left", () -> names(node.secretsDir()).isEmpty());
     }
 
-    /** Storage.md §8: somebody put the disk of another node into this one. */
+    /** An operator has moved another node's disk into this node. */
     @Test
     void aDeviceThatWasBroughtHereIsLookedAt() throws Exception {
         node.start();
@@ -121,7 +124,7 @@ class VolumeJobsTest {
                 Workloads.NODE, ++cursor, true, List.of(planned(A, Desired.PRESENT, List.of()), volume), List.of()));
     }
 
-    /** §6: bytes that are not those that were backed up are never attachable. */
+    /** A restore whose checksum does not match can never be attached. */
     @Test
     void aRestoreThatIsNotIntactLeavesNoDevice() throws Exception {
         node.start();
@@ -136,7 +139,7 @@ class VolumeJobsTest {
         assertThat(server.volumeHistory(B)).isEmpty();
     }
 
-    /** ST1, §10.14: a file system that a guest has broken is found, by somebody without rights. */
+    /** An unprivileged check detects a file system that a guest has corrupted. */
     @Test
     void aBrokenFileSystemIsNotRestored() throws Exception {
         node.start();
@@ -174,7 +177,7 @@ class VolumeJobsTest {
         makeVolume();
         assertThat(run(backup("bak_1", "snap_9")).getReasonCode()).isEqualTo("snapshot_missing");
         run(snapshot("snap_1"));
-        // Restic alone takes longer to open a repository.
+        // Restic takes longer than this timeout just to open a repository.
         VolumeJob hasty = new VolumeJob("bak_0", Kind.BACKUP, A, "snap_1", REPOSITORY, null, null, 1);
         assertThat(run(List.of("snap_1"), hasty).getReasonCode()).isEqualTo("timeout");
         server.jobCredentials = null;
@@ -189,7 +192,7 @@ class VolumeJobsTest {
         assertThat(names("devices")).containsExactly(A + ".raw");
     }
 
-    /** A job runs once; who asks again hears again how it ended. */
+    /** A job runs once. Requesting it again resends its result. */
     @Test
     void aJobRunsOnceAndItsEndIsToldUntilItIsHeard() throws Exception {
         node.start();
@@ -213,14 +216,14 @@ class VolumeJobsTest {
         Await.until("freed", () -> !Files.exists(snapshotFile("snap_1")));
     }
 
-    /** How far an agent had come with a job when it was killed. */
+    /** The progress of a job when the agent was killed. */
     enum Step {
         BEGUN,
         HALF_WRITTEN,
         DONE_BUT_NOT_SAVED
     }
 
-    /** §10.4: whatever was done of it is gone, and the job says so. */
+    /** The job's partial output is deleted, and the job reports the failure. */
     @ParameterizedTest
     @EnumSource(Step.class)
     void aJobThatACrashCutShortLeavesNothing(Step step) throws Exception {
@@ -259,7 +262,7 @@ class VolumeJobsTest {
         assertThat(server.volumeHistory(A)).containsExactly("available");
     }
 
-    /** ST6 at this gate alone: the plan is wrong, the node is not. */
+    /** The agent rejects a double attachment even if the plan requests one. */
     @Test
     void aSecondInstanceDoesNotGetTheVolume() throws Exception {
         node.start();
@@ -285,7 +288,7 @@ class VolumeJobsTest {
         server.awaitVolume(A, "available", PATIENCE);
     }
 
-    /** §10.2: a guest that never answers costs two seconds and the word "application", and its VM goes on. */
+    /** An unresponsive guest delays the snapshot by two seconds and makes it only crash consistent. The VM resumes. */
     @Test
     void aGuestThatDoesNotFreezeIsNotWaitedFor() throws Exception {
         node.start();
@@ -305,7 +308,7 @@ class VolumeJobsTest {
         assertThat(server.awaitStatus("inst_1", "stopped").getExitCode()).isZero();
     }
 
-    /** RT5 and ST10: absent is left alone, and what is gone is not made anew. */
+    /** A volume missing from the plan is left untouched, and a lost device is not recreated. */
     @Test
     void nothingIsMadeOrFreedThatThePlanDoesNotOrder() throws Exception {
         node.start();
@@ -319,7 +322,7 @@ class VolumeJobsTest {
         assertThat(names("devices")).isEmpty();
     }
 
-    /** ST10: the server has not heard yet that the volume was made, and orders it once more. */
+    /** The server has not yet learned that the volume was created, and requests creation again. */
     @Test
     void whatWasMadeIsNotMadeAgain() throws Exception {
         node.start();
