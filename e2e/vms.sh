@@ -95,7 +95,7 @@ step_live() {
   [ "$(vm node_id)" = "$(node_id $to)" ] || fail "the VM is not on node-$to"
   [ "$(vm status)" = running ] || fail "the VM does not run"
   expect_within 60 goes_on "$boot"
-  grep -h 'moved vm goes on' "$home/agent-$to.log" | tail -n 1 | sed 's/^.*moved/   moved/' >&2
+  grep -h 'moved vm resumed' "$home/agent-$to.log" | tail -n 1 | sed 's/^.*moved/   moved/' >&2
   # Neither do those who speak to it.
   expect_within 6 serves_from "$to"
   expect_within 30 freed $((5 - to))
@@ -151,7 +151,7 @@ killed() { # VICTIM MOMENT
 # Its driver listens for what its VMM sends.
 is_copying() { [ -n "$(find "$run/$1" -path "*/$2/memory")" ]; }
 is_sent() { [ "$(sent_from "$1")" -gt "$sent_before" ]; }
-sent_from() { grep -c 'DiskWork vm sent' "$home/agent-$1.log" || true; }
+sent_from() { grep -c 'DiskOperations vm sent' "$home/agent-$1.log" || true; }
 ended() { [ "$(operator operations describe "$1" --json | jq -r .item.status)" != running ]; }
 alone() { [ "$(vmms "$1" "$2")" = 1 ] && [ "$(vmms $((5 - $1)) "$2")" = 0 ] && freed $((5 - $1)); }
 vmms() { # NODE VM: how many processes of the VMM are there

@@ -133,7 +133,9 @@ class AgentOnQemuTest extends AgentOnVms {
         Workloads late = fromSnapshot(4);
         server.send(Workloads.plan(NODE, 3, true, late.running(1)));
         assertThat(isRestored(late)).isFalse();
-        assertThat(agent.log()).contains("could not restore vm, booting it cold").doesNotContain("rootfs_build_failed");
+        assertThat(agent.log())
+                .contains("could not restore vm, booting it cold")
+                .doesNotContain("rootfs_build_failed");
         server.send(Workloads.plan(NODE, 4, true));
         Await.until(
                 "forgotten",

@@ -40,7 +40,7 @@ public final class Mailbox<M> {
     }
 
     /** Like {@link #put}, but returns false if the thread is interrupted. The interrupt flag stays set. */
-    public boolean tell(M message) {
+    public boolean send(M message) {
         try {
             return put(message);
         } catch (InterruptedException e) {
@@ -53,7 +53,7 @@ public final class Mailbox<M> {
      * Like {@link #put}, but ignores interrupts. Use it for a result that the actor waits for, from a job that the
      * actor may just have cancelled. The interrupt flag stays set.
      */
-    public boolean tellSurely(M message) {
+    public boolean putUninterruptibly(M message) {
         boolean interrupted = false;
         try {
             while (true) {

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 public final class Supervisor {
     private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
     private static final Duration WINDOW = Duration.ofMinutes(5);
-    private static final int LIMIT = 5;
+    private static final int MAX_FAILURES = 5;
     private static final long FIRST_DELAY_MS = 100;
     private static final Duration DISK_DELAY = Duration.ofSeconds(1);
     private static final long MAX_DELAY_MS = 30_000;
@@ -45,7 +45,7 @@ public final class Supervisor {
     }
 
     private void supervise(String name, Body body, Runnable giveUp) {
-        ArrayDeque<Instant> throwsSeen = new ArrayDeque<>();
+        ArrayDeque<Instant> failures = new ArrayDeque<>();
         while (true) {
             try {
                 body.run();
@@ -63,15 +63,15 @@ public final class Supervisor {
                 }
             } catch (RuntimeException | Error e) {
                 Instant now = timeline.instant();
-                throwsSeen.add(now);
-                throwsSeen.removeIf(seen -> seen.isBefore(now.minus(WINDOW)));
-                log.error("actor failed actor={} failures={}", name, throwsSeen.size(), e);
-                if (throwsSeen.size() > LIMIT) {
+                failures.add(now);
+                failures.removeIf(seen -> seen.isBefore(now.minus(WINDOW)));
+                log.error("actor failed actor={} failures={}", name, failures.size(), e);
+                if (failures.size() > MAX_FAILURES) {
                     giveUp.run();
                     return;
                 }
                 try {
-                    pause(delay(throwsSeen.size()));
+                    pause(delay(failures.size()));
                 } catch (InterruptedException interrupted) {
                     return;
                 }

@@ -13,15 +13,15 @@ public final class Cancellation {
 
     /** Runs the registered hooks. Only the first call has an effect. */
     public void cancel() {
-        List<Runnable> told;
+        List<Runnable> pending;
         synchronized (this) {
             if (cancelled) {
                 return;
             }
             cancelled = true;
-            told = List.copyOf(hooks);
+            pending = List.copyOf(hooks);
         }
-        told.forEach(Runnable::run);
+        pending.forEach(Runnable::run);
     }
 
     public synchronized boolean isCancelled() {
@@ -32,9 +32,9 @@ public final class Cancellation {
      * Waits up to {@code limit} for cancellation and returns whether it happened. An interrupt counts as cancellation.
      */
     boolean await(Duration limit) {
-        CountDownLatch told = new CountDownLatch(1);
-        try (Registration _ = onCancel(told::countDown)) {
-            return told.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+        CountDownLatch pending = new CountDownLatch(1);
+        try (Registration _ = onCancel(pending::countDown)) {
+            return pending.await(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;

@@ -28,40 +28,40 @@ public final class ResticEngine implements BackupEngine {
      * The timeout for commands that transfer no volume data. Without it, restic retries an unreachable or refusing
      * store for 15 minutes.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(2);
 
     /** The timeout for pruning. The next backup prunes the remainder. */
-    private static final Duration PRUNES_WITHIN = Duration.ofMinutes(30);
+    private static final Duration PRUNE_TIMEOUT = Duration.ofMinutes(30);
 
     /**
      * How long to wait for a locked repository: longer than pruning, and than the 30 minutes after which restic
      * considers another host's lock stale.
      */
-    private static final Duration UNLOCKED_WITHIN = Duration.ofMinutes(35);
+    private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(35);
 
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration LOCK_RETRY_INTERVAL = Duration.ofSeconds(2);
 
-    private final Path memory;
+    private final Path keyDirectory;
     private final String binary;
-    private final Duration patience;
+    private final Duration commandTimeout;
 
-    /** @param memory a private directory on a tmpfs; must exist before the first call */
-    public ResticEngine(Path memory) {
-        this(memory, "restic", PATIENCE);
+    /** @param keyDirectory a private directory on a tmpfs; must exist before the first call */
+    public ResticEngine(Path keyDirectory) {
+        this(keyDirectory, "restic", COMMAND_TIMEOUT);
     }
 
-    ResticEngine(Path memory, String binary, Duration patience) {
-        this.memory = memory;
+    ResticEngine(Path keyDirectory, String binary, Duration commandTimeout) {
+        this.keyDirectory = keyDirectory;
         this.binary = binary;
-        this.patience = patience;
+        this.commandTimeout = commandTimeout;
     }
 
     /** Removes key files left by a crashed agent. Must be called before the first job. */
     public void removeKeys() {
-        if (!Files.isDirectory(memory)) {
+        if (!Files.isDirectory(keyDirectory)) {
             return;
         }
-        try (Stream<Path> files = Files.list(memory)) {
+        try (Stream<Path> files = Files.list(keyDirectory)) {
             files.filter(file -> file.getFileName().toString().startsWith(ResticSession.PREFIX))
                     .toList()
                     .forEach(DurableFiles::deleteTree);
@@ -72,8 +72,9 @@ public final class ResticEngine implements BackupEngine {
 
     @Override
     public Stored backup(Repository repository, String tag, InputStream bytes, long length, Cancellation cancellation) {
-        try (ResticSession session = ResticSession.open(binary, patience, memory, repository, cancellation)) {
-            inTurn(session, cancellation, () -> makeRepository(session));
+        try (ResticSession session =
+                ResticSession.open(binary, commandTimeout, keyDirectory, repository, cancellation)) {
+            retryWhileLocked(session, cancellation, () -> createRepository(session));
             JsonNode summary = feed(session, tag, bytes, length);
             verify(session, tag, summary.path("snapshot_id").asText(), length);
             JsonNode packed = summary.path("data_added_packed");
@@ -85,7 +86,7 @@ public final class ResticEngine implements BackupEngine {
      * Retries while the repository is locked. This is safe because restic reports the lock before it transfers any
      * data.
      */
-    private static void inTurn(ResticSession session, Cancellation cancellation, Runnable work) {
+    private static void retryWhileLocked(ResticSession session, Cancellation cancellation, Runnable work) {
         long begin = System.nanoTime();
         while (true) {
             try {
@@ -93,8 +94,8 @@ public final class ResticEngine implements BackupEngine {
                 return;
             } catch (BackupException e) {
                 if (e.problem() != Problem.STORE_BUSY
-                        || System.nanoTime() - begin > UNLOCKED_WITHIN.toNanos()
-                        || cancellation.await(ASK_AGAIN)) {
+                        || System.nanoTime() - begin > LOCK_TIMEOUT.toNanos()
+                        || cancellation.await(LOCK_RETRY_INTERVAL)) {
                     throw e;
                 }
                 removeStaleLocks(session);
@@ -111,18 +112,18 @@ public final class ResticEngine implements BackupEngine {
     }
 
     private static boolean exists(ResticSession session) {
-        ResticSession.Ended config = session.run(List.of("cat", "config"));
-        if (config.status() != 0 && !ResticErrors.saysThereIsNone(config.errors())) {
+        ResticSession.Result config = session.run(List.of("cat", "config"));
+        if (config.status() != 0 && !ResticErrors.isRepositoryMissing(config.errors())) {
             throw session.failure("open the repository", config);
         }
         return config.status() == 0;
     }
 
-    private static void makeRepository(ResticSession session) {
+    private static void createRepository(ResticSession session) {
         if (exists(session)) {
             return;
         }
-        ResticSession.Ended made = session.run(List.of("init"));
+        ResticSession.Result made = session.run(List.of("init"));
         if (made.status() != 0) {
             throw session.failure("create the repository", made);
         }
@@ -158,7 +159,7 @@ public final class ResticEngine implements BackupEngine {
                 restic.kill();
                 throw new BackupException(Problem.TRUNCATED, "read " + total + " bytes of " + length);
             }
-            ResticSession.Ended ended = restic.finish();
+            ResticSession.Result ended = restic.finish();
             if (ended.status() != 0) {
                 throw session.failure("store the device", ended);
             }
@@ -173,7 +174,7 @@ public final class ResticEngine implements BackupEngine {
                 || snapshotId.isEmpty()) {
             throw new BackupException(Problem.ENGINE_FAILED, "the repository does not list the new snapshot");
         }
-        ResticSession.Ended listed = session.run(List.of("ls", "--json", snapshotId));
+        ResticSession.Result listed = session.run(List.of("ls", "--json", snapshotId));
         if (listed.status() != 0) {
             throw session.failure("list the new snapshot", listed);
         }
@@ -194,7 +195,7 @@ public final class ResticEngine implements BackupEngine {
     private static List<JsonNode> snapshots(ResticSession session, List<String> filter) {
         List<String> command = new ArrayList<>(List.of("snapshots", "--json"));
         command.addAll(filter);
-        ResticSession.Ended found = session.run(command);
+        ResticSession.Result found = session.run(command);
         if (found.status() != 0) {
             throw session.failure("list snapshots", found);
         }
@@ -205,8 +206,9 @@ public final class ResticEngine implements BackupEngine {
 
     @Override
     public void restore(Repository repository, String tag, OutputStream bytes, Cancellation cancellation) {
-        try (ResticSession session = ResticSession.open(binary, patience, memory, repository, cancellation)) {
-            inTurn(session, cancellation, () -> dump(session, snapshotId(session, tag), bytes));
+        try (ResticSession session =
+                ResticSession.open(binary, commandTimeout, keyDirectory, repository, cancellation)) {
+            retryWhileLocked(session, cancellation, () -> dump(session, snapshotId(session, tag), bytes));
         }
     }
 
@@ -223,7 +225,8 @@ public final class ResticEngine implements BackupEngine {
 
     @Override
     public void forget(Repository repository, Set<String> tags, Cancellation cancellation) {
-        try (ResticSession session = ResticSession.open(binary, patience, memory, repository, cancellation)) {
+        try (ResticSession session =
+                ResticSession.open(binary, commandTimeout, keyDirectory, repository, cancellation)) {
             removeStaleLocks(session);
             if (!exists(session)) {
                 return;
@@ -240,7 +243,7 @@ public final class ResticEngine implements BackupEngine {
             List<String> command = new ArrayList<>(List.of("forget", "--prune", "--max-unused", "20%"));
             command.addAll(ids);
             try (ResticProcess restic = session.start(command)) {
-                ResticSession.Ended ended = restic.finishWithin(PRUNES_WITHIN);
+                ResticSession.Result ended = restic.finishWithin(PRUNE_TIMEOUT);
                 if (ended.status() != 0) {
                     throw session.failure("prune expired backups", ended);
                 }
@@ -263,7 +266,7 @@ public final class ResticEngine implements BackupEngine {
                     throw new BackupException(Problem.WRITE_FAILED, "the device could not be written", e);
                 }
             }
-            ResticSession.Ended ended = restic.finish();
+            ResticSession.Result ended = restic.finish();
             if (ended.status() != 0) {
                 throw session.failure("read the backup", ended);
             }

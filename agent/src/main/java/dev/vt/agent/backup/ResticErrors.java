@@ -9,13 +9,13 @@ import java.util.Locale;
  * matched. This is the only class that knows that text.
  */
 final class ResticErrors {
-    private record Sign(Problem problem, List<String> words) {}
+    private record Rule(Problem problem, List<String> phrases) {}
 
     /** The first match wins. */
-    private static final List<Sign> SIGNS = List.of(
-            new Sign(Problem.STORE_BUSY, List.of("repository is already locked")),
-            new Sign(Problem.KEY_UNAVAILABLE, List.of("wrong password or no key found", "no key could be found")),
-            new Sign(
+    private static final List<Rule> RULES = List.of(
+            new Rule(Problem.STORE_BUSY, List.of("repository is already locked")),
+            new Rule(Problem.KEY_UNAVAILABLE, List.of("wrong password or no key found", "no key could be found")),
+            new Rule(
                     Problem.STORE_FULL,
                     List.of(
                             "no space left",
@@ -24,7 +24,7 @@ final class ResticErrors {
                             "storagefull",
                             "quotaexceeded",
                             "quota exceeded")),
-            new Sign(
+            new Rule(
                     Problem.STORE_CREDENTIALS,
                     List.of(
                             "access denied",
@@ -35,7 +35,7 @@ final class ResticErrors {
                             "signature we calculated does not match",
                             "permission denied",
                             "forbidden")),
-            new Sign(
+            new Rule(
                     Problem.STORE_UNREACHABLE,
                     List.of(
                             "connection refused",
@@ -60,9 +60,9 @@ final class ResticErrors {
 
     static Problem problem(String printed) {
         String text = printed.toLowerCase(Locale.ROOT);
-        for (Sign sign : SIGNS) {
-            if (sign.words().stream().anyMatch(text::contains)) {
-                return sign.problem();
+        for (Rule rule : RULES) {
+            if (rule.phrases().stream().anyMatch(text::contains)) {
+                return rule.problem();
             }
         }
         return Problem.ENGINE_FAILED;
@@ -72,7 +72,7 @@ final class ResticErrors {
      * Returns whether the repository does not exist, as opposed to failing to open. Restic prints the same question for
      * an unreachable store.
      */
-    static boolean saysThereIsNone(String printed) {
+    static boolean isRepositoryMissing(String printed) {
         return problem(printed) == Problem.ENGINE_FAILED
                 && printed.contains("Is there a repository at the following location");
     }
@@ -81,7 +81,7 @@ final class ResticErrors {
      * Returns whether restic is retrying a request that the store rejected for an unknown credential or missing
      * permissions.
      */
-    static boolean saysThatItIsRefused(String printed) {
+    static boolean isRetryingRejectedRequest(String printed) {
         return printed.contains("retrying after") && problem(printed) == Problem.STORE_CREDENTIALS;
     }
 }

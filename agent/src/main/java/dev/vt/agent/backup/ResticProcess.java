@@ -17,17 +17,17 @@ import org.jspecify.annotations.Nullable;
 final class ResticProcess implements AutoCloseable {
     private static final int MAX_OUTPUT = 1 << 20;
     private static final int MAX_ERRORS = 2048;
-    private static final Duration LAST_WORDS = Duration.ofSeconds(30);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(200);
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final Process process;
     private final Cancellation.Registration registration;
-    private final Printed errors;
-    private @Nullable Printed output;
+    private final OutputTail errors;
+    private @Nullable OutputTail output;
 
     ResticProcess(Process process, Cancellation cancellation) {
         this.process = process;
-        this.errors = new Printed(process.getErrorStream(), MAX_ERRORS);
+        this.errors = new OutputTail(process.getErrorStream(), MAX_ERRORS);
         this.registration = cancellation.onCancel(process::destroyForcibly);
     }
 
@@ -48,7 +48,7 @@ final class ResticProcess implements AutoCloseable {
             process.getOutputStream().flush();
             return true;
         } catch (IOException e) {
-            awaitLastWords();
+            awaitExitOrKill();
             return false;
         }
     }
@@ -59,13 +59,13 @@ final class ResticProcess implements AutoCloseable {
             return process.getInputStream().read(buffer);
         } catch (IOException e) {
             // Killed by a cancellation, which closes the pipe.
-            awaitLastWords();
+            awaitExitOrKill();
             return -1;
         }
     }
 
     /** Closes the input and waits for the process to exit, with no practical time limit. */
-    ResticSession.Ended finish() {
+    ResticSession.Result finish() {
         return finish(Duration.ofDays(7), () -> false);
     }
 
@@ -73,26 +73,26 @@ final class ResticProcess implements AutoCloseable {
      * Like {@link #finish}, for commands that transfer no volume data. Fails early if the store rejects the
      * credentials, because retries cannot help.
      */
-    ResticSession.Ended finishWithin(Duration limit) {
-        return finish(limit, () -> ResticErrors.saysThatItIsRefused(errors.soFar()));
+    ResticSession.Result finishWithin(Duration limit) {
+        return finish(limit, () -> ResticErrors.isRetryingRejectedRequest(errors.soFar()));
     }
 
-    private ResticSession.Ended finish(Duration limit, BooleanSupplier isHopeless) {
+    private ResticSession.Result finish(Duration limit, BooleanSupplier shouldAbort) {
         output();
         closeInput();
         long begin = System.nanoTime();
-        while (!awaitEnd(LOOK_AGAIN)) {
+        while (!awaitEnd(POLL_INTERVAL)) {
             Duration waited = Duration.ofNanos(System.nanoTime() - begin);
-            if (isHopeless.getAsBoolean() || waited.compareTo(limit) >= 0) {
+            if (shouldAbort.getAsBoolean() || waited.compareTo(limit) >= 0) {
                 process.destroyForcibly();
                 // The retry messages give the cause. No message means that the store does not respond.
-                Problem said = ResticErrors.problem(errors.text());
+                Problem problem = ResticErrors.problem(errors.text());
                 throw new BackupException(
-                        said == Problem.ENGINE_FAILED ? Problem.STORE_UNREACHABLE : said,
+                        problem == Problem.ENGINE_FAILED ? Problem.STORE_UNREACHABLE : problem,
                         "restic did not finish in " + waited.toSeconds() + " s: " + errors.text());
             }
         }
-        return new ResticSession.Ended(process.exitValue(), output().text(), errors.text());
+        return new ResticSession.Result(process.exitValue(), output().text(), errors.text());
     }
 
     private void closeInput() {
@@ -100,7 +100,7 @@ final class ResticProcess implements AutoCloseable {
             input.flush();
         } catch (IOException e) {
             // The process exited without reading all input; its exit code gives the cause.
-            awaitLastWords();
+            awaitExitOrKill();
         }
     }
 
@@ -115,16 +115,16 @@ final class ResticProcess implements AutoCloseable {
     }
 
     /** Waits briefly for the process to exit after its pipe broke, then kills it. */
-    private void awaitLastWords() {
-        if (!awaitEnd(LAST_WORDS)) {
+    private void awaitExitOrKill() {
+        if (!awaitEnd(EXIT_TIMEOUT)) {
             process.destroyForcibly();
         }
     }
 
-    private Printed output() {
-        Printed reading = output;
+    private OutputTail output() {
+        OutputTail reading = output;
         if (reading == null) {
-            reading = new Printed(process.getInputStream(), MAX_OUTPUT);
+            reading = new OutputTail(process.getInputStream(), MAX_OUTPUT);
             output = reading;
         }
         return reading;
@@ -137,24 +137,24 @@ final class ResticProcess implements AutoCloseable {
     }
 
     /** The tail of an output stream of the process. The stream is drained so that the process never blocks. */
-    private static final class Printed {
+    private static final class OutputTail {
         /** Guarded by its own monitor. */
         private final StringBuilder text = new StringBuilder();
 
         private final Thread reader;
 
-        Printed(InputStream stream, int most) {
-            reader = Thread.ofVirtual().name("restic-output").start(() -> read(stream, most));
+        OutputTail(InputStream stream, int maxLength) {
+            reader = Thread.ofVirtual().name("restic-output").start(() -> read(stream, maxLength));
         }
 
-        private void read(InputStream stream, int most) {
+        private void read(InputStream stream, int maxLength) {
             byte[] buffer = new byte[8192];
             try (stream) {
                 for (int n = stream.read(buffer); n >= 0; n = stream.read(buffer)) {
                     synchronized (text) {
                         text.append(new String(buffer, 0, n, StandardCharsets.UTF_8));
-                        if (text.length() > 2 * most) {
-                            text.delete(0, text.length() - most);
+                        if (text.length() > 2 * maxLength) {
+                            text.delete(0, text.length() - maxLength);
                         }
                     }
                 }
@@ -173,7 +173,7 @@ final class ResticProcess implements AutoCloseable {
 
         String text() {
             try {
-                reader.join(LAST_WORDS);
+                reader.join(EXIT_TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -29,7 +29,7 @@ final class ResticSession implements AutoCloseable {
     static final String PREFIX = "restic";
 
     private final String binary;
-    private final Duration patience;
+    private final Duration commandTimeout;
     private final Path directory;
     private final Cancellation cancellation;
     private final Map<String, String> environment = new TreeMap<>();
@@ -40,7 +40,7 @@ final class ResticSession implements AutoCloseable {
      *
      * @param output the last 1 MiB of standard output, unless the caller streamed it
      */
-    record Ended(int status, String output, String errors) {
+    record Result(int status, String output, String errors) {
         Stream<JsonNode> lines() {
             return output.lines().filter(line -> !line.isBlank()).map(ResticEngine::parse);
         }
@@ -54,27 +54,33 @@ final class ResticSession implements AutoCloseable {
         }
     }
 
-    private ResticSession(String binary, Duration patience, Path directory, Cancellation cancellation) {
+    private ResticSession(String binary, Duration commandTimeout, Path directory, Cancellation cancellation) {
         this.binary = binary;
-        this.patience = patience;
+        this.commandTimeout = commandTimeout;
         this.directory = directory;
         this.cancellation = cancellation;
     }
 
     /**
-     * @param patience the timeout for commands that transfer no volume data
-     * @param memory a directory on a tmpfs; the key is written nowhere else
+     * @param commandTimeout the timeout for commands that transfer no volume data
+     * @param keyDirectory a directory on a tmpfs; the key is written nowhere else
      */
     static ResticSession open(
-            String binary, Duration patience, Path memory, Repository repository, Cancellation cancellation) {
+            String binary,
+            Duration commandTimeout,
+            Path keyDirectory,
+            Repository repository,
+            Cancellation cancellation) {
         try {
-            String type = Files.getFileStore(memory).type();
+            String type = Files.getFileStore(keyDirectory).type();
             if (!type.equals("tmpfs") && !type.equals("ramfs")) {
                 throw new BackupException(Problem.KEY_UNAVAILABLE, "no tmpfs is available to store the repository key");
             }
             Path directory = Files.createTempDirectory(
-                    memory, PREFIX, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            ResticSession session = new ResticSession(binary, patience, directory, cancellation);
+                    keyDirectory,
+                    PREFIX,
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            ResticSession session = new ResticSession(binary, commandTimeout, directory, cancellation);
             try {
                 session.configure(repository);
                 return session;
@@ -146,9 +152,9 @@ final class ResticSession implements AutoCloseable {
     }
 
     /** Runs a short command that transfers no volume data. */
-    Ended run(List<String> arguments) {
+    Result run(List<String> arguments) {
         try (ResticProcess restic = start(arguments)) {
-            return restic.finishWithin(patience);
+            return restic.finishWithin(commandTimeout);
         }
     }
 
@@ -168,7 +174,7 @@ final class ResticSession implements AutoCloseable {
     }
 
     /** Builds the exception for a failed command. Restic's output contains paths and requests, but never the key. */
-    BackupException failure(String what, Ended ended) {
+    BackupException failure(String what, Result ended) {
         return new BackupException(
                 ResticErrors.problem(ended.errors()),
                 "could not " + what + ": restic exited with status " + ended.status() + ": " + ended.errors());

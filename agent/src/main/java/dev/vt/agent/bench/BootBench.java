@@ -2,7 +2,7 @@ package dev.vt.agent.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.agent.actor.Timeline;
-import dev.vt.agent.instance.StandbyShape;
+import dev.vt.agent.boot.StandbyShape;
 import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.network.HostNetwork;
 import dev.vt.agent.node.Agent;
@@ -49,9 +49,9 @@ final class BootBench implements AutoCloseable {
     /** The default scratch disk size of an instance. */
     private static final long SCRATCH = 4L << 30;
 
-    private static final Duration START = Duration.ofMinutes(3);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     /** The last instance of a series must run this long, to prove that the workload does not exit immediately. */
-    private static final Duration STAYS = Duration.ofSeconds(2);
+    private static final Duration MIN_UPTIME = Duration.ofSeconds(2);
 
     private static final List<String> PHASES =
             List.of("image", "rootfs", "devices", "vmm", "hello", "config", "started");
@@ -179,7 +179,7 @@ final class BootBench implements AutoCloseable {
             phases.putAll(guestSteps(marks));
             all.add(phases);
             if (i == starts - 1) {
-                Thread.sleep(STAYS);
+                Thread.sleep(MIN_UPTIME);
                 requireNotEnded(id);
             }
             end(id);
@@ -286,7 +286,7 @@ final class BootBench implements AutoCloseable {
     }
 
     private static void await(String what, Condition condition) throws InterruptedException, IOException {
-        long deadline = System.nanoTime() + START.toNanos();
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (!condition.holds()) {
             if (System.nanoTime() > deadline) {
                 throw new IOException("timed out waiting for " + what);

@@ -1,8 +1,8 @@
 package dev.vt.agent.bundle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.bundle.BundleCheck.State;
-import dev.vt.agent.instance.NodeServices;
 import dev.vt.api.node.NodePlan;
 import dev.vt.kernel.Json;
 import java.io.IOException;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * The kernel bundles on this node, and the recent boot results of the cluster's default bundle. Servers use those
  * results to roll back a default that does not boot. Thread-safe.
  */
-public final class NodeBundles implements NodeServices.Kernels {
+public final class NodeBundles implements BootResources.Kernels {
     private static final Logger log = LoggerFactory.getLogger(NodeBundles.class);
     private static final Pattern NAME = Pattern.compile(NodePlan.KERNEL_BUNDLE_NAME);
     private static final Duration WINDOW = Duration.ofMinutes(10);
@@ -105,7 +105,7 @@ public final class NodeBundles implements NodeServices.Kernels {
     public ObjectNode observed() {
         ObjectNode out = recentBoots().put("in_use", name(bundle(Optional.empty())));
         ObjectNode states = out.putObject("bundles");
-        Stream.concat(Stream.concat(Stream.of(name(own)), wanted.stream()), beside().stream())
+        Stream.concat(Stream.concat(Stream.of(name(own)), wanted.stream()), installed().stream())
                 .distinct()
                 .forEach(name -> states.put(name, state(name).word()));
         return out;
@@ -120,7 +120,7 @@ public final class NodeBundles implements NodeServices.Kernels {
                 .put("failed_boots", boots.stream().filter(Boot::failed).count());
     }
 
-    private List<String> beside() {
+    private List<String> installed() {
         try (Stream<Path> all = Files.list(own.resolveSibling("."))) {
             return all.map(NodeBundles::name)
                     .filter(NAME.asMatchPredicate())

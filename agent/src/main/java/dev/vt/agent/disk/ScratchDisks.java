@@ -1,7 +1,7 @@
 package dev.vt.agent.disk;
 
-import dev.vt.agent.instance.BootException;
-import dev.vt.agent.instance.NodeServices;
+import dev.vt.agent.boot.BootException;
+import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.runtime.host.EmptyDisk;
 import dev.vt.runtime.host.HostCommand;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Creates the scratch disks of instances: sparse ext4 files that last for one boot and therefore have no journal. All
  * empty disks of one size are identical, so a start copies a template instead of running {@code mke2fs}.
  */
-public final class ScratchDisks implements NodeServices.Scratch {
+public final class ScratchDisks implements BootResources.Scratch {
     private static final int SIZES = 8;
 
     private final Path directory;

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class CommandSession implements NodeSession {
     private static final Logger log = LoggerFactory.getLogger(CommandSession.class);
     private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(10);
-    private static final long LOOK_MS = 500;
+    private static final long POLL_INTERVAL_MS = 500;
 
     private final OpenExec request;
     private final Optional<GuestChannel> channel;
@@ -105,13 +105,13 @@ final class CommandSession implements NodeSession {
 
     /** Waits out the resume grace period, so that a disconnected client can still fetch the command's last output. */
     private synchronized void watch() throws InterruptedException {
-        while (!served && request.getResumeGraceS() > 0 && !waitedEnough()) {
-            wait(LOOK_MS);
+        while (!served && request.getResumeGraceS() > 0 && !isGraceExpired()) {
+            wait(POLL_INTERVAL_MS);
         }
     }
 
-    private boolean waitedEnough() {
-        Instant since = output.awaySince();
+    private boolean isGraceExpired() {
+        Instant since = output.disconnectedSince();
         return since != null && !timeline.instant().isBefore(since.plusSeconds(request.getResumeGraceS()));
     }
 
@@ -125,7 +125,7 @@ final class CommandSession implements NodeSession {
         AtomicBoolean ended = new AtomicBoolean();
         Thread input = Thread.ofVirtual()
                 .name("exec-in/" + request.getExecId())
-                .start(() -> ended.set(bringInput(call, replay.reader())));
+                .start(() -> ended.set(forwardInput(call, replay.reader())));
         try {
             if (again) {
                 call.send(ExecFrames.welcome(replay));
@@ -148,14 +148,14 @@ final class CommandSession implements NodeSession {
             call.cancel();
         } catch (IOException e) {
             log.debug("exec call disconnected exec={}", request.getExecId(), e);
-            clientGone(replay.reader());
+            onClientDisconnect(replay.reader());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
     /** @return whether the server closed the call cleanly */
-    private boolean bringInput(ServerCall call, int reader) {
+    private boolean forwardInput(ServerCall call, int reader) {
         try {
             ExecSession to = awaitGuest();
             WindowSize window = to == null ? null : new WindowSize(to);
@@ -173,7 +173,7 @@ final class CommandSession implements NodeSession {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            clientGone(reader);
+            onClientDisconnect(reader);
         }
         return false;
     }
@@ -193,13 +193,13 @@ final class CommandSession implements NodeSession {
     /** Waits for the guest's session. Returns null if it will not be opened. */
     private synchronized @Nullable ExecSession awaitGuest() throws InterruptedException {
         while (guest == null && !output.isFinished()) {
-            wait(LOOK_MS);
+            wait(POLL_INTERVAL_MS);
         }
         return guest;
     }
 
     /** Ends the command when its client disconnects, unless the session can be resumed. */
-    private void clientGone(int reader) {
+    private void onClientDisconnect(int reader) {
         if (output.detach(reader, timeline.instant()) && request.getResumeGraceS() == 0) {
             end("client_disconnect");
         }
@@ -213,11 +213,11 @@ final class CommandSession implements NodeSession {
                 end("timeout");
             } else if (request.getIdleS() > 0 && now.isAfter(lastTraffic.plusSeconds(request.getIdleS()))) {
                 end("idle");
-            } else if (waitedEnough()) {
+            } else if (isGraceExpired()) {
                 end("client_disconnect");
             }
             try {
-                Thread.sleep(LOOK_MS);
+                Thread.sleep(POLL_INTERVAL_MS);
             } catch (InterruptedException e) {
                 return;
             }

@@ -24,11 +24,11 @@ import org.slf4j.LoggerFactory;
  */
 final class ForwardSession implements NodeSession {
     /** Half of the 64 streams of a guest channel. */
-    static final int PLACES = 32;
+    static final int MAX_STREAMS = 32;
 
     private static final Logger log = LoggerFactory.getLogger(ForwardSession.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final long LOOK_MS = 500;
+    private static final long POLL_INTERVAL_MS = 500;
 
     private final OpenExec request;
     private final Function<String, Optional<GuestChannel>> guests;
@@ -44,7 +44,7 @@ final class ForwardSession implements NodeSession {
         this.guests = guests;
         this.call = call;
         this.timeline = timeline;
-        this.tunnel = Tunnel.server(call::send, PLACES, this::opened);
+        this.tunnel = Tunnel.server(call::send, MAX_STREAMS, this::opened);
         this.lastTraffic = timeline.instant();
     }
 
@@ -128,7 +128,7 @@ final class ForwardSession implements NodeSession {
                 end("idle");
             }
             try {
-                Thread.sleep(LOOK_MS);
+                Thread.sleep(POLL_INTERVAL_MS);
             } catch (InterruptedException e) {
                 return;
             }

@@ -40,26 +40,26 @@ final class SessionOutput {
      */
     record Replay(int reader, long replayed, long missed) {}
 
-    private final boolean kept;
+    private final boolean resumable;
     private final Deque<Piece> sent = new ArrayDeque<>();
     private final Deque<Piece> waiting = new ArrayDeque<>();
     private long sentBytes;
     private long waitingBytes;
     private long total;
     private int reader;
-    private boolean away = true;
-    private @Nullable Instant awaySince;
+    private boolean disconnected = true;
+    private @Nullable Instant disconnectedSince;
     private byte @Nullable [] exit;
     private boolean closed;
 
-    /** @param kept whether a client may resume the session */
-    SessionOutput(boolean kept) {
-        this.kept = kept;
+    /** @param resumable whether a client may resume the session */
+    SessionOutput(boolean resumable) {
+        this.resumable = resumable;
     }
 
     /** Adds a frame of output. Blocks while the buffer is full, unless it is {@link #close closed}. */
     synchronized void put(byte[] frame) throws InterruptedException {
-        while (!closed && exit == null && waitingBytes >= (away && kept ? RING : WINDOW)) {
+        while (!closed && exit == null && waitingBytes >= (disconnected && resumable ? RING : WINDOW)) {
             wait();
         }
         if (!closed && exit == null) {
@@ -102,7 +102,7 @@ final class SessionOutput {
             return exit;
         }
         waitingBytes -= piece.bytes();
-        if (kept) {
+        if (resumable) {
             sent.add(piece);
             sentBytes += piece.bytes();
             while (sentBytes - sent.element().bytes() >= RING) {
@@ -124,8 +124,8 @@ final class SessionOutput {
         }
         long next = waiting.isEmpty() ? total : waiting.element().start();
         reader++;
-        away = false;
-        awaySince = null;
+        disconnected = false;
+        disconnectedSince = null;
         notifyAll();
         return new Replay(reader, waitingBytes, Math.max(0, next - received));
     }
@@ -146,15 +146,15 @@ final class SessionOutput {
             return false;
         }
         reader++;
-        away = true;
-        awaySince = now;
+        disconnected = true;
+        disconnectedSince = now;
         notifyAll();
         return true;
     }
 
     /** Returns when the client disconnected, or null while one is connected and before the first one. */
-    synchronized @Nullable Instant awaySince() {
-        return awaySince;
+    synchronized @Nullable Instant disconnectedSince() {
+        return disconnectedSince;
     }
 
     /** Releases all blocked threads; no more output will be read. */

@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
  */
 final class WindowSize {
     private static final Logger log = LoggerFactory.getLogger(WindowSize.class);
-    private static final Duration APART = Duration.ofMillis(34);
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(34);
 
     private final ExecSession guest;
     private byte @Nullable [] newest;
-    private boolean telling;
+    private boolean sending;
 
     WindowSize(ExecSession guest) {
         this.guest = guest;
@@ -26,17 +26,17 @@ final class WindowSize {
     /** @param frame a control frame of type {@code resize} */
     synchronized void set(byte[] frame) {
         newest = frame;
-        if (!telling) {
-            telling = true;
-            Thread.ofVirtual().name("exec-resize").start(this::tell);
+        if (!sending) {
+            sending = true;
+            Thread.ofVirtual().name("exec-resize").start(this::sendPending);
         }
     }
 
-    private void tell() {
+    private void sendPending() {
         try {
             for (byte[] frame = take(); frame != null; frame = take()) {
                 guest.send(frame);
-                Thread.sleep(APART);
+                Thread.sleep(MIN_INTERVAL);
             }
         } catch (ChannelException e) {
             log.debug("terminal not resized detail={}", e.detail(), e);
@@ -48,7 +48,7 @@ final class WindowSize {
     private synchronized byte @Nullable [] take() {
         byte[] frame = newest;
         newest = null;
-        telling = frame != null;
+        sending = frame != null;
         return frame;
     }
 }

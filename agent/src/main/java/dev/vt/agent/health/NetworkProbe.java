@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class NetworkProbe implements NodeServices.Probe {
     private static final Logger log = LoggerFactory.getLogger(NetworkProbe.class);
     private static final int MAX_ANSWER = 64 << 10;
-    private static final Duration GUEST_ANSWER = Duration.ofSeconds(2);
+    private static final Duration GUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private final boolean overlay;
 
@@ -75,13 +75,13 @@ public final class NetworkProbe implements NodeServices.Probe {
 
     private static String whyRefused(GuestChannel channel, int port) throws InterruptedException {
         try {
-            return switch (channel.listener(port, GUEST_ANSWER)) {
+            return switch (channel.listener(port, GUEST_TIMEOUT)) {
                 case IPV4_LOOPBACK -> IPV4_LOOPBACK;
                 case IPV6_LOOPBACK -> IPV6_LOOPBACK;
                 case NONE, REACHABLE -> "refused";
                 case UNKNOWN -> {
                     // An older init does not relay to IPv4 listeners, but can connect to them.
-                    channel.openForward(port, GUEST_ANSWER).close();
+                    channel.openForward(port, GUEST_TIMEOUT).close();
                     yield "listens_ipv4_only";
                 }
             };

@@ -1,7 +1,7 @@
 package dev.vt.agent.image;
 
-import dev.vt.agent.instance.BootException;
-import dev.vt.agent.instance.NodeServices;
+import dev.vt.agent.boot.BootException;
+import dev.vt.agent.boot.BootResources;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageFailure;
@@ -17,9 +17,9 @@ import java.util.Set;
  * Provides root file systems from the node's image cache. Thread-safe: concurrent requests for a digest share one pull
  * and one build, and interrupting one caller does not affect the others.
  */
-public final class CachedImages implements NodeServices.Images {
+public final class CachedImages implements BootResources.Images {
     /** Failures after which the next registry host is tried. */
-    private static final Set<ImageFailure> ELSEWHERE = EnumSet.of(
+    private static final Set<ImageFailure> TRY_NEXT_HOST = EnumSet.of(
             ImageFailure.NETWORK,
             ImageFailure.TIMEOUT,
             ImageFailure.NOT_FOUND,
@@ -87,7 +87,7 @@ public final class CachedImages implements NodeServices.Images {
                         new ImageRequest(repository, image.digest(), image.os(), image.arch(), pull.route(), orgId),
                         pull.credentials());
             } catch (ImageException e) {
-                if (!ELSEWHERE.contains(e.failure())) {
+                if (!TRY_NEXT_HOST.contains(e.failure())) {
                     throw e;
                 }
                 first = first == null ? e : first;

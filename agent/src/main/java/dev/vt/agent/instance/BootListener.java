@@ -1,6 +1,8 @@
 package dev.vt.agent.instance;
 
 import dev.vt.agent.actor.Mailbox;
+import dev.vt.agent.boot.BootJob;
+import dev.vt.agent.boot.BootOutcome;
 import dev.vt.agent.log.LogOrigin;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec;
@@ -22,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * secret requests bypass the actor so that they do not delay it. Called on the threads of jobs and channels.
  */
 final class BootListener implements BootJob.Listener {
-    private static final Duration FLOOD_REST = Duration.ofMillis(100);
+    private static final Duration FLOOD_PAUSE = Duration.ofMillis(100);
 
     private final NodeServices node;
-    private final Mailbox<Message> mailbox;
+    private final Mailbox<InstanceMessage> mailbox;
     private final InstanceState state;
     private volatile @Nullable GuestMetrics metrics;
 
-    BootListener(NodeServices node, Mailbox<Message> mailbox, InstanceState state) {
+    BootListener(NodeServices node, Mailbox<InstanceMessage> mailbox, InstanceState state) {
         this.node = node;
         this.mailbox = mailbox;
         this.state = state;
@@ -42,19 +44,20 @@ final class BootListener implements BootJob.Listener {
 
     @Override
     public void reached(BootJob job, String mark) {
-        mailbox.tell(new Message.Marked(job, mark, node.timeline().instant().toEpochMilli()));
+        mailbox.send(
+                new InstanceMessage.Marked(job, mark, node.timeline().instant().toEpochMilli()));
     }
 
     @Override
     public void booted(BootJob job, GuestChannel channel) {
-        if (!mailbox.tellSurely(new Message.Booted(job, channel))) {
+        if (!mailbox.putUninterruptibly(new InstanceMessage.Booted(job, channel))) {
             channel.close();
         }
     }
 
     @Override
-    public void failed(BootJob job, Outcome outcome) {
-        mailbox.tellSurely(new Message.JobFailed(job, outcome));
+    public void failed(BootJob job, BootOutcome outcome) {
+        mailbox.putUninterruptibly(new InstanceMessage.JobFailed(job, outcome));
     }
 
     @Override
@@ -71,7 +74,7 @@ final class BootListener implements BootJob.Listener {
 
         @Override
         public void status(GuestStatus status) {
-            mailbox.tell(new Message.Guest(opener.bootId(), status));
+            mailbox.send(new InstanceMessage.Guest(opener.bootId(), status));
         }
 
         @Override
@@ -95,7 +98,7 @@ final class BootListener implements BootJob.Listener {
             if (!node.logs().append(origin, opener.bootId(), records, confirmsLog())) {
                 // Most of the next lines would exceed the rate too, and it is cheaper for the guest to drop them. A
                 // task blocks instead.
-                LockSupport.parkNanos(FLOOD_REST.toNanos());
+                LockSupport.parkNanos(FLOOD_PAUSE.toNanos());
             }
         }
 
@@ -106,13 +109,13 @@ final class BootListener implements BootJob.Listener {
             if (wanted == null || wanted.versionId() == null) {
                 throw new SecretsUnavailableException("format_invalid");
             }
-            return node.secrets().read(known.id(), wanted.versionId());
+            return node.host().secrets().read(known.id(), wanted.versionId());
         }
 
         @Override
         public void lost(ChannelException cause) {
             opener.markChannelLost();
-            mailbox.tell(new Message.ChannelLost(opener));
+            mailbox.send(new InstanceMessage.ChannelLost(opener));
         }
     }
 }

@@ -20,22 +20,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class HealthChecks {
     private static final Duration READY_UNCHECKED = Duration.ofSeconds(2);
-    private static final Duration YOUNG = Duration.ofSeconds(5);
+    private static final Duration EARLY_PERIOD = Duration.ofSeconds(5);
     /** For workloads from servers that do not send the manifest's value: the longest that a manifest may set. */
     private static final int MAX_STARTUP_TIMEOUT_S = 1800;
     /** A declared port is reported as closed only after this time, so that an ordinary start reports nothing. */
     private static final int PORT_GRACE_S = 5;
 
     private final NodeServices.Probe probe;
-    private final Mailbox<Message> mailbox;
+    private final Mailbox<InstanceMessage> mailbox;
     /** Null while no workload is running. */
     private @Nullable HealthTracker tracker;
 
-    private @Nullable NotReady lastFailure;
+    private @Nullable ReadinessFailure lastFailure;
     private Instant nextProbe = Instant.MAX;
     private boolean probing;
 
-    HealthChecks(NodeServices.Probe probe, Mailbox<Message> mailbox) {
+    HealthChecks(NodeServices.Probe probe, Mailbox<InstanceMessage> mailbox) {
         this.probe = probe;
         this.mailbox = mailbox;
     }
@@ -103,30 +103,30 @@ final class HealthChecks {
         String bootId = known.requireBoot().bootId();
         Thread.ofVirtual().name("probe/" + known.id()).start(() -> {
             try {
-                mailbox.put(new Message.Probed(bootId, firstFailure(known, channel)));
+                mailbox.put(new InstanceMessage.Probed(bootId, firstFailure(known, channel)));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
     }
 
-    private Optional<NotReady> firstFailure(InstanceRecord known, Optional<GuestChannel> channel)
+    private Optional<ReadinessFailure> firstFailure(InstanceRecord known, Optional<GuestChannel> channel)
             throws InterruptedException {
         WorkloadSpec spec = known.workload();
         for (WorkloadSpec.Health check : checks(known)) {
             Optional<String> failure = probe.check(spec, check, channel);
             if (failure.isPresent()) {
-                return Optional.of(NotReady.of(failure.get(), check.port(), spec.health() != null));
+                return Optional.of(ReadinessFailure.of(failure.get(), check.port(), spec.health() != null));
             }
         }
         return Optional.empty();
     }
 
     /** Applies a probe result. Returns the record with the resulting phase and reason, which may be unchanged. */
-    InstanceRecord judge(Message.Probed probed, InstanceRecord known, Instant now) {
+    InstanceRecord applyResult(InstanceMessage.Probed probed, InstanceRecord known, Instant now) {
         probing = false;
         HealthTracker before = tracker;
-        Boot boot = known.boot();
+        BootRecord boot = known.boot();
         if (before == null
                 || boot == null
                 || !boot.bootId().equals(probed.bootId())
@@ -144,9 +144,9 @@ final class HealthChecks {
         if (healthy) {
             return known.phase() == Phase.READY ? known : known.ready(now.toEpochMilli());
         }
-        NotReady why = failure();
+        ReadinessFailure why = failure();
         if (starting) {
-            return isNews(why, after.healthy() != null, known, now)
+            return shouldReport(why, after.healthy() != null, known, now)
                     ? known.withHistory(known.history().withReason(why.reason(), why.detail()))
                     : known;
         }
@@ -159,22 +159,23 @@ final class HealthChecks {
      *
      * @param failed the check has failed often enough, after its grace period
      */
-    private static boolean isNews(NotReady why, boolean failed, InstanceRecord known, Instant now) {
-        History reported = known.history();
+    private static boolean shouldReport(ReadinessFailure why, boolean failed, InstanceRecord known, Instant now) {
+        RestartHistory reported = known.history();
         if (reported.reason().equals(why.reason())) {
-            return !why.reason().equals(NotReady.HEALTHCHECK_FAILED)
+            return !why.reason().equals(ReadinessFailure.HEALTHCHECK_FAILED)
                     && !reported.detail().equals(why.detail());
         }
         // A listener on loopback fails a deploy early, so it is reported, and withdrawn, without the grace period.
         return failed
-                || reported.reason().equals(NotReady.LISTENS_ON_LOOPBACK)
-                || (why.reason().equals(NotReady.LISTENS_ON_LOOPBACK) && !now.isBefore(afterStart(known, YOUNG)));
+                || reported.reason().equals(ReadinessFailure.LISTENS_ON_LOOPBACK)
+                || (why.reason().equals(ReadinessFailure.LISTENS_ON_LOOPBACK)
+                        && !now.isBefore(afterStart(known, EARLY_PERIOD)));
     }
 
     /** Probes a newly started workload more often, so that readiness is detected promptly. */
-    private static Duration startingInterval(WorkloadSpec.Health check, Boot boot, Instant now) {
+    private static Duration startingInterval(WorkloadSpec.Health check, BootRecord boot, Instant now) {
         Long started = boot.startedMs();
-        boolean young = started == null || now.toEpochMilli() - started < YOUNG.toMillis();
+        boolean young = started == null || now.toEpochMilli() - started < EARLY_PERIOD.toMillis();
         Duration wanted = young ? Duration.ofMillis(200) : Duration.ofSeconds(1);
         Duration interval = Duration.ofSeconds(Math.max(1, check.intervalS()));
         return wanted.compareTo(interval) <= 0 ? wanted : interval;
@@ -184,14 +185,14 @@ final class HealthChecks {
      * Returns whether the workload has been unhealthy long enough to restart it. Until a boot is first ready, only the
      * start-up timeout applies.
      */
-    boolean isHopeless(InstanceRecord known, Instant now) {
+    boolean needsRestart(InstanceRecord known, Instant now) {
         WorkloadSpec.Health check = known.workload().health();
         HealthTracker current = tracker;
         if (check == null || current == null) {
             return false;
         }
         if (known.phase() != Phase.STARTING) {
-            return current.isHopeless(check, now);
+            return current.needsRestart(check, now);
         }
         WorkloadSpec.Startup startup = known.workload().startup();
         Duration timeout = Duration.ofSeconds(startup == null ? MAX_STARTUP_TIMEOUT_S : startup.timeoutS());
@@ -199,7 +200,7 @@ final class HealthChecks {
     }
 
     /** Returns the cause of the last failed probe. */
-    NotReady failure() {
-        return Objects.requireNonNullElse(lastFailure, new NotReady(NotReady.HEALTHCHECK_FAILED, ""));
+    ReadinessFailure failure() {
+        return Objects.requireNonNullElse(lastFailure, new ReadinessFailure(ReadinessFailure.HEALTHCHECK_FAILED, ""));
     }
 }

@@ -44,7 +44,7 @@ record HealthTracker(
     }
 
     /** Returns whether the workload has been unhealthy for 3 × failure × interval, after which the node restarts it. */
-    boolean isHopeless(Health health, Instant now) {
+    boolean needsRestart(Health health, Instant now) {
         Instant since = unhealthySince;
         return since != null
                 && !now.isBefore(since.plus(Duration.ofSeconds(3L * health.failure() * health.intervalS())));

@@ -1,7 +1,9 @@
 package dev.vt.agent.instance;
 
 import dev.vt.agent.actor.Mailbox;
-import dev.vt.agent.instance.Outcome.PlatformFailure;
+import dev.vt.agent.boot.BootJob;
+import dev.vt.agent.boot.BootOutcome;
+import dev.vt.agent.boot.BootOutcome.PlatformFailure;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
@@ -32,22 +34,22 @@ final class InstanceActor {
 
     private static final Duration STOP_MARGIN = Duration.ofSeconds(2);
     private static final Duration LAST_STATUS = Duration.ofSeconds(1);
-    private static final Duration ANSWER = Duration.ofSeconds(5);
+    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
     /**
      * Boot marks of a live-migrated VM. Its boot on this node starts at the moment that it was paused on the source.
      */
     static final String ARRIVED = "arrived";
 
-    private static final String WENT_ON = "went_on";
+    private static final String RESUMED = "went_on";
 
     private final String id;
     private final NodeServices node;
-    private final Mailbox<Message> mailbox;
+    private final Mailbox<InstanceMessage> mailbox;
     private final InstanceState state;
-    private final Boots boots;
-    private final GuestLink link;
+    private final BootLifecycle boots;
+    private final GuestConnection link;
     private final HealthChecks health;
-    private final Standstill standstill;
+    private final TemporaryPause temporaryPause;
 
     private volatile boolean finished;
 
@@ -57,16 +59,17 @@ final class InstanceActor {
         this.mailbox = new Mailbox<>(16, node.timeline());
         this.state = new InstanceState(node, mailbox, initial);
         this.health = new HealthChecks(node.probe(), mailbox);
-        this.standstill = new Standstill(id, this::driver);
-        this.boots = new Boots(node, mailbox, state, health, standstill);
+        this.temporaryPause = new TemporaryPause(id, this::driver);
+        this.boots = new BootLifecycle(node, mailbox, state, health, temporaryPause);
         this.link = boots.link();
     }
 
     /** Sets the desired state, replacing older ones in the mailbox. Never blocks. */
     void desire(Assignment assignment) {
         mailbox.replace(
-                m -> m instanceof Message.Desire old && old.assignment().generation() <= assignment.generation(),
-                new Message.Desire(assignment));
+                m -> m instanceof InstanceMessage.Desire old
+                        && old.assignment().generation() <= assignment.generation(),
+                new InstanceMessage.Desire(assignment));
     }
 
     /**
@@ -74,7 +77,7 @@ final class InstanceActor {
      * yet. Never blocks.
      */
     void absent() {
-        mailbox.replace(Message.Absent.class::isInstance, new Message.Absent());
+        mailbox.replace(InstanceMessage.Absent.class::isInstance, new InstanceMessage.Absent());
     }
 
     /** Returns the current state. Any thread may call. */
@@ -92,39 +95,40 @@ final class InstanceActor {
     }
 
     /** Pauses the VM. It resumes at {@code until} at the latest, or earlier if the instance must stop. */
-    Optional<Standstill.Hold> pause(Instant until) throws InterruptedException {
-        return ask(answer -> new Message.Pause(until, answer), Optional.empty());
+    Optional<TemporaryPause.Handle> pause(Instant until) throws InterruptedException {
+        return ask(answer -> new InstanceMessage.Pause(until, answer), Optional.empty());
     }
 
     /** @return whether the VM stayed paused until this call */
-    boolean resume(Standstill.Hold hold) throws InterruptedException {
-        return ask(answer -> new Message.Resume(hold, answer), false);
+    boolean resume(TemporaryPause.Handle hold) throws InterruptedException {
+        return ask(answer -> new InstanceMessage.Resume(hold, answer), false);
     }
 
     /**
      * Persists that the VM stays paused until {@link #stay} or {@link #leave}, even across an agent restart. Returns
      * false if that is not certain.
      */
-    boolean part() throws InterruptedException {
-        return ask(Message.Part::new, false);
+    boolean holdForMigration() throws InterruptedException {
+        return ask(InstanceMessage.HoldForMigration::new, false);
     }
 
     void stay() throws InterruptedException {
-        mailbox.put(new Message.Stay());
+        mailbox.put(new InstanceMessage.Stay());
     }
 
     /** Removes the VM after it has moved to another node. Returns false if its removal could not be confirmed. */
     boolean leave() throws InterruptedException {
-        return ask(Message.Leave::new, false);
+        return ask(InstanceMessage.Leave::new, false);
     }
 
-    private <T> T ask(Function<CompletableFuture<T>, Message> question, T otherwise) throws InterruptedException {
+    private <T> T ask(Function<CompletableFuture<T>, InstanceMessage> question, T otherwise)
+            throws InterruptedException {
         CompletableFuture<T> answer = new CompletableFuture<>();
         if (!mailbox.put(question.apply(answer))) {
             return otherwise;
         }
         try {
-            return answer.get(ANSWER.toSeconds(), TimeUnit.SECONDS);
+            return answer.get(REPLY_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             log.warn("instance actor did not respond", e);
             return otherwise;
@@ -134,7 +138,7 @@ final class InstanceActor {
     /**
      * Returns whether the instance has left the plan, its last status is acknowledged and its state file is deleted.
      */
-    boolean isForgotten() {
+    boolean isRemoved() {
         return finished;
     }
 
@@ -145,7 +149,7 @@ final class InstanceActor {
 
     /** Marks the instance as failed after the actor failed too often. The VM is left as it is. */
     void giveUp() {
-        History history = record().history().ended(new PlatformFailure("driver_start_failed", "agent_internal"));
+        RestartHistory history = record().history().ended(new PlatformFailure("driver_start_failed", "agent_internal"));
         state.save(record().withHistory(history.withNoAttempt()).withPhase(Phase.FAILED));
     }
 
@@ -154,7 +158,7 @@ final class InstanceActor {
             return; // closed before the supervisor could restart it
         }
         try {
-            new Recovery(node, state, boots).run();
+            new InstanceRecovery(node, state, boots).run();
             while (!finished) {
                 while (advance()) {
                     // Each step may make another one possible.
@@ -162,7 +166,7 @@ final class InstanceActor {
                 if (finished) {
                     return;
                 }
-                Optional<Message> message = mailbox.take(deadline());
+                Optional<InstanceMessage> message = mailbox.take(deadline());
                 if (message.isPresent()) {
                     try {
                         handle(message.get());
@@ -176,21 +180,21 @@ final class InstanceActor {
                 }
             }
         } finally {
-            letGo();
+            shutDown();
         }
     }
 
-    private void letGo() {
+    private void shutDown() {
         boots.job().ifPresent(BootJob::cancel);
         link.end();
-        if (standstill.isOn()) {
-            goOn();
+        if (temporaryPause.isActive()) {
+            endTemporaryPause();
         }
         boots.job().ifPresent(BootJob::awaitEnd);
     }
 
     private VmDriver driver() {
-        return node.driver(id, record().desired().workload());
+        return node.host().driver(id, record().desired().workload());
     }
 
     private Instant now() {
@@ -208,8 +212,8 @@ final class InstanceActor {
             return false;
         }
         Instant now = now();
-        if (standstill.isOn() && (!known.wantsToRun() || !now.isBefore(standstill.until()))) {
-            goOn();
+        if (temporaryPause.isActive() && (!known.wantsToRun() || !now.isBefore(temporaryPause.until()))) {
+            endTemporaryPause();
             return true;
         }
         if (boots.vmExitedAt().isPresent()
@@ -251,7 +255,7 @@ final class InstanceActor {
             return false;
         }
         if (known.wantsToRun()) {
-            Boot boot = known.requireBoot();
+            BootRecord boot = known.requireBoot();
             log.warn("guest did not start in time instance={} boot={}", id, boot.bootId());
             state.save(known.withBoot(boot.withOutcome(new PlatformFailure("driver_start_failed", "boot_timeout"))));
         }
@@ -261,16 +265,16 @@ final class InstanceActor {
     }
 
     private boolean advanceRunning(InstanceRecord known, Instant now) {
-        Boot boot = known.requireBoot();
+        BootRecord boot = known.requireBoot();
         if (!known.wantsToRun()) {
-            boolean atOnce = known.named() && known.desired().desiredState() == DesiredState.STOPPED;
-            Instant stopAt = atOnce ? now : now.plus(EDGES_NOTICE);
+            boolean immediately = known.named() && known.desired().desiredState() == DesiredState.STOPPED;
+            Instant stopAt = immediately ? now : now.plus(EDGES_NOTICE);
             state.save(
                     known.withBoot(boot.stopping(stopAt.toEpochMilli(), false)).withPhase(Phase.DRAINING));
-            node.volumes().stopping(id);
+            node.host().volumes().stopping(id);
             return true;
         }
-        if (known.wantsToPause() && known.phase() == Phase.READY && !standstill.isOn()) {
+        if (known.wantsToPause() && known.phase() == Phase.READY && !temporaryPause.isActive()) {
             driver().pause(id);
             state.save(known.withPhase(Phase.PAUSED));
             return true;
@@ -280,7 +284,7 @@ final class InstanceActor {
             becomeReady(known.ready(now.toEpochMilli()));
             return true;
         }
-        if (health.isHopeless(known, now)) {
+        if (health.needsRestart(known, now)) {
             log.warn("instance stays unhealthy, restarting it instance={} boot={}", id, boot.bootId());
             PlatformFailure failure = new PlatformFailure(
                     health.failure().reason(), health.failure().detail());
@@ -289,7 +293,7 @@ final class InstanceActor {
                     .withPhase(Phase.STOPPING));
             return true;
         }
-        if (!standstill.isOn()) {
+        if (!temporaryPause.isActive()) {
             health.probeIfDue(known, channel(), now);
         }
         return false;
@@ -303,10 +307,10 @@ final class InstanceActor {
             return false;
         }
         driver().resume(id);
-        Boot boot = known.requireBoot();
-        if (boot.marks().containsKey(ARRIVED) && !boot.marks().containsKey(WENT_ON)) {
-            boot = boot.marked(WENT_ON, now().toEpochMilli());
-            log.info("moved vm resumed vm={} pause_ms={}", id, boot.marks().get(WENT_ON));
+        BootRecord boot = known.requireBoot();
+        if (boot.marks().containsKey(ARRIVED) && !boot.marks().containsKey(RESUMED)) {
+            boot = boot.marked(RESUMED, now().toEpochMilli());
+            log.info("moved vm resumed vm={} pause_ms={}", id, boot.marks().get(RESUMED));
         }
         state.save(known.withBoot(boot).withPhase(Phase.READY));
         link.reopenNow(now);
@@ -314,7 +318,7 @@ final class InstanceActor {
     }
 
     private boolean advanceDraining(InstanceRecord known, Instant now) {
-        Boot boot = known.requireBoot();
+        BootRecord boot = known.requireBoot();
         if (!now.isBefore(boot.stopAt(now))) {
             state.save(known.withBoot(boot.stopping(now.toEpochMilli(), boot.restart()))
                     .withPhase(Phase.STOPPING));
@@ -346,24 +350,24 @@ final class InstanceActor {
         return false;
     }
 
-    private void handle(Message message) {
+    private void handle(InstanceMessage message) {
         switch (message) {
-            case Message.Desire(Assignment wanted) -> onDesire(wanted, true);
-            case Message.Absent() -> onAbsent();
-            case Message.Marked marked -> boots.onMarked(marked);
-            case Message.Booted(BootJob by, GuestChannel channel) -> boots.onBooted(by, channel);
-            case Message.JobFailed(BootJob failed, Outcome outcome) -> boots.onJobFailed(failed, outcome);
-            case Message.Guest(String bootId, GuestStatus status) -> boots.onGuest(bootId, status);
-            case Message.ChannelLost(BootJob opener) -> boots.onChannelLost(opener);
-            case Message.VmExited(String bootId) -> boots.onVmExited(bootId);
-            case Message.Probed probed -> onProbed(probed);
-            case Message.Pause(Instant until, var answer) -> answer.complete(holdStill(until));
-            case Message.Resume(Standstill.Hold hold, var answer) ->
-                answer.complete(standstill.isHeldBy(hold) && goOn());
-            case Message.Part(var answer) -> answer.complete(parted());
-            case Message.Stay() -> stays();
-            case Message.Leave(var answer) -> answer.complete(left());
-            case Message.Acknowledged(ReportedStatus status) -> state.acknowledged(status);
+            case InstanceMessage.Desire(Assignment wanted) -> onDesire(wanted, true);
+            case InstanceMessage.Absent() -> onAbsent();
+            case InstanceMessage.Marked marked -> boots.onMarked(marked);
+            case InstanceMessage.Booted(BootJob by, GuestChannel channel) -> boots.onBooted(by, channel);
+            case InstanceMessage.JobFailed(BootJob failed, BootOutcome outcome) -> boots.onJobFailed(failed, outcome);
+            case InstanceMessage.Guest(String bootId, GuestStatus status) -> boots.onGuest(bootId, status);
+            case InstanceMessage.ChannelLost(BootJob opener) -> boots.onChannelLost(opener);
+            case InstanceMessage.VmExited(String bootId) -> boots.onVmExited(bootId);
+            case InstanceMessage.Probed probed -> onProbed(probed);
+            case InstanceMessage.Pause(Instant until, var answer) -> answer.complete(beginTemporaryPause(until));
+            case InstanceMessage.Resume(TemporaryPause.Handle hold, var answer) ->
+                answer.complete(temporaryPause.isHeldBy(hold) && endTemporaryPause());
+            case InstanceMessage.HoldForMigration(var answer) -> answer.complete(onHoldForMigration());
+            case InstanceMessage.Stay() -> onStay();
+            case InstanceMessage.Leave(var answer) -> answer.complete(onLeave());
+            case InstanceMessage.Acknowledged(ReportedStatus status) -> state.acknowledged(status);
         }
     }
 
@@ -383,7 +387,7 @@ final class InstanceActor {
         }
         InstanceRecord next = known.withDesired(wanted, named);
         if (newer && (known.phase() == Phase.FAILED || known.phase() == Phase.BACKOFF)) {
-            next = next.withHistory(next.history().rearmed()).withPhase(Phase.ALLOCATED);
+            next = next.withHistory(next.history().withBackoffReset()).withPhase(Phase.ALLOCATED);
         }
         state.save(next);
     }
@@ -394,9 +398,9 @@ final class InstanceActor {
         onDesire(new Assignment(id, last.generation(), end, last.drainGraceS(), last.workload()), false);
     }
 
-    private void onProbed(Message.Probed probed) {
+    private void onProbed(InstanceMessage.Probed probed) {
         InstanceRecord known = record();
-        InstanceRecord judged = health.judge(probed, known, now());
+        InstanceRecord judged = health.applyResult(probed, known, now());
         if (judged.equals(known)) {
             return;
         }
@@ -404,7 +408,7 @@ final class InstanceActor {
             becomeReady(judged);
             return;
         }
-        History why = judged.history();
+        RestartHistory why = judged.history();
         log.warn("instance is not ready instance={} reason={} detail={}", id, why.reason(), why.detail());
         state.save(judged);
     }
@@ -414,33 +418,33 @@ final class InstanceActor {
         log.info("instance ready instance={} boot={}", id, ready.requireBoot().bootId());
     }
 
-    private Optional<Standstill.Hold> holdStill(Instant until) {
+    private Optional<TemporaryPause.Handle> beginTemporaryPause(Instant until) {
         InstanceRecord known = record();
         boolean possible = boots.job().isEmpty()
                 && boots.vmExitedAt().isEmpty()
-                && !standstill.isOn()
+                && !temporaryPause.isActive()
                 && known.phase().isRunning()
                 && known.wantsToRun();
-        return possible ? standstill.begin(until) : Optional.empty();
+        return possible ? temporaryPause.begin(until) : Optional.empty();
     }
 
-    private boolean goOn() {
+    private boolean endTemporaryPause() {
         health.probeNow(now());
-        return standstill.end();
+        return temporaryPause.end();
     }
 
-    private boolean parted() {
+    private boolean onHoldForMigration() {
         if (!record().phase().isRunning() || driver().state(id).phase() != VmState.Phase.PAUSED) {
             return false;
         }
         link.close();
-        standstill.forget();
+        temporaryPause.forget();
         health.end();
         state.save(record().withPhase(Phase.MOVING));
         return true;
     }
 
-    private void stays() {
+    private void onStay() {
         if (record().phase() != Phase.MOVING) {
             return;
         }
@@ -453,13 +457,13 @@ final class InstanceActor {
         state.save(record().withPhase(Phase.ALLOCATED));
     }
 
-    private boolean left() {
+    private boolean onLeave() {
         InstanceRecord known = record();
         if (!known.phase().hasVm()) {
             return false;
         }
         boots.cleanUp();
-        boots.holdings().releaseForGood();
+        boots.resources().releaseAll();
         boolean gone = driver().state(id).phase() == VmState.Phase.ABSENT;
         state.save(known.withHistory(known.history().withNoAttempt()).withPhase(Phase.STOPPED));
         return gone;
@@ -472,14 +476,14 @@ final class InstanceActor {
             return Instant.MAX;
         }
         // A paused guest cannot respond, so its channel is reopened only after it resumes.
-        Instant reopen = known.phase().standsStill() ? Instant.MAX : link.nextReopen();
-        Instant next = min(min(reopen, standstill.until()), lastStatusBy());
+        Instant reopen = known.phase().isPaused() ? Instant.MAX : link.nextReopen();
+        Instant next = min(min(reopen, temporaryPause.until()), lastStatusBy());
         return switch (known.phase()) {
             case ALLOCATED, PREPARING, MOVING, STOPPED -> Instant.MAX;
             case BACKOFF, FAILED -> known.history().nextAttempt().orElse(Instant.MAX);
             case BOOTING -> min(next, boots.startedBy());
             case STARTING, READY, UNREADY -> {
-                Instant probe = standstill.isOn() ? Instant.MAX : health.nextProbe(known);
+                Instant probe = temporaryPause.isActive() ? Instant.MAX : health.nextProbe(known);
                 yield min(next, min(probe, HealthChecks.readyUnchecked(known)));
             }
             case PAUSED -> next;

@@ -29,13 +29,13 @@ record InstanceRecord(
         Assignment desired,
         boolean named,
         Phase phase,
-        @Nullable Boot boot,
-        History history,
+        @Nullable BootRecord boot,
+        RestartHistory history,
         @Nullable ReportedStatus reported,
         boolean acknowledged) {
 
     static InstanceRecord allocated(Assignment assignment) {
-        return new InstanceRecord(assignment, true, Phase.ALLOCATED, null, History.NONE, null, false);
+        return new InstanceRecord(assignment, true, Phase.ALLOCATED, null, RestartHistory.NONE, null, false);
     }
 
     String id() {
@@ -58,8 +58,8 @@ record InstanceRecord(
     }
 
     /** Returns the boot. Call only in a phase that has one. */
-    Boot requireBoot() {
-        Boot current = boot;
+    BootRecord requireBoot() {
+        BootRecord current = boot;
         if (current == null) {
             throw new IllegalStateException("phase " + phase + " without a boot");
         }
@@ -87,7 +87,7 @@ record InstanceRecord(
                 .withPhase(Phase.READY);
     }
 
-    InstanceRecord unready(NotReady why) {
+    InstanceRecord unready(ReadinessFailure why) {
         return withBoot(requireBoot().ready(null))
                 .withHistory(history.withReason(why.reason(), why.detail()))
                 .withPhase(Phase.UNREADY);
@@ -101,11 +101,11 @@ record InstanceRecord(
         return new InstanceRecord(desired, named, next, boot, history, reported, acknowledged);
     }
 
-    InstanceRecord withBoot(@Nullable Boot next) {
+    InstanceRecord withBoot(@Nullable BootRecord next) {
         return new InstanceRecord(desired, named, phase, next, history, reported, acknowledged);
     }
 
-    InstanceRecord withHistory(History next) {
+    InstanceRecord withHistory(RestartHistory next) {
         return new InstanceRecord(desired, named, phase, boot, next, reported, acknowledged);
     }
 

@@ -13,10 +13,10 @@ final class InstanceState {
     private static final Logger log = LoggerFactory.getLogger(InstanceState.class);
 
     private final NodeServices node;
-    private final Mailbox<Message> mailbox;
+    private final Mailbox<InstanceMessage> mailbox;
     private volatile InstanceRecord record;
 
-    InstanceState(NodeServices node, Mailbox<Message> mailbox, InstanceRecord initial) {
+    InstanceState(NodeServices node, Mailbox<InstanceMessage> mailbox, InstanceRecord initial) {
         this.node = node;
         this.mailbox = mailbox;
         this.record = initial;
@@ -30,12 +30,12 @@ final class InstanceState {
     void save(InstanceRecord next) {
         ReportedStatus status = ReportedStatus.of(next);
         ReportedStatus before = next.reported();
-        boolean tell = before == null
+        boolean changed = before == null
                 || !before.status().equals(status.status())
                 || !before.reason().equals(status.reason());
-        InstanceRecord saved = tell ? next.withReported(status) : next;
+        InstanceRecord saved = changed ? next.withReported(status) : next;
         node.store().save(saved);
-        if (tell) {
+        if (changed) {
             log.info(
                     "instance status instance={} phase={} status={} reason={} detail={}",
                     saved.id(),
@@ -68,9 +68,9 @@ final class InstanceState {
     }
 
     private void report(InstanceRecord of, ReportedStatus status) {
-        Boot boot = of.boot();
+        BootRecord boot = of.boot();
         InstanceReport report =
                 new InstanceReport(of.id(), status, node.timeline().instant(), boot == null ? Map.of() : boot.marks());
-        node.outbox().report(report, () -> mailbox.tell(new Message.Acknowledged(status)));
+        node.outbox().report(report, () -> mailbox.send(new InstanceMessage.Acknowledged(status)));
     }
 }

@@ -25,6 +25,18 @@ public final class InstanceStore {
         return StateFiles.readAll(directory, InstanceRecord.class);
     }
 
+    /**
+     * Marks every instance that had a VM and was not stopping to boot again. Call only while no agent is running, after
+     * the VMs have been stopped.
+     */
+    public void markAllForBoot() {
+        for (InstanceRecord record : load().records()) {
+            if (record.phase().hasVm() && !record.phase().isEnding()) {
+                save(record.withPhase(Phase.ALLOCATED));
+            }
+        }
+    }
+
     private Path file(String instanceId) {
         return directory.resolve(instanceId + ".json");
     }

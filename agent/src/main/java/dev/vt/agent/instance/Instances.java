@@ -1,9 +1,10 @@
 package dev.vt.agent.instance;
 
 import dev.vt.agent.actor.Supervisor;
-import dev.vt.agent.instance.Outcome.PlatformFailure;
+import dev.vt.agent.boot.BootOutcome.PlatformFailure;
+import dev.vt.agent.boot.VmProvisioner;
+import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.state.StateFiles;
-import dev.vt.agent.volume.Guests;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
 import dev.vt.api.node.WorkloadSpec;
@@ -111,7 +112,7 @@ public final class Instances {
             return;
         }
         PlatformFailure failure = new PlatformFailure("driver_start_failed", "spec_invalid");
-        History history = History.NONE.ended(failure);
+        RestartHistory history = RestartHistory.NONE.ended(failure);
         InstanceRecord record = new InstanceRecord(
                 new Assignment(instanceId, generation, DesiredState.RUNNING, 0, null),
                 true,
@@ -129,15 +130,18 @@ public final class Instances {
      */
     private boolean endUnreadable(String id) {
         try {
-            node.driver(id, null).destroy(id);
+            node.host().driver(id, null).destroy(id);
         } catch (VmDriverException e) {
-            log.error("could not remove vm with an unreadable state file, retrying with the next plan instance={}", id, e);
+            log.error(
+                    "could not remove vm with an unreadable state file, retrying with the next plan instance={}",
+                    id,
+                    e);
             return false;
         }
         log.warn("removed vm with an unreadable state file instance={}", id);
-        node.volumes().release(id);
-        node.network().detach(id);
-        node.scratch().delete(id);
+        node.host().volumes().release(id);
+        node.host().network().detach(id);
+        node.host().scratch().delete(id);
         node.store().delete(id);
         unreadable.remove(id);
         return true;
@@ -212,7 +216,7 @@ public final class Instances {
         List<View> views = new ArrayList<>();
         for (Running running : actors.values()) {
             InstanceRecord record = running.actor().record();
-            Boot boot = record.boot();
+            BootRecord boot = record.boot();
             WorkloadSpec spec = record.desired().workload();
             views.add(new View(
                     record.id(),
@@ -243,7 +247,7 @@ public final class Instances {
      * @param limit the time after which it resumes automatically; it also resumes if it must stop
      * @return a handle that ends the pause, or empty if no VM is running
      */
-    public Optional<Guests.Pause> pause(String instanceId, Duration limit) throws InterruptedException {
+    public Optional<GuestAccess.Pause> pause(String instanceId, Duration limit) throws InterruptedException {
         Running running = actors.get(instanceId);
         if (running == null) {
             return Optional.empty();
@@ -264,8 +268,8 @@ public final class Instances {
             throw new VmDriverException(VmDriverException.Kind.TRANSIENT, "migration", "no such VM", null);
         }
         WorkloadSpec spec = running.actor().record().desired().workload();
-        Migration migration = node.driver(instanceId, spec).migrateTo(instanceId, peer);
-        if (!running.actor().part()) {
+        Migration migration = node.host().driver(instanceId, spec).migrateTo(instanceId, peer);
+        if (!running.actor().holdForMigration()) {
             throw new IllegalStateException("migrated VM is not certain to stay paused on this node: " + instanceId);
         }
         return migration;
@@ -290,17 +294,18 @@ public final class Instances {
             throws IOException, InterruptedException {
         String id = assignment.instanceId();
         WorkloadSpec spec = Objects.requireNonNull(assignment.workload());
-        VmDriver driver = node.driver(id, spec);
+        VmDriver driver = node.host().driver(id, spec);
         boolean taken = false;
         try {
-            driver.migrateFrom(new InstanceMachine(node, spec, driver, bootId).toArrive(), peer);
+            driver.migrateFrom(new VmProvisioner(node.host(), spec, driver, bootId).forIncomingMigration(), peer);
             Duration stood = release.await();
             long now = node.timeline().instant().toEpochMilli();
-            Boot boot = Boot.begun(bootId, 1, node.hostBootId(), now - stood.toMillis())
+            BootRecord boot = BootRecord.begun(bootId, 1, node.hostBootId(), now - stood.toMillis())
                     .started(now)
                     .ready(now)
                     .marked(InstanceActor.ARRIVED, now);
-            InstanceRecord record = new InstanceRecord(assignment, true, Phase.MOVING, boot, History.NONE, null, false);
+            InstanceRecord record =
+                    new InstanceRecord(assignment, true, Phase.MOVING, boot, RestartHistory.NONE, null, false);
             node.store().save(record);
             taken = true;
             start(record);
@@ -314,10 +319,10 @@ public final class Instances {
 
     /** Removes the remains of an incoming migration that failed or was interrupted by an agent restart. */
     public void clear(String instanceId) {
-        node.driver(instanceId, null).destroy(instanceId);
-        node.network().detach(instanceId);
-        node.memory().release(instanceId);
-        node.images().unpin(instanceId);
+        node.host().driver(instanceId, null).destroy(instanceId);
+        node.host().network().detach(instanceId);
+        node.host().memory().release(instanceId);
+        node.host().images().unpin(instanceId);
     }
 
     /** Returns whether a VM is paused here for a migration and may be running on another node. */
@@ -346,9 +351,9 @@ public final class Instances {
 
     /** Returns the ids of the VMs known to the drivers that have this volume attached. */
     public List<String> holders(String volumeId) {
-        return node.drivers().list().stream()
+        return node.host().drivers().list().stream()
                 .filter(vm -> List.of(vm.labels()
-                                .getOrDefault(InstanceMachine.VOLUMES_LABEL, "")
+                                .getOrDefault(VmProvisioner.VOLUMES_LABEL, "")
                                 .split(" "))
                         .contains(volumeId))
                 .map(VmState::id)
@@ -375,20 +380,20 @@ public final class Instances {
                 "instance/" + record.id(),
                 () -> {
                     actor.run();
-                    if (actor.isForgotten()) {
+                    if (actor.isRemoved()) {
                         actors.remove(record.id());
                     }
                 },
                 actor::giveUp);
         actors.put(record.id(), new Running(actor, thread));
-        if (actor.isForgotten()) {
+        if (actor.isRemoved()) {
             // The actor finished before it was added to the map.
             actors.remove(record.id());
         }
     }
 
     private void reportUnknownStopped(Assignment assignment) {
-        report(new InstanceRecord(assignment, true, Phase.STOPPED, null, History.NONE, null, false));
+        report(new InstanceRecord(assignment, true, Phase.STOPPED, null, RestartHistory.NONE, null, false));
     }
 
     private void report(InstanceRecord record) {

@@ -1,23 +1,13 @@
 package dev.vt.agent.instance;
 
 import dev.vt.agent.actor.Timeline;
+import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.log.LogStore;
 import dev.vt.api.node.WorkloadSpec;
-import dev.vt.images.rootfs.RootFilesystem;
 import dev.vt.kernel.IdSource;
-import dev.vt.runtime.VmDriver;
-import dev.vt.runtime.VmDrivers;
-import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.channel.GuestChannel;
-import dev.vt.runtime.channel.GuestConfig;
-import dev.vt.runtime.channel.SecretsUnavailableException;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.SortedMap;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The node's services that instances use. All of them are thread-safe.
@@ -26,16 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param hostBootId the boot id of the host
  */
 public record NodeServices(
-        VmDrivers drivers,
-        Images images,
-        Secrets secrets,
-        Scratch scratch,
-        Volumes volumes,
-        Network network,
-        MemoryBudget memory,
-        SnapshotStarts snapshots,
-        StandbyVms standbys,
-        Kernels kernels,
+        BootResources host,
         Probe probe,
         LogStore logs,
         Outbox outbox,
@@ -44,175 +25,15 @@ public record NodeServices(
         RandomGenerator random,
         IdSource ids,
         String nodeId,
-        String hostBootId,
-        long epoch) {
+        String hostBootId) {
 
     /**
      * Returns a copy for standalone VMs, which have persistent disks, their own status reports and their own state
      * files.
      */
-    public NodeServices forVms(Scratch disks, Outbox statuses, InstanceStore runs) {
+    public NodeServices forVms(BootResources.Scratch disks, Outbox statuses, InstanceStore runs) {
         return new NodeServices(
-                drivers,
-                images,
-                secrets,
-                disks,
-                volumes,
-                network,
-                memory,
-                snapshots,
-                standbys,
-                kernels,
-                probe,
-                logs,
-                statuses,
-                runs,
-                timeline,
-                random,
-                ids,
-                nodeId,
-                hostBootId,
-                epoch);
-    }
-
-    /** Returns the driver that owns an instance's VM, or the one to create it with. */
-    VmDriver driver(String instanceId, @Nullable WorkloadSpec workload) {
-        return drivers.of(
-                instanceId,
-                Optional.ofNullable(workload).map(WorkloadSpec::boot).map(WorkloadSpec.Boot::driver));
-    }
-
-    /** Provides root file systems by image digest. */
-    public interface Images {
-        /** Retains the image in the cache until {@link #unpin}. */
-        void pin(String instanceId, WorkloadSpec.Image image);
-
-        /**
-         * Returns the root file system, blocking while the image is pulled and converted.
-         *
-         * @throws BootException with the reason code to report
-         */
-        RootFilesystem rootfs(String instanceId, String orgId, WorkloadSpec.Image image) throws InterruptedException;
-
-        void unpin(String instanceId);
-    }
-
-    /** Provides secrets files by version. */
-    public interface Secrets {
-        /** Fetches the version unless it is already on this node. */
-        void prepare(String instanceId, String versionId) throws SecretsUnavailableException, InterruptedException;
-
-        /** Records that the instance uses a version, and loads it if a local copy exists. Never contacts a server. */
-        void adopted(String instanceId, String versionId);
-
-        /** Returns a copy of the canonical file. The caller must wipe it. */
-        byte[] read(String instanceId, String versionId) throws SecretsUnavailableException;
-
-        /** Releases the instance's version, which is wiped once no instance uses it. */
-        void release(String instanceId);
-    }
-
-    /**
-     * Provides writable disks. An instance's disk is empty, sparse and deleted after the boot; a standalone VM's disk
-     * persists.
-     */
-    public interface Scratch {
-        /** @throws BootException if the disk cannot be created */
-        Path create(String instanceId, long bytes) throws InterruptedException;
-
-        /**
-         * Returns a persistent boot disk, initialized from the disk contained in an image.
-         *
-         * @param image the image's root file system
-         * @throws BootException if the image contains no disk, or one larger than {@code bytes}
-         */
-        default Path fromImage(String instanceId, long bytes, Path image) throws InterruptedException {
-            throw new BootException("driver_start_failed", "spec_invalid", null);
-        }
-
-        /**
-         * Creates a small read-only disk that is deleted after the boot.
-         *
-         * @param label the file system label, in upper case
-         * @param files contents by name
-         * @throws BootException if the disk cannot be created
-         */
-        default Path withFiles(String instanceId, String label, SortedMap<String, byte[]> files) {
-            throw new BootException("driver_start_failed", "spec_invalid", null);
-        }
-
-        /** Deletes the disks that last for one boot. */
-        void delete(String instanceId);
-
-        /** Returns how the guest treats the disk. */
-        default GuestConfig.Scratch kind() {
-            return GuestConfig.Scratch.DISK;
-        }
-    }
-
-    /** Attaches volumes, each to one instance at a time. */
-    public interface Volumes {
-        /**
-         * Claims volumes for an instance, first growing those that have been resized.
-         *
-         * @return their devices, in the order of the mounts
-         * @throws BootException {@code volume_attach_failed} with {@code not_on_node}, {@code busy} or
-         *     {@code fs_mismatch}; volumes claimed earlier stay claimed
-         */
-        List<Path> attach(String instanceId, List<WorkloadSpec.Mount> mounts) throws InterruptedException;
-
-        /** Marks the instance's volumes as in use. */
-        void started(String instanceId);
-
-        /** Marks the instance's volumes as detaching. */
-        void stopping(String instanceId);
-
-        /** Releases the instance's volumes, if any. Call only when its VM is confirmed to have exited. */
-        void release(String instanceId);
-    }
-
-    /** Manages the host side of a VM's network. */
-    public interface Network {
-        /**
-         * Creates a VM's network devices. {@code eth0} passes no packets until {@link #open}.
-         *
-         * @param device the kind of device that the driver uses
-         * @param owner the uid that opens the tap; empty if the driver needs no device
-         * @return the interfaces, {@code eth0} first; empty if the driver needs no device
-         */
-        List<VmSpec.Nic> attach(
-                String instanceId, WorkloadSpec.Network network, VmDriver.NetworkDevice device, OptionalInt owner);
-
-        /**
-         * Enables traffic, restricted to this instance's addresses.
-         *
-         * @throws BootException if the anti-spoofing rules could not be installed; the VM must not run
-         */
-        void open(String instanceId, WorkloadSpec.Network network);
-
-        /**
-         * Creates a disabled device for a standby VM.
-         *
-         * @param owner see {@link #attach}
-         */
-        List<VmSpec.Nic> standBy(String standbyId, OptionalInt owner);
-
-        /** Like {@link #attach} and {@link #open}, but reuses the device of a standby VM. */
-        List<VmSpec.Nic> takeOver(String standbyId, String instanceId, WorkloadSpec.Network network);
-
-        void detach(String instanceId);
-    }
-
-    /** Provides the kernel bundles on this node. */
-    public interface Kernels {
-        /** @param name the bundle's name; if absent, the node's default */
-        Path bundle(Optional<String> name);
-
-        /**
-         * Records a boot result: the guest accepted its configuration, or {@code failed} earlier in a way that the
-         * bundle may have caused.
-         */
-        default void booted(Path bundle, boolean failed) {}
+                host.withScratch(disks), probe, logs, statuses, runs, timeline, random, ids, nodeId, hostBootId);
     }
 
     /** Runs one health probe, blocking for at most the check's timeout. */

@@ -57,7 +57,7 @@ public enum Phase {
     }
 
     /** Returns whether the VM is paused, so that its guest cannot respond. */
-    public boolean standsStill() {
+    public boolean isPaused() {
         return this == PAUSED || this == MOVING;
     }
 

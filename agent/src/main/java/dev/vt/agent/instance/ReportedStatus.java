@@ -23,8 +23,8 @@ public record ReportedStatus(
         @Nullable Integer exitCode) {
 
     static ReportedStatus of(InstanceRecord record) {
-        History history = record.history();
-        Boot boot = record.boot();
+        RestartHistory history = record.history();
+        BootRecord boot = record.boot();
         String bootId = boot == null ? "" : boot.bootId();
         return switch (record.phase()) {
             case ALLOCATED, PREPARING, BOOTING, STARTING, BACKOFF ->

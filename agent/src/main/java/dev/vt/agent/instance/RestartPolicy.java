@@ -1,7 +1,8 @@
 package dev.vt.agent.instance;
 
-import dev.vt.agent.instance.Outcome.Exited;
-import dev.vt.agent.instance.Outcome.PlatformFailure;
+import dev.vt.agent.boot.BootOutcome;
+import dev.vt.agent.boot.BootOutcome.Exited;
+import dev.vt.agent.boot.BootOutcome.PlatformFailure;
 import dev.vt.api.node.RunOnce;
 import dev.vt.api.node.WorkloadSpec.Lifecycle;
 import java.time.Duration;
@@ -21,35 +22,35 @@ final class RestartPolicy {
     static final Duration CRASH_LOOP_WINDOW = Duration.ofMinutes(10);
     static final int CRASH_LOOP_ENDS = 5;
     static final Duration STEADY = Duration.ofMinutes(10);
-    static final Duration SERVERS_AGAIN = Duration.ofSeconds(5);
+    static final Duration SERVER_RETRY_DELAY = Duration.ofSeconds(5);
 
     private RestartPolicy() {}
 
     /** The action to take. */
     sealed interface Decision {
-        History history();
+        RestartHistory history();
 
         /** The workload exited and its restart policy requires no restart. */
-        record Complete(History history) implements Decision {}
+        record Complete(RestartHistory history) implements Decision {}
 
-        /** Boot again at {@link History#nextAttempt}. */
-        record Retry(History history) implements Decision {}
+        /** Boot again at {@link RestartHistory#nextAttempt}. */
+        record Retry(RestartHistory history) implements Decision {}
 
         /** Fail until the plan changes. Only a crash loop has a next attempt. */
-        record Fail(History history, String reason, String detail) implements Decision {}
+        record Fail(RestartHistory history, String reason, String detail) implements Decision {}
     }
 
     /** @param readyFor how long the boot was continuously ready; zero if never */
     static Decision decide(
             Lifecycle lifecycle,
-            History before,
-            Outcome outcome,
+            RestartHistory before,
+            BootOutcome outcome,
             Duration readyFor,
             Instant now,
             RandomGenerator random) {
-        History history = before.ended(outcome);
+        RestartHistory history = before.ended(outcome);
         if (outcome instanceof PlatformFailure failure && failure.isWait()) {
-            return new Decision.Retry(history.withNextAttempt(now.plus(SERVERS_AGAIN)));
+            return new Decision.Retry(history.withNextAttempt(now.plus(SERVER_RETRY_DELAY)));
         }
         if (lifecycle.restart().equals(RunOnce.POLICY)) {
             return new Decision.Complete(history.withNoAttempt());

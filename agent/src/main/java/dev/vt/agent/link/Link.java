@@ -55,7 +55,7 @@ public final class Link {
         void plan(byte[] json, Consumer<PlanResult> reply);
 
         /** Handles any request other than a plan or an acknowledgement. Must not block. */
-        void asked(ToNode request, NodePlaneBlockingV2Stub plane);
+        void onRequest(ToNode request, NodePlaneBlockingV2Stub plane);
     }
 
     private sealed interface Wake {
@@ -120,10 +120,10 @@ public final class Link {
     /** @return whether the server sent any message */
     private boolean session() throws StatusException, InterruptedException {
         BlockingClientCall<FromNode, ToNode> call = plane.link();
-        AtomicBoolean heard = new AtomicBoolean();
+        AtomicBoolean received = new AtomicBoolean();
         try {
             call.write(FromNode.newBuilder().setHello(node.hello()).build());
-            Thread.ofVirtual().name("link-read/" + server).start(() -> read(call, heard));
+            Thread.ofVirtual().name("link-read/" + server).start(() -> read(call, received));
             long sent = 0;
             Instant nextHeartbeat = timeline.instant();
             Instant nextResend = timeline.instant().plus(RESEND);
@@ -156,7 +156,7 @@ public final class Link {
                         call.write(FromNode.newBuilder().setPlanResult(result).build());
                     case Wake.Ended(var ended) -> {
                         if (ended == call) {
-                            return heard.get();
+                            return received.get();
                         }
                     }
                 }
@@ -166,10 +166,10 @@ public final class Link {
         }
     }
 
-    private void read(BlockingClientCall<FromNode, ToNode> call, AtomicBoolean heard) {
+    private void read(BlockingClientCall<FromNode, ToNode> call, AtomicBoolean received) {
         try {
             for (ToNode message = call.read(); message != null; message = call.read()) {
-                if (!heard.getAndSet(true)) {
+                if (!received.getAndSet(true)) {
                     connected.set(true);
                     log.info("link up server={}", server);
                 }
@@ -199,7 +199,8 @@ public final class Link {
                 StatusAck ack = message.getStatusAck();
                 outbox.acknowledge(ack.getSequence());
             }
-            case OPEN_EXEC, OPEN_LOGS, REVOKE_EXEC, OPEN_TRANSFER, TRUSTED_AUTHORITIES -> node.asked(message, plane);
+            case OPEN_EXEC, OPEN_LOGS, REVOKE_EXEC, OPEN_TRANSFER, TRUSTED_AUTHORITIES ->
+                node.onRequest(message, plane);
             case PING -> {}
             case MESSAGE_NOT_SET -> log.warn("ignoring unknown message from a newer server server={}", server);
         }

@@ -67,9 +67,9 @@ public final class NodeEnrollment {
         return identity;
     }
 
-    /** @param asked whether an earlier attempt may have registered the existing key, which must then be reused */
-    private static KeyPair overlayKey(Path dataDir, boolean asked) {
-        return Optional.of(asked)
+    /** @param retrying whether an earlier attempt may have registered the existing key, which must then be reused */
+    private static KeyPair overlayKey(Path dataDir, boolean retrying) {
+        return Optional.of(retrying)
                 .filter(again -> again)
                 .flatMap(again -> NodeIdentity.overlayKey(dataDir))
                 .orElseGet(() -> {

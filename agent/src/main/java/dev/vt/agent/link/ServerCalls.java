@@ -31,9 +31,9 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
     private static final int TIMEOUT_S = 10;
     private static final String UNREACHABLE = "servers_unreachable";
     /** Longer than a reboot of a server's host. */
-    private static final Duration JOB_PATIENCE = Duration.ofMinutes(5);
+    private static final Duration JOB_CREDENTIALS_TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final List<NodePlaneBlockingV2Stub> planes = new CopyOnWriteArrayList<>();
 
@@ -93,10 +93,10 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
 
     @Override
     public Optional<Repository> forJob(String jobId, String path) throws InterruptedException {
-        long deadline = System.nanoTime() + JOB_PATIENCE.toNanos();
+        long deadline = System.nanoTime() + JOB_CREDENTIALS_TIMEOUT.toNanos();
         JobKey key = jobKey(jobId, path);
-        while (key.askAgain() && System.nanoTime() - deadline < 0) {
-            Thread.sleep(ASK_AGAIN);
+        while (key.retry() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(RETRY_INTERVAL);
             key = jobKey(jobId, path);
         }
         return key.repository();
@@ -105,15 +105,15 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
     /**
      * The result of asking all servers for a job's repository.
      *
-     * @param askAgain no server provided it, but an unreachable one might
+     * @param retry no server provided it, but an unreachable one might
      */
-    private record JobKey(Optional<Repository> repository, boolean askAgain) {}
+    private record JobKey(Optional<Repository> repository, boolean retry) {}
 
     private JobKey jobKey(String jobId, String path) {
         JobCredentialsRequest request =
                 JobCredentialsRequest.newBuilder().setJobId(jobId).build();
         List<NodePlaneBlockingV2Stub> known = List.copyOf(planes);
-        boolean askAgain = known.isEmpty(); // jobs of the saved plan start before any server is dialled
+        boolean retry = known.isEmpty(); // jobs of the saved plan start before any server is dialled
         for (NodePlaneBlockingV2Stub plane : known) {
             try {
                 JobCredentialsResponse answer =
@@ -128,7 +128,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
                         jobId,
                         e.getStatus().getCode(),
                         e.getStatus().getDescription());
-                askAgain |= detail(e.getStatus()).equals(UNREACHABLE);
+                retry |= detail(e.getStatus()).equals(UNREACHABLE);
             } catch (IOException | IllegalArgumentException e) {
                 // Log neither the response nor the exception, because they contain a credential.
                 log.error(
@@ -137,7 +137,7 @@ public final class ServerCalls implements SecretVersions.Source, CachedImages.Cr
                         e.getClass().getSimpleName());
             }
         }
-        return new JobKey(Optional.empty(), askAgain);
+        return new JobKey(Optional.empty(), retry);
     }
 
     private static String detail(Status status) {

@@ -1,12 +1,12 @@
 package dev.vt.agent.link;
 
 import com.google.protobuf.ByteString;
+import dev.vt.agent.diskjob.JobReport;
 import dev.vt.agent.instance.InstanceReport;
 import dev.vt.agent.instance.NodeServices;
 import dev.vt.agent.instance.ReportedStatus;
 import dev.vt.agent.vm.VmOutbox;
 import dev.vt.agent.vm.VmReport;
-import dev.vt.agent.volume.JobReport;
 import dev.vt.agent.volume.VolumeReport;
 import dev.vt.agent.volume.VolumeServices;
 import dev.vt.api.proto.FromNode;

@@ -16,7 +16,7 @@ import java.nio.file.Path;
  * @param nodeBytesPerSecond the total rate, shared equally between the instances that are writing
  */
 public record LogLimits(long nodeBytes, long instanceBytes, long bytesPerSecond, long burst, long nodeBytesPerSecond) {
-    private static final long MOST = 10L << 30;
+    private static final long MAX_NODE_BYTES = 10L << 30;
 
     /** Returns the rate of one instance while {@code writing} instances are writing. */
     long share(long writing) {
@@ -31,7 +31,8 @@ public record LogLimits(long nodeBytes, long instanceBytes, long bytesPerSecond,
         try {
             Files.createDirectories(directory);
             FileStore disk = Files.getFileStore(directory);
-            return new LogLimits(Math.min(MOST, disk.getTotalSpace() / 10), 64 << 20, 1 << 20, 4 << 20, 50 << 20);
+            return new LogLimits(
+                    Math.min(MAX_NODE_BYTES, disk.getTotalSpace() / 10), 64 << 20, 1 << 20, 4 << 20, 50 << 20);
         } catch (IOException e) {
             throw new UncheckedIOException("could not read the size of the log disk", e);
         }

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts the log lines lost since the agent started. Each loss also appears as a gap record. Thread-safe. */
 public final class LogLosses {
     /** The stage at which lines were lost. */
-    public enum Where {
+    public enum Stage {
         /** The guest's ring buffer overflowed. */
         GUEST("ring"),
         /** The instance exceeded its rate limit. */
@@ -21,7 +21,7 @@ public final class LogLosses {
 
         private final String reason;
 
-        Where(String reason) {
+        Stage(String reason) {
             this.reason = reason;
         }
 
@@ -30,16 +30,16 @@ public final class LogLosses {
         }
     }
 
-    private final Map<Where, LongAdder> counts = new ConcurrentSkipListMap<>();
+    private final Map<Stage, LongAdder> counts = new ConcurrentSkipListMap<>();
 
-    public void add(Where where, long lines) {
-        counts.computeIfAbsent(where, first -> new LongAdder()).add(lines);
+    public void add(Stage stage, long lines) {
+        counts.computeIfAbsent(stage, first -> new LongAdder()).add(lines);
     }
 
     /** Returns the counts by reason, for the heartbeat. */
     public ObjectNode observed() {
         ObjectNode out = Json.object();
-        counts.forEach((where, lines) -> out.put(where.reason(), lines.sum()));
+        counts.forEach((stage, lines) -> out.put(stage.reason(), lines.sum()));
         return out;
     }
 }

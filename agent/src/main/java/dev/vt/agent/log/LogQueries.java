@@ -22,7 +22,7 @@ public final class LogQueries {
     private static final Logger log = LoggerFactory.getLogger(LogQueries.class);
 
     private final LogReader reader;
-    private final Semaphore places = new Semaphore(64);
+    private final Semaphore permits = new Semaphore(64);
 
     public LogQueries(LogReader reader) {
         this.reader = reader;
@@ -35,7 +35,7 @@ public final class LogQueries {
 
     private void run(OpenLogs request, NodePlaneBlockingV2Stub plane) {
         BlockingClientCall<LogsFromNode, LogsToNode> call = plane.logs();
-        boolean admitted = places.tryAcquire();
+        boolean admitted = permits.tryAcquire();
         try {
             call.write(
                     LogsFromNode.newBuilder().setQueryId(request.getQueryId()).build());
@@ -62,7 +62,7 @@ public final class LogQueries {
             Thread.currentThread().interrupt();
         } finally {
             if (admitted) {
-                places.release();
+                permits.release();
             }
         }
     }

@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
 public final class LogReader {
     private static final Duration POLL = Duration.ofSeconds(1);
     /** The keep-alive interval while a query finds nothing. */
-    private static final long SAY_SO_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final long KEEP_ALIVE_NANOS = Duration.ofSeconds(1).toNanos();
 
     private static final long MAX_BEHIND = 1 << 20;
     /** A follower may lag this long without a gap, to allow for bursts. */
     private static final Duration BURST = Duration.ofSeconds(5);
 
-    private static final int LOOK_EVERY = 32;
+    private static final int LAG_CHECK_INTERVAL = 32;
 
     private final LogStore store;
-    private final long mostBehind;
+    private final long maxBehind;
     private final Duration burst;
 
     /** Creates a reader for interactive use, which skips ahead when a follower lags. */
@@ -41,14 +41,14 @@ public final class LogReader {
         this(store, MAX_BEHIND, BURST);
     }
 
-    LogReader(LogStore store, long mostBehind, Duration burst) {
+    LogReader(LogStore store, long maxBehind, Duration burst) {
         this.store = store;
-        this.mostBehind = mostBehind;
+        this.maxBehind = maxBehind;
         this.burst = burst;
     }
 
     /** Creates a reader that never skips lines. */
-    public static LogReader patient(LogStore store) {
+    public static LogReader lossless(LogStore store) {
         return new LogReader(store, Long.MAX_VALUE, BURST);
     }
 
@@ -73,12 +73,12 @@ public final class LogReader {
      */
     public void read(LogQuery query, Sink sink) throws IOException, InterruptedException {
         Filter filter = Filter.of(query);
-        Pulse pulse = new Pulse(sink);
+        KeepAlive keepAlive = new KeepAlive(sink);
         List<Cursor> cursors = new ArrayList<>();
         try {
             for (String instance : query.instances()) {
                 cursors.add(
-                        new Cursor(instance, Optional.ofNullable(query.after().get(instance)), filter, pulse));
+                        new Cursor(instance, Optional.ofNullable(query.after().get(instance)), filter, keepAlive));
             }
             long seen = store.version();
             Integer tail = query.tailLines();
@@ -131,12 +131,12 @@ public final class LogReader {
     }
 
     /** Sends keep-alives and checks for cancellation during a long scan. */
-    private static final class Pulse {
+    private static final class KeepAlive {
         private final Sink sink;
-        private long saidAt = System.nanoTime();
+        private long sentAt = System.nanoTime();
         private int looked;
 
-        Pulse(Sink sink) {
+        KeepAlive(Sink sink) {
             this.sink = sink;
         }
 
@@ -146,8 +146,8 @@ public final class LogReader {
                 return true;
             }
             long now = System.nanoTime();
-            if (now - saidAt > SAY_SO_NANOS) {
-                saidAt = now;
+            if (now - sentAt > KEEP_ALIVE_NANOS) {
+                sentAt = now;
                 sink.reading();
             }
             return !sink.isCancelled();
@@ -189,7 +189,7 @@ public final class LogReader {
     private final class Cursor implements Closeable {
         private final String instance;
         private final Filter filter;
-        private final Pulse pulse;
+        private final KeepAlive keepAlive;
         private String boot = "";
         private long seq;
         private @Nullable Segment segment;
@@ -205,10 +205,10 @@ public final class LogReader {
         private long readBytes;
 
         /** @param after {@code boot_id:seq} of the last record already read */
-        Cursor(String instance, Optional<String> after, Filter filter, Pulse pulse) {
+        Cursor(String instance, Optional<String> after, Filter filter, KeepAlive keepAlive) {
             this.instance = instance;
             this.filter = filter;
-            this.pulse = pulse;
+            this.keepAlive = keepAlive;
             after.ifPresent(position -> {
                 int colon = position.lastIndexOf(':');
                 boot = position.substring(0, colon);
@@ -236,12 +236,12 @@ public final class LogReader {
         private List<Found> matches(Segment in, boolean last) throws IOException, InterruptedException {
             List<Found> found = new ArrayList<>();
             try (Segment.Scanner reading = in.scan()) {
-                LogOrigin whose = null;
+                LogOrigin recordOrigin = null;
                 for (Optional<byte[]> record = reading.next();
-                        record.isPresent() && pulse.beat();
+                        record.isPresent() && keepAlive.beat();
                         record = reading.next()) {
-                    if (whose == null) {
-                        whose = Json.read(record.get(), LogOrigin.class);
+                    if (recordOrigin == null) {
+                        recordOrigin = Json.read(record.get(), LogOrigin.class);
                         continue;
                     }
                     LogEntry entry = LogEntry.fromBytes(record.get());
@@ -250,7 +250,7 @@ public final class LogReader {
                         seq = entry.seq();
                     }
                     if (filter.accepts(entry)) {
-                        found.add(new Found(entry.ts(), entry.toRecord(whose, in.boot())));
+                        found.add(new Found(entry.ts(), entry.toRecord(recordOrigin, in.boot())));
                     }
                 }
             } catch (NoSuchFileException e) {
@@ -272,10 +272,10 @@ public final class LogReader {
                 ahead = null;
                 return Optional.of(first);
             }
-            if (live && ++calls % LOOK_EVERY == 0 && System.nanoTime() - upToDateAt > burst.toNanos()) {
+            if (live && ++calls % LAG_CHECK_INTERVAL == 0 && System.nanoTime() - upToDateAt > burst.toNanos()) {
                 long behind = behind();
-                if (behind > mostBehind) {
-                    return skip(behind - mostBehind / 2);
+                if (behind > maxBehind) {
+                    return skip(behind - maxBehind / 2);
                 }
             }
             Optional<Found> found = advance();
@@ -312,7 +312,7 @@ public final class LogReader {
             long last = seq;
             long until = readBytes + bytes;
             Optional<Found> lost = Optional.empty();
-            LogOrigin whose = origin;
+            LogOrigin recordOrigin = origin;
             while (readBytes < until) {
                 Optional<Found> next = advance();
                 if (next.isPresent() && !boot.equals(skipped)) {
@@ -322,19 +322,19 @@ public final class LogReader {
                 // Skip the line after a retention gap together with the gap.
                 ahead = null;
                 last = seq;
-                whose = origin == null ? whose : origin;
+                recordOrigin = origin == null ? recordOrigin : origin;
                 if (next.isEmpty()) {
                     break;
                 }
                 lost = next;
             }
-            if (lost.isEmpty() || whose == null) {
+            if (lost.isEmpty() || recordOrigin == null) {
                 return next();
             }
-            store.losses().add(LogLosses.Where.READER, last - first + 1);
+            store.losses().add(LogLosses.Stage.READER, last - first + 1);
             long ts = lost.get().ts();
             return Optional.of(
-                    new Found(ts, new LogEntry.Gap(ts, first, last, "slow_reader").toRecord(whose, skipped)));
+                    new Found(ts, new LogEntry.Gap(ts, first, last, "slow_reader").toRecord(recordOrigin, skipped)));
         }
 
         private Optional<Found> advance() throws IOException, InterruptedException {
@@ -353,12 +353,12 @@ public final class LogReader {
                         continue;
                     }
                 }
-                if (!pulse.beat()) {
+                if (!keepAlive.beat()) {
                     return Optional.empty();
                 }
                 readBytes += record.get().length + Segment.HEADER;
-                LogOrigin whose = origin;
-                if (whose == null) {
+                LogOrigin recordOrigin = origin;
+                if (recordOrigin == null) {
                     origin = Json.read(record.get(), LogOrigin.class);
                     continue;
                 }
@@ -369,12 +369,13 @@ public final class LogReader {
                 }
                 Optional<Found> gone = in.boot().equals(boot) && seq > 0 && entry.firstSeq() > seq + 1
                         // Writers leave no holes, so retention deleted these records.
-                        ? Optional.of(
-                                found(new LogEntry.Gap(entry.ts(), seq + 1, entry.firstSeq() - 1, "quota"), whose))
+                        ? Optional.of(found(
+                                new LogEntry.Gap(entry.ts(), seq + 1, entry.firstSeq() - 1, "quota"), recordOrigin))
                         : Optional.empty();
                 boot = in.boot();
                 seq = entry.seq();
-                Optional<Found> here = filter.accepts(entry) ? Optional.of(found(entry, whose)) : Optional.empty();
+                Optional<Found> here =
+                        filter.accepts(entry) ? Optional.of(found(entry, recordOrigin)) : Optional.empty();
                 if (gone.isPresent()) {
                     ahead = here.orElse(null);
                     return gone;
@@ -385,8 +386,8 @@ public final class LogReader {
             }
         }
 
-        private Found found(LogEntry entry, LogOrigin whose) {
-            return new Found(entry.ts(), entry.toRecord(whose, boot));
+        private Found found(LogEntry entry, LogOrigin recordOrigin) {
+            return new Found(entry.ts(), entry.toRecord(recordOrigin, boot));
         }
 
         /** Returns the first later segment that may contain unread records. */

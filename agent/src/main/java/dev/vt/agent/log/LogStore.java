@@ -30,7 +30,7 @@ public final class LogStore {
     static final long SEGMENT_BYTES = 4L << 20;
     static final Duration MAX_AGE = Duration.ofDays(7);
     /** Longer than any retention period. An instance that has been silent this long will not write again. */
-    private static final Duration FORGOTTEN = Duration.ofDays(31);
+    private static final Duration RETIRE_AFTER = Duration.ofDays(31);
 
     private static final Logger log = LoggerFactory.getLogger(LogStore.class);
 
@@ -85,7 +85,7 @@ public final class LogStore {
             failing = false;
             if (sinceQuota.addAndGet(written) > limits.nodeBytes() / 50) {
                 sinceQuota.set(0);
-                keepToQuota();
+                enforceQuota();
             }
         } catch (IOException e) {
             failing = true;
@@ -143,7 +143,7 @@ public final class LogStore {
     }
 
     /** Enforces the node quota. Runs after each 2 % of the quota is written, which bounds the overshoot. */
-    private void keepToQuota() throws IOException {
+    private void enforceQuota() throws IOException {
         for (Segment segment : NodeQuota.excess(root, limits.nodeBytes())) {
             String instance = Objects.requireNonNull(segment.file().getParent())
                     .getFileName()
@@ -178,9 +178,9 @@ public final class LogStore {
                     }
                 }
             }
-            keepToQuota();
+            enforceQuota();
             for (LogWriter writer : writers.values()) {
-                writer.rest(now.minus(FORGOTTEN).toEpochMilli(), clock.millis());
+                writer.closeIfIdle(now.minus(RETIRE_AFTER).toEpochMilli(), clock.millis());
             }
             writers.values().removeIf(LogWriter::isRetired);
         } catch (IOException e) {

@@ -24,10 +24,10 @@ final class LogWriter {
      * The storage overhead charged for each line. Without it, tiny lines would pass the rate limit at hundreds of
      * thousands per second.
      */
-    private static final int OF_EACH = 64;
+    private static final int LINE_OVERHEAD_BYTES = 64;
 
     private final Path directory;
-    private final LogPace pace;
+    private final LogRateLimiter rateLimiter;
     private final long instanceBytes;
     private final LogLosses losses;
     private @Nullable FileChannel open;
@@ -45,7 +45,7 @@ final class LogWriter {
     LogWriter(Path directory, LogLimits limits, LogLosses losses) {
         this.losses = losses;
         this.directory = directory;
-        this.pace = new LogPace(limits);
+        this.rateLimiter = new LogRateLimiter(limits);
         this.instanceBytes = limits.instanceBytes();
     }
 
@@ -81,7 +81,7 @@ final class LogWriter {
                 overrun += record.seq() - 1 - lastSeq;
                 lastSeq = record.seq() - 1;
             }
-            boolean allowed = pace.take(OF_EACH + record.line().length, ts, bytesPerSecond);
+            boolean allowed = rateLimiter.take(LINE_OVERHEAD_BYTES + record.line().length, ts, bytesPerSecond);
             overRate |= !allowed;
             if (!allowed && !lossless) {
                 tooFast = tooFast == 0 ? record.seq() : tooFast;
@@ -98,8 +98,8 @@ final class LogWriter {
         }
         gap(ts, tooFast, batch);
         write(origin, batch, ts, before);
-        losses.add(LogLosses.Where.GUEST, overrun);
-        losses.add(LogLosses.Where.AGENT, refused);
+        losses.add(LogLosses.Stage.GUEST, overrun);
+        losses.add(LogLosses.Stage.AGENT, refused);
         isTooFast = overRate;
         return batch.size();
     }
@@ -136,9 +136,9 @@ final class LogWriter {
      *
      * @param oldestMs the writer is retired only if it has written nothing since this time
      */
-    synchronized void rest(long oldestMs, long nowMs) throws IOException {
+    synchronized void closeIfIdle(long oldestMs, long nowMs) throws IOException {
         if (open != null && lastTs < nowMs - IDLE_MS) {
-            letGo();
+            detach();
         }
         retired |= open == null && lastTs < oldestMs && !Files.exists(directory);
     }
@@ -157,11 +157,11 @@ final class LogWriter {
         Segment.frame(new LogEntry.Line(ts, lastSeq, "system", text, false, false, false).toBytes(), batch);
         write(origin, batch, ts, before);
         // The boot has ended, and the instance may not boot again.
-        letGo();
+        detach();
     }
 
     /** Closes the file. The next line recovers the position from disk. */
-    private void letGo() throws IOException {
+    private void detach() throws IOException {
         boot = "";
         close();
     }

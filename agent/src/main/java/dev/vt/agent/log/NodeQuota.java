@@ -23,7 +23,7 @@ final class NodeQuota {
     private NodeQuota() {}
 
     /** Returns the segments to delete, in order. */
-    static List<Segment> excess(Path root, long most) throws IOException {
+    static List<Segment> excess(Path root, long maxBytes) throws IOException {
         Map<String, List<Stored>> byOrg = new HashMap<>();
         long total = 0;
         try (Stream<Path> instances = Files.isDirectory(root) ? Files.list(root) : Stream.empty()) {
@@ -49,7 +49,7 @@ final class NodeQuota {
             oldest.put(org, new ArrayDeque<>(stored));
         });
         List<Segment> out = new ArrayList<>();
-        while (total > most) {
+        while (total > maxBytes) {
             String largest = sizes.entrySet().stream()
                     .max(Map.Entry.comparingByValue())
                     .orElseThrow()

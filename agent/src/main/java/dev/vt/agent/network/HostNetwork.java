@@ -3,7 +3,7 @@ package dev.vt.agent.network;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.agent.actor.Supervisor;
-import dev.vt.agent.plan.Conditions;
+import dev.vt.agent.plan.NodeConditions;
 import dev.vt.api.node.NodeNetwork;
 import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Json;
@@ -56,7 +56,7 @@ public final class HostNetwork implements AutoCloseable {
     private static final int DNS_PORT = 53;
     private static final Path RESOLV_CONF = Path.of("/etc/resolv.conf");
 
-    private final Conditions conditions;
+    private final NodeConditions conditions;
     private final Optional<Mesh> mesh;
     private final Optional<OverlayKeys> keys;
     private final PacketFilter filter;
@@ -87,7 +87,7 @@ public final class HostNetwork implements AutoCloseable {
             Path runDir,
             List<ServerAddress> servers,
             LongSupplier planCursor,
-            Conditions conditions) {
+            NodeConditions conditions) {
         this.conditions = conditions;
         FilterScope scope = FilterScope.of(nodeId);
         this.filter = new PacketFilter(NetworkNamespace.OWN, scope, addresses(servers));
@@ -113,7 +113,10 @@ public final class HostNetwork implements AutoCloseable {
                     out.add(address.getHostAddress());
                 }
             } catch (UnknownHostException e) {
-                log.warn("could not resolve server name, instances are not blocked from reaching it server={}", server, e);
+                log.warn(
+                        "could not resolve server name, instances are not blocked from reaching it server={}",
+                        server,
+                        e);
             }
         }
         return out;
@@ -137,7 +140,9 @@ public final class HostNetwork implements AutoCloseable {
         mesh.ifPresent(own -> threads.add(supervisor.start(
                 "mesh", own::run, () -> conditions.set("agent_internal", "the overlay mesh reconciler failed"))));
         threads.add(supervisor.start(
-                "network-repair", this::repair, () -> conditions.set("agent_internal", "the network repair task failed")));
+                "network-repair",
+                this::repair,
+                () -> conditions.set("agent_internal", "the network repair task failed")));
         return threads;
     }
 
@@ -204,7 +209,8 @@ public final class HostNetwork implements AutoCloseable {
             conditions.clear("segments_failed");
         } catch (CommandException e) {
             log.error("could not create VM networks", e);
-            conditions.set("segments_failed", "a VM network could not be created; check that the kernel supports VXLAN");
+            conditions.set(
+                    "segments_failed", "a VM network could not be created; check that the kernel supports VXLAN");
         }
         translate(network);
     }

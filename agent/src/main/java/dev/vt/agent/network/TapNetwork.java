@@ -1,7 +1,7 @@
 package dev.vt.agent.network;
 
-import dev.vt.agent.instance.BootException;
-import dev.vt.agent.instance.NodeServices;
+import dev.vt.agent.boot.BootException;
+import dev.vt.agent.boot.BootResources;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * distinguishes leftovers of a crashed agent from unrelated devices. Thread-safe, but calls for one instance must not
  * overlap.
  */
-public final class TapNetwork implements NodeServices.Network {
+public final class TapNetwork implements BootResources.Network {
     private static final Logger log = LoggerFactory.getLogger(TapNetwork.class);
     private static final String GATEWAY = "fe80::1";
 
@@ -271,7 +271,7 @@ public final class TapNetwork implements NodeServices.Network {
         for (String tap : ownTaps()) {
             if (wanted.contains(tap)) {
                 // Older agents created taps without a group.
-                ifThere(tap, List.of("ip", "link", "set", "dev", tap, "group", group));
+                runIfExists(tap, List.of("ip", "link", "set", "dev", tap, "group", group));
             } else {
                 log.info("leftover tap removed tap={}", tap);
                 remove(tap);
@@ -293,7 +293,7 @@ public final class TapNetwork implements NodeServices.Network {
     }
 
     private void remove(String tap) {
-        ifThere(tap, List.of("ip", "link", "del", "dev", tap));
+        runIfExists(tap, List.of("ip", "link", "del", "dev", tap));
         if (guarded().contains(tap)) {
             guard.release(tap);
             guarded().remove(tap);
@@ -301,7 +301,7 @@ public final class TapNetwork implements NodeServices.Network {
     }
 
     /** Runs a command on a tap if it exists. The tap may disappear with its VM at any moment. */
-    private static void ifThere(String tap, List<String> command) {
+    private static void runIfExists(String tap, List<String> command) {
         if (Files.exists(NETWORK_DEVICES.resolve(tap))) {
             try {
                 HostCommand.run(command);

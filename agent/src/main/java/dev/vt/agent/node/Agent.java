@@ -4,18 +4,19 @@ import com.google.protobuf.ByteString;
 import dev.vt.agent.actor.Supervisor;
 import dev.vt.agent.actor.Timeline;
 import dev.vt.agent.backup.ResticEngine;
+import dev.vt.agent.boot.BootResources;
+import dev.vt.agent.boot.MemoryBudget;
+import dev.vt.agent.boot.SnapshotStarts;
+import dev.vt.agent.boot.StandbyVms;
 import dev.vt.agent.bundle.NodeBundles;
 import dev.vt.agent.disk.ScratchDisks;
+import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.exec.ExecRelay;
-import dev.vt.agent.forward.LogForwarders;
 import dev.vt.agent.health.NetworkProbe;
 import dev.vt.agent.image.CachedImages;
 import dev.vt.agent.instance.InstanceStore;
 import dev.vt.agent.instance.Instances;
-import dev.vt.agent.instance.MemoryBudget;
 import dev.vt.agent.instance.NodeServices;
-import dev.vt.agent.instance.SnapshotStarts;
-import dev.vt.agent.instance.StandbyVms;
 import dev.vt.agent.link.Link;
 import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.link.ServerCalls;
@@ -25,11 +26,12 @@ import dev.vt.agent.log.LogOrigin;
 import dev.vt.agent.log.LogQueries;
 import dev.vt.agent.log.LogReader;
 import dev.vt.agent.log.LogStore;
+import dev.vt.agent.logforward.LogForwarders;
 import dev.vt.agent.network.HostNetwork;
 import dev.vt.agent.network.OverlayKeys;
 import dev.vt.agent.network.TapNetwork;
-import dev.vt.agent.plan.Conditions;
-import dev.vt.agent.plan.Planner;
+import dev.vt.agent.plan.NodeConditions;
+import dev.vt.agent.plan.PlanApplier;
 import dev.vt.agent.pool.DirPool;
 import dev.vt.agent.pool.FileSystemTools;
 import dev.vt.agent.pool.Pool;
@@ -38,9 +40,8 @@ import dev.vt.agent.state.StateFiles;
 import dev.vt.agent.vm.Transfers;
 import dev.vt.agent.vm.VmDisks;
 import dev.vt.agent.vm.Vms;
-import dev.vt.agent.volume.Guests;
-import dev.vt.agent.volume.ObjectFiles;
 import dev.vt.agent.volume.VolumeServices;
+import dev.vt.agent.volume.VolumeStore;
 import dev.vt.agent.volume.Volumes;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.proto.Heartbeat;
@@ -84,7 +85,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Agent implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Agent.class);
-    private static final Duration LET_GO = Duration.ofSeconds(5);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration SWEEP = Duration.ofHours(1);
 
     private final AgentOptions options;
@@ -95,9 +96,9 @@ public final class Agent implements AutoCloseable {
     private final Transfers transfers = new Transfers();
     private final SnapshotStarts snapshots;
     private final StandbyVms standbys;
-    private final Planner planner;
+    private final PlanApplier planApplier;
     private final NodeBundles bundles;
-    private final Conditions conditions = new Conditions();
+    private final NodeConditions conditions = new NodeConditions();
     private final ExecRelay execs;
     private final LogQueries logQueries;
     private final LogStore logs;
@@ -177,11 +178,11 @@ public final class Agent implements AutoCloseable {
                         servers,
                         new NodeGuests(),
                         outbox,
-                        ObjectFiles.below(options.objects()),
+                        VolumeStore.below(options.objects()),
                         timeline),
                 supervisor);
         this.bundles = new NodeBundles(options.kernelBundle(), options.dataDir().resolve("kernel-keys"), timeline);
-        MemoryBudget memory = new MemoryBudget(Inventories.memoryBytes());
+        MemoryBudget memory = new MemoryBudget(HostInventory.memoryBytes());
         this.snapshots = new SnapshotStarts(memory);
         IdSource ids = Ids.uuidV7(Clock.systemUTC(), random);
         this.standbys = new StandbyVms(
@@ -192,10 +193,10 @@ public final class Agent implements AutoCloseable {
                         bundles,
                         memory,
                         snapshots,
-                        Inventories::availableMemoryBytes,
+                        HostInventory::availableMemoryBytes,
                         ids,
                         timeline));
-        NodeServices node = new NodeServices(
+        BootResources host = new BootResources(
                 drivers,
                 new CachedImages(parts.images(), servers),
                 secrets,
@@ -206,6 +207,9 @@ public final class Agent implements AutoCloseable {
                 snapshots,
                 standbys,
                 bundles,
+                timeline.instant().toEpochMilli());
+        NodeServices node = new NodeServices(
+                host,
                 new NetworkProbe(options.hasNetwork()),
                 logs,
                 outbox,
@@ -214,13 +218,12 @@ public final class Agent implements AutoCloseable {
                 random,
                 ids,
                 identity.nodeId(),
-                ProcessIdentity.currentHostBoot(),
-                timeline.instant().toEpochMilli());
+                ProcessIdentity.currentHostBoot());
         this.instances = new Instances(node, supervisor);
         VmDisks disks = new VmDisks(poolOfVms(pools), tools, scratch);
         this.vms = new Vms(node, disks, transfers, options.objects(), outbox, supervisor);
         this.logForwarders = new LogForwarders(logs, options.dataDir().resolve("log-forwarders"), secrets, supervisor);
-        this.planner = new Planner(
+        this.planApplier = new PlanApplier(
                 options.dataDir().resolve("plan.json"),
                 identity.clusterId(),
                 identity.nodeId(),
@@ -245,18 +248,24 @@ public final class Agent implements AutoCloseable {
         List<VmState> adopted = drivers.adopt();
         backups.removeKeys();
         volumes.load();
-        planner.loadSavedKernel();
+        planApplier.loadSavedKernel();
         Set<String> unknown = new TreeSet<>(instances.load());
         unknown.addAll(vms.load());
-        planner.loadSaved();
+        planApplier.loadSaved();
         removeOrphans(adopted, unknown);
-        planning =
-                supervisor.start("planner", planner::run, () -> conditions.set("agent_internal", "the task that applies plans failed"));
+        planning = supervisor.start(
+                "planner",
+                planApplier::run,
+                () -> conditions.set("agent_internal", "the task that applies plans failed"));
         threads.add(planning);
-        threads.add(
-                supervisor.start("sweeper", this::sweep, () -> conditions.set("agent_internal", "the log and image cleanup task failed")));
         threads.add(supervisor.start(
-                "standby-vms", standbys::run, () -> conditions.set("agent_internal", "the task that maintains standby VMs failed")));
+                "sweeper",
+                this::sweep,
+                () -> conditions.set("agent_internal", "the log and image cleanup task failed")));
+        threads.add(supervisor.start(
+                "standby-vms",
+                standbys::run,
+                () -> conditions.set("agent_internal", "the task that maintains standby VMs failed")));
         for (DriverFacts facts : drivers.facts()) {
             log.info(
                     "driver ready driver={} isolation={} accelerator={} accelerator_reason={} unusable_reason={}",
@@ -272,7 +281,8 @@ public final class Agent implements AutoCloseable {
             servers.add(link.plane());
         }
         for (Link link : links) {
-            threads.add(supervisor.start("link", link::run, () -> conditions.set("agent_internal", "a server link failed")));
+            threads.add(supervisor.start(
+                    "link", link::run, () -> conditions.set("agent_internal", "a server link failed")));
         }
     }
 
@@ -300,7 +310,7 @@ public final class Agent implements AutoCloseable {
 
     private void sweep() throws InterruptedException {
         while (true) {
-            logs.sweep(planner.logDays());
+            logs.sweep(planApplier.logDays());
             collectImages.run();
             Thread.sleep(SWEEP);
         }
@@ -310,11 +320,11 @@ public final class Agent implements AutoCloseable {
     @Override
     public void close() {
         links.forEach(Link::close);
-        planner.close();
+        planApplier.close();
         logForwarders.close();
         try {
             // Otherwise a plan in progress could be saved, and start actors, after the close.
-            if (planning != null && !planning.join(LET_GO)) {
+            if (planning != null && !planning.join(SHUTDOWN_TIMEOUT)) {
                 log.warn("timed out waiting for the current plan to be applied");
             }
             snapshots.close();
@@ -344,15 +354,15 @@ public final class Agent implements AutoCloseable {
     }
 
     private byte[] redacted(LogOrigin origin, byte[] line) {
-        return planner.leavesSecretsInLogs(origin.envId()) ? line : secrets.redact(origin.instanceId(), line);
+        return planApplier.isRedactionDisabled(origin.envId()) ? line : secrets.redact(origin.instanceId(), line);
     }
 
     private long planCursor() {
-        return planner.cursor();
+        return planApplier.cursor();
     }
 
     private Inventory inventory() {
-        return Inventories.read(options.dataDir(), drivers.facts(), volumes.pools(), standbys.reservedBytes());
+        return HostInventory.read(options.dataDir(), drivers.facts(), volumes.pools(), standbys.reservedBytes());
     }
 
     private static Map<String, Pool> openPools(Map<String, Path> directories) {
@@ -375,7 +385,7 @@ public final class Agent implements AutoCloseable {
      * Gives volumes access to the instances. The lookup is late because the instances are constructed after the
      * volumes.
      */
-    private final class NodeGuests implements Guests {
+    private final class NodeGuests implements GuestAccess {
         @Override
         public Optional<GuestChannel> channel(String instanceId) {
             return instances.anyChannel(instanceId);
@@ -393,7 +403,7 @@ public final class Agent implements AutoCloseable {
     }
 
     private final class LinkNode implements Link.Node {
-        private final Observations observations = new Observations(
+        private final ObservedState observations = new ObservedState(
                 instances,
                 vms,
                 volumes,
@@ -411,7 +421,7 @@ public final class Agent implements AutoCloseable {
             return NodeHello.newBuilder()
                     .setNodeId(identity.nodeId())
                     .setAgentVersion(AgentVersion.TEXT)
-                    .setCursorEventId(planner.cursor())
+                    .setCursorEventId(planApplier.cursor())
                     .setHostBootId(ProcessIdentity.currentHostBoot())
                     .setInventoryJson(ByteString.copyFrom(Json.bytes(inventory())))
                     .build();
@@ -421,14 +431,14 @@ public final class Agent implements AutoCloseable {
         public Heartbeat heartbeat() {
             return Heartbeat.newBuilder()
                     .setReportedAt(Instant.now().toString())
-                    .setCursorEventId(planner.cursor())
+                    .setCursorEventId(planApplier.cursor())
                     .setObservedJson(ByteString.copyFrom(Json.bytes(observations.json(inventory()))))
                     .build();
         }
 
         @Override
         public void plan(byte[] json, Consumer<PlanResult> reply) {
-            planner.receive(
+            planApplier.receive(
                     json,
                     (planId, cursor, refused) -> reply.accept(PlanResult.newBuilder()
                             .setPlanId(planId)
@@ -438,14 +448,15 @@ public final class Agent implements AutoCloseable {
         }
 
         @Override
-        public void asked(ToNode request, NodePlaneBlockingV2Stub plane) {
+        public void onRequest(ToNode request, NodePlaneBlockingV2Stub plane) {
             switch (request.getMessageCase()) {
                 case OPEN_EXEC -> execs.open(request.getOpenExec(), plane);
                 case REVOKE_EXEC ->
                     execs.revoke(
                             request.getRevokeExec().getExecId(),
                             request.getRevokeExec().getEndReason());
-                case OPEN_TRANSFER -> transfers.asked(request.getOpenTransfer().getOperationId(), plane);
+                case OPEN_TRANSFER ->
+                    transfers.onRequest(request.getOpenTransfer().getOperationId(), plane);
                 case OPEN_LOGS -> logQueries.open(request.getOpenLogs(), plane);
                 case TRUSTED_AUTHORITIES ->
                     credentials.trust(request.getTrustedAuthorities().getCaDerList());

@@ -1,8 +1,7 @@
 package dev.vt.agent.node;
 
 import dev.vt.agent.actor.Timeline;
-import dev.vt.agent.instance.StandbyShape;
-import dev.vt.agent.instance.VmShutdown;
+import dev.vt.agent.boot.StandbyShape;
 import dev.vt.agent.link.NodeEnrollment;
 import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.network.HostNetwork;
@@ -151,7 +150,7 @@ public final class AgentCommands {
                     BootstrapCa.file(authority, server.get()),
                     Files.readString(tokenFile).strip(),
                     name,
-                    Json.bytes(Inventories.read(dataDir, List.of(), List.of(), 0)),
+                    Json.bytes(HostInventory.read(dataDir, List.of(), List.of(), 0)),
                     AgentVersion.TEXT,
                     flags.all("--address"),
                     labels);

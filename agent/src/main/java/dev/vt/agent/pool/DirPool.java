@@ -159,14 +159,14 @@ public final class DirPool implements Pool {
     }
 
     @Override
-    public Draft draft(String volumeId, long bytes) {
+    public StagedDevice stage(String volumeId, long bytes) {
         if (Files.exists(devicePath(volumeId))) {
             throw new PoolException(Problem.DRIVER_ERROR, volumeId + " already exists in this pool");
         }
-        return newDraft(volumeId + SUFFIX, devicePath(volumeId), bytes);
+        return newStaged(volumeId + SUFFIX, devicePath(volumeId), bytes);
     }
 
-    private Draft newDraft(String fileName, Path target, long bytes) {
+    private StagedDevice newStaged(String fileName, Path target, long bytes) {
         Facts now = facts();
         if (now.degraded() != null) {
             throw new PoolException(Problem.DRIVER_ERROR, "pool " + name + " is degraded: " + now.degraded());
@@ -182,7 +182,7 @@ public final class DirPool implements Pool {
         } catch (IOException e) {
             throw failed("create " + fileName, e);
         }
-        return new FileDraft(file, target);
+        return new StagedFile(file, target);
     }
 
     @Override
@@ -260,10 +260,11 @@ public final class DirPool implements Pool {
         Path device = requireDevice(volumeId);
         Path target = snapshotPath(volumeId, snapshotId);
         long bytes = size(volumeId);
-        try (Draft draft = newDraft(volumeId + "." + snapshotId + SUFFIX, target, pausesWriters() ? bytes : 0)) {
-            shareOrCopy(device, draft.path(), cancelled);
+        try (StagedDevice staged =
+                newStaged(volumeId + "." + snapshotId + SUFFIX, target, pausesWriters() ? bytes : 0)) {
+            shareOrCopy(device, staged.path(), cancelled);
             StateFiles.makeDirectory(snapshotDirectory(volumeId));
-            draft.commit();
+            staged.commit();
             return bytes;
         } catch (IOException e) {
             throw failed("copy " + volumeId, e);
@@ -275,15 +276,15 @@ public final class DirPool implements Pool {
         Path target = devicePath(volumeId);
         try {
             long bytes = Files.size(source);
-            try (Draft draft = newDraft(volumeId + SUFFIX, target, pausesWriters() ? bytes : 0)) {
-                shareOrCopy(source, draft.path(), cancelled);
+            try (StagedDevice staged = newStaged(volumeId + SUFFIX, target, pausesWriters() ? bytes : 0)) {
+                shareOrCopy(source, staged.path(), cancelled);
                 if (!Files.isRegularFile(target)) {
-                    draft.commit();
+                    staged.commit();
                     return bytes;
                 }
                 try (DiskFile old = DiskFile.write(target)) {
                     requireLock(old, volumeId);
-                    draft.commit();
+                    staged.commit();
                 }
             }
             return bytes;
@@ -296,7 +297,8 @@ public final class DirPool implements Pool {
         if (pausesWriters()) {
             copy(source, target, cancelled);
         } else if (!share(source, target)) {
-            throw new PoolException(Problem.DRIVER_ERROR, "blocks of " + source.getFileName() + " could not be reflinked");
+            throw new PoolException(
+                    Problem.DRIVER_ERROR, "blocks of " + source.getFileName() + " could not be reflinked");
         }
     }
 
@@ -334,7 +336,7 @@ public final class DirPool implements Pool {
     }
 
     @Override
-    public void removeDrafts() {
+    public void removeStaged() {
         if (!Files.isDirectory(partial)) {
             return;
         }
@@ -384,11 +386,11 @@ public final class DirPool implements Pool {
         return id;
     }
 
-    private static final class FileDraft implements Draft {
+    private static final class StagedFile implements StagedDevice {
         private final Path file;
         private final Path target;
 
-        FileDraft(Path file, Path target) {
+        StagedFile(Path file, Path target) {
             this.file = file;
             this.target = target;
         }

@@ -1,6 +1,6 @@
 package dev.vt.agent.pool;
 
-import dev.vt.agent.pool.Confinement.Ended;
+import dev.vt.agent.pool.ToolSandbox.Result;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class FileSystemTools {
 
     private static final int CORRECTED = 1;
 
-    private final Confinement confinement = new Confinement();
+    private final ToolSandbox sandbox = new ToolSandbox();
 
     /**
      * Creates an ext4 file system on a zeroed device. The same device and UUID give the same result, except for
@@ -23,7 +23,7 @@ public final class FileSystemTools {
      * @throws ToolException on failure
      */
     public void makeExt4(Path device, String uuid) throws InterruptedException {
-        Ended ended = confinement.run(
+        Result ended = sandbox.run(
                 device,
                 MAKE_LIMIT,
                 List.of(
@@ -48,14 +48,12 @@ public final class FileSystemTools {
      * Replays the journal and returns whether the ext4 file system has no errors. A copy of a device in use needs the
      * replay, as after a power failure.
      */
-    public boolean isSound(Path device) throws InterruptedException {
-        Ended replayed =
-                confinement.run(device, CHECK_LIMIT, List.of("e2fsck", "-E", "journal_only", "-p", "/dev/stdin"));
+    public boolean passesCheck(Path device) throws InterruptedException {
+        Result replayed = sandbox.run(device, CHECK_LIMIT, List.of("e2fsck", "-E", "journal_only", "-p", "/dev/stdin"));
         if (replayed.status() != CLEAN && replayed.status() != CORRECTED) {
             return false;
         }
-        return confinement
-                        .run(device, CHECK_LIMIT, List.of("e2fsck", "-f", "-n", "/dev/stdin"))
+        return sandbox.run(device, CHECK_LIMIT, List.of("e2fsck", "-f", "-n", "/dev/stdin"))
                         .status()
                 == CLEAN;
     }

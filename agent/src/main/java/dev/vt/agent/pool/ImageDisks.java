@@ -1,6 +1,6 @@
 package dev.vt.agent.pool;
 
-import dev.vt.agent.pool.Confinement.Ended;
+import dev.vt.agent.pool.ToolSandbox.Result;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +28,7 @@ public final class ImageDisks {
     private static final int CHUNK = 1 << 16;
     private static final byte[] ZEROS = new byte[CHUNK];
 
-    private final Confinement confinement = new Confinement();
+    private final ToolSandbox sandbox = new ToolSandbox();
     private final Pool pool;
     private final Qcow2 qcow2;
 
@@ -47,19 +47,18 @@ public final class ImageDisks {
      *
      * @param vmId the VM that owns the device
      * @param image a squashfs file
-     * @param most the size of the device in bytes
+     * @param maxBytes the size of the device in bytes
      * @return the size of the disk; if it exceeds the size of the device, the copy is incomplete
      * @throws ToolException if {@code /disk} does not contain exactly one file, or that file is not a readable disk
      * @throws PoolException if this node lacks the free space or a required program
      */
-    public long copy(String vmId, Path image, Path device, long most) throws InterruptedException {
+    public long copy(String vmId, Path image, Path device, long maxBytes) throws InterruptedException {
         try {
-            Process process = confinement
-                    .program(image, COPY_LIMIT, List.of("rdsquashfs", "-c", file(image), "/dev/stdin"))
+            Process process = sandbox.program(image, COPY_LIMIT, List.of("rdsquashfs", "-c", file(image), "/dev/stdin"))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
-                return copy(vmId, process, device, most);
+                return copy(vmId, process, device, maxBytes);
             } finally {
                 process.destroyForcibly();
             }
@@ -70,7 +69,7 @@ public final class ImageDisks {
 
     /** Returns the path of the only file in {@code /disk}. */
     private String file(Path image) throws IOException, InterruptedException {
-        Ended listed = confinement.read(image, LIST_LIMIT, List.of("rdsquashfs", "-l", "/disk", "/dev/stdin"));
+        Result listed = sandbox.read(image, LIST_LIMIT, List.of("rdsquashfs", "-l", "/disk", "/dev/stdin"));
         List<Matcher> files = listed.output()
                 .lines()
                 .map(PLAIN_FILE::matcher)
@@ -82,22 +81,23 @@ public final class ImageDisks {
         return "/disk/" + files.getFirst().group(1);
     }
 
-    private long copy(String vmId, Process process, Path device, long most) throws IOException, InterruptedException {
+    private long copy(String vmId, Process process, Path device, long maxBytes)
+            throws IOException, InterruptedException {
         try (InputStream bytes = new BufferedInputStream(process.getInputStream(), CHUNK)) {
             bytes.mark(CHUNK);
             byte[] begin = bytes.readNBytes(Qcow2.HEADER_BYTES);
             bytes.reset();
-            if (!Qcow2.isOne(begin)) {
-                return copy(process, bytes, device, most);
+            if (!Qcow2.hasMagic(begin)) {
+                return copy(process, bytes, device, maxBytes);
             }
             long unpacked = Qcow2.diskBytes(begin);
-            if (unpacked > most) {
+            if (unpacked > maxBytes) {
                 return unpacked;
             }
             // qcow2 needs random access, so extract it first. The metadata of a full disk is less than a sixteenth of
             // its size.
-            long room = most + most / 16 + (1 << 20);
-            try (Draft packed = pool.draft(vmId + "packed", room)) {
+            long room = maxBytes + maxBytes / 16 + (1 << 20);
+            try (StagedDevice packed = pool.stage(vmId + "packed", room)) {
                 long length = copy(process, bytes, packed.path(), room);
                 if (length > room) {
                     return length;
@@ -112,12 +112,12 @@ public final class ImageDisks {
     }
 
     /** @return the total length of the stream, even if it exceeds the limit and was not fully copied */
-    private static long copy(Process process, InputStream bytes, Path device, long most)
+    private static long copy(Process process, InputStream bytes, Path device, long maxBytes)
             throws IOException, InterruptedException {
         try (FileChannel out = FileChannel.open(device, StandardOpenOption.WRITE)) {
             long at = 0;
             for (byte[] chunk = bytes.readNBytes(CHUNK); chunk.length > 0; chunk = bytes.readNBytes(CHUNK)) {
-                if (at + chunk.length > most) {
+                if (at + chunk.length > maxBytes) {
                     return at + chunk.length + bytes.transferTo(OutputStream.nullOutputStream());
                 }
                 if (!Arrays.equals(chunk, 0, chunk.length, ZEROS, 0, chunk.length)) {

@@ -56,7 +56,7 @@ public interface Pool {
      * @throws PoolException {@code POOL_LOW_SPACE}, or {@code DRIVER_ERROR} if the volume already exists or the pool is
      *     degraded
      */
-    Draft draft(String volumeId, long bytes);
+    StagedDevice stage(String volumeId, long bytes);
 
     /**
      * Extends a device with zeros. A smaller size is a bug and causes an {@code IllegalStateException}.
@@ -107,5 +107,5 @@ public interface Pool {
     void deleteSnapshot(String volumeId, String snapshotId);
 
     /** Deletes staged devices left by a crashed agent. Must be called first. */
-    void removeDrafts();
+    void removeStaged();
 }

@@ -1,7 +1,7 @@
 package dev.vt.agent.pool;
 
-import dev.vt.agent.pool.Confinement.Ended;
 import dev.vt.agent.pool.PoolException.Problem;
+import dev.vt.agent.pool.ToolSandbox.Result;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ final class Qcow2 {
      * The accepted incompatible features: non-zlib compression and extended L2 entries. Other bits indicate damage or
      * an unknown feature.
      */
-    private static final long HARMLESS = 1L << 3 | 1L << 4;
+    private static final long ACCEPTED_FEATURES = 1L << 3 | 1L << 4;
 
     private static final Duration CHECK_LIMIT = Duration.ofMinutes(1);
     private static final Duration UNPACK_LIMIT = Duration.ofMinutes(15);
@@ -34,11 +34,11 @@ final class Qcow2 {
     private static final String TARGET =
             "json:{\"driver\":\"raw\",\"file\":{\"driver\":\"file\",\"filename\":\"/dev/stdout\"}}";
     /** The accepted exit codes of {@code qemu-img check}: no errors, and leaked clusters only. */
-    private static final List<Integer> WHOLE = List.of(0, 3);
+    private static final List<Integer> CHECK_PASSED = List.of(0, 3);
     /** The exit code if the program is not installed. */
     private static final int MISSING = 127;
 
-    private final Confinement confinement = new Confinement();
+    private final ToolSandbox sandbox = new ToolSandbox();
     private final String program;
 
     /** @param program {@code qemu-img} */
@@ -46,7 +46,7 @@ final class Qcow2 {
         this.program = program;
     }
 
-    static boolean isOne(byte[] begin) {
+    static boolean hasMagic(byte[] begin) {
         return begin.length >= Integer.BYTES && ByteBuffer.wrap(begin).getInt() == MAGIC;
     }
 
@@ -76,7 +76,7 @@ final class Qcow2 {
         if ((features & EXTERNAL_DATA) != 0) {
             throw refused("has its data in another file: make it one file with qemu-img convert");
         }
-        if ((features & ~HARMLESS) != 0) {
+        if ((features & ~ACCEPTED_FEATURES) != 0) {
             throw refused("is damaged or too new: incompatible features 0x" + Long.toHexString(features));
         }
         long bytes = header.getLong(24);
@@ -91,17 +91,18 @@ final class Qcow2 {
      */
     void unpack(Path packed, Path device) throws InterruptedException {
         // Check first: conversion succeeds on a truncated file and reads the missing part as zeros.
-        Ended checked = confinement.run(packed, CHECK_LIMIT, List.of(program, "check", SOURCE));
+        Result checked = sandbox.run(packed, CHECK_LIMIT, List.of(program, "check", SOURCE));
         if (checked.status() == MISSING) {
             throw new PoolException(
                     Problem.DRIVER_ERROR,
-                    "an image's disk is in qcow2, and " + program + " is not installed: install the package qemu-utils");
+                    "an image's disk is in qcow2, and " + program
+                            + " is not installed: install the package qemu-utils");
         }
-        if (!WHOLE.contains(checked.status())) {
+        if (!CHECK_PASSED.contains(checked.status())) {
             throw refused("is damaged or truncated: " + checked.output());
         }
         List<String> convert = List.of(program, "convert", "-n", "--target-is-zero", SOURCE, TARGET);
-        Ended converted = confinement.run(packed, device, UNPACK_LIMIT, convert);
+        Result converted = sandbox.run(packed, device, UNPACK_LIMIT, convert);
         if (converted.output().contains("error while writing")) {
             throw PoolException.failed("unpack an image's disk", new IOException(converted.output()));
         }

@@ -14,7 +14,7 @@ import java.util.List;
  * one line at a time. Immutable until wiped.
  */
 final class Redactor {
-    private static final int SHORTEST = 8;
+    private static final int MIN_LENGTH = 8;
 
     private final List<Pattern> patterns;
 
@@ -34,7 +34,7 @@ final class Redactor {
     }
 
     private static void add(String key, byte[] value, List<Pattern> patterns) {
-        if (value.length < SHORTEST) {
+        if (value.length < MIN_LENGTH) {
             return;
         }
         byte[] replacement = ("[redacted:" + key + "]").getBytes(StandardCharsets.US_ASCII);

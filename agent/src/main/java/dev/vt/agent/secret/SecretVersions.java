@@ -1,6 +1,6 @@
 package dev.vt.agent.secret;
 
-import dev.vt.agent.instance.NodeServices;
+import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.images.DurableFiles;
 import dev.vt.runtime.channel.SecretsUnavailableException;
@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Caches the secret versions that this node's instances use. Thread-safe; fetches run one at a time. */
-public final class SecretVersions implements NodeServices.Secrets {
+public final class SecretVersions implements BootResources.Secrets {
     private static final Logger log = LoggerFactory.getLogger(SecretVersions.class);
     private static final String MOUNT = "vt-secrets";
     private static final int MAX_FILE = 512 << 10;

@@ -1,7 +1,7 @@
 package dev.vt.agent.vm;
 
-import dev.vt.agent.pool.Draft;
 import dev.vt.agent.pool.Pool;
+import dev.vt.agent.pool.StagedDevice;
 import dev.vt.os.DiskFile;
 import dev.vt.runtime.ByteChannelPair;
 import java.io.BufferedOutputStream;
@@ -22,9 +22,9 @@ import java.util.function.BooleanSupplier;
  */
 final class DiskStream {
     private static final int PIECE = 256 << 10;
-    private static final long LARGEST = 64L << 40;
+    private static final long MAX_DISK_BYTES = 64L << 40;
     private static final long END = -1;
-    private static final int KEPT = 1;
+    private static final int ACK = 1;
 
     private DiskStream() {}
 
@@ -56,7 +56,7 @@ final class DiskStream {
             out.writeLong(END);
             out.write(digest.digest());
             out.flush();
-            if (peer.input().read() != KEPT) {
+            if (peer.input().read() != ACK) {
                 throw new IOException("the other node did not acknowledge the disk");
             }
             return size;
@@ -68,11 +68,11 @@ final class DiskStream {
         MessageDigest digest = sha256();
         DataInputStream in = new DataInputStream(peer.input());
         long size = in.readLong();
-        require(size > 0 && size <= LARGEST, "size out of range");
+        require(size > 0 && size <= MAX_DISK_BYTES, "size out of range");
         digest.update(header(size, 0));
         pool.delete(vmId);
-        try (Draft draft = pool.draft(vmId, size)) {
-            try (RandomAccessFile disk = new RandomAccessFile(draft.path().toFile(), "rw")) {
+        try (StagedDevice staged = pool.stage(vmId, size)) {
+            try (RandomAccessFile disk = new RandomAccessFile(staged.path().toFile(), "rw")) {
                 byte[] piece = new byte[PIECE];
                 for (long at = in.readLong(); at != END; at = in.readLong()) {
                     requireWanted(cancelled);
@@ -85,10 +85,12 @@ final class DiskStream {
                     disk.write(piece, 0, length);
                 }
             }
-            require(MessageDigest.isEqual(in.readNBytes(digest.getDigestLength()), digest.digest()), "checksum mismatch");
-            draft.commit();
+            require(
+                    MessageDigest.isEqual(in.readNBytes(digest.getDigestLength()), digest.digest()),
+                    "checksum mismatch");
+            staged.commit();
         }
-        peer.output().write(KEPT);
+        peer.output().write(ACK);
         return size;
     }
 

@@ -34,7 +34,7 @@ public final class Transfers {
      * Handles a server's request for a connection. Ignores it if no operation is waiting, because the transfer has
      * already started or finished.
      */
-    public void asked(String operationId, NodePlaneBlockingV2Stub plane) {
+    public void onRequest(String operationId, NodePlaneBlockingV2Stub plane) {
         BlockingQueue<NodePlaneBlockingV2Stub> waiting = awaited.get(operationId);
         if (waiting != null) {
             waiting.offer(plane);
@@ -57,14 +57,14 @@ public final class Transfers {
      * may receive control messages. An internal thread demultiplexes the input, a few chunks ahead.
      */
     static final class Connection implements ByteChannelPair {
-        private static final int MOST = 256 << 10;
-        private static final int AHEAD = 8;
+        private static final int MAX_PIECE_BYTES = 256 << 10;
+        private static final int READ_AHEAD = 8;
 
         private final BlockingClientCall<TransferPiece, TransferPiece> call;
         /** An empty element marks the end of each queue. */
-        private final BlockingQueue<Optional<ByteString>> words = new ArrayBlockingQueue<>(AHEAD);
+        private final BlockingQueue<Optional<ByteString>> controlMessages = new ArrayBlockingQueue<>(READ_AHEAD);
 
-        private final BlockingQueue<Optional<ByteString>> data = new ArrayBlockingQueue<>(AHEAD);
+        private final BlockingQueue<Optional<ByteString>> data = new ArrayBlockingQueue<>(READ_AHEAD);
         private final InputStream input = new Input();
         private final Thread reader;
 
@@ -80,7 +80,7 @@ public final class Transfers {
                 try {
                     for (TransferPiece piece = call.read(); piece != null; piece = call.read()) {
                         if (piece.hasWord()) {
-                            words.put(Optional.of(piece.getWord()));
+                            controlMessages.put(Optional.of(piece.getWord()));
                         } else if (!piece.getData().isEmpty()) {
                             data.put(Optional.of(piece.getData()));
                         }
@@ -88,7 +88,7 @@ public final class Transfers {
                 } catch (StatusException e) {
                     log.info("transfer ended status={}", e.getStatus().getCode());
                 }
-                words.put(Optional.empty());
+                controlMessages.put(Optional.empty());
                 data.put(Optional.empty());
             } catch (InterruptedException e) {
                 // The connection was closed.
@@ -106,13 +106,13 @@ public final class Transfers {
             }
         }
 
-        void tell(byte[] word) throws IOException {
+        void sendControl(byte[] word) throws IOException {
             write(TransferPiece.newBuilder().setWord(ByteString.copyFrom(word)).build());
         }
 
         /** @throws IOException if no control message arrives in time */
-        byte[] hear(Duration limit) throws IOException, InterruptedException {
-            Optional<ByteString> word = words.poll(limit.toMillis(), TimeUnit.MILLISECONDS);
+        byte[] receiveControl(Duration limit) throws IOException, InterruptedException {
+            Optional<ByteString> word = controlMessages.poll(limit.toMillis(), TimeUnit.MILLISECONDS);
             if (word == null || word.isEmpty()) {
                 throw new IOException("the other node sent no control message");
             }
@@ -178,8 +178,8 @@ public final class Transfers {
 
                 @Override
                 public void write(byte[] bytes, int from, int length) throws IOException {
-                    for (int at = 0; at < length; at += MOST) {
-                        int size = Math.min(MOST, length - at);
+                    for (int at = 0; at < length; at += MAX_PIECE_BYTES) {
+                        int size = Math.min(MAX_PIECE_BYTES, length - at);
                         Connection.this.write(TransferPiece.newBuilder()
                                 .setData(ByteString.copyFrom(bytes, from + at, size))
                                 .build());

@@ -2,12 +2,12 @@ package dev.vt.agent.vm;
 
 import dev.vt.agent.actor.Mailbox;
 import dev.vt.agent.actor.Timeline;
+import dev.vt.agent.diskjob.JobReport;
+import dev.vt.agent.diskjob.JobResult;
+import dev.vt.agent.diskjob.JobThread;
 import dev.vt.agent.instance.Instances;
 import dev.vt.agent.instance.ReportedStatus;
 import dev.vt.agent.state.StateFiles;
-import dev.vt.agent.volume.JobEnd;
-import dev.vt.agent.volume.JobReport;
-import dev.vt.agent.volume.JobThread;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
 import dev.vt.api.node.PlannedVm;
@@ -30,26 +30,26 @@ import org.slf4j.LoggerFactory;
  */
 final class VmActor {
     private static final Logger log = LoggerFactory.getLogger(VmActor.class);
-    private static final Duration RUN_ENDS = Duration.ofSeconds(20);
-    private static final Duration LET_GO = Duration.ofSeconds(10);
+    private static final Duration RUN_REMOVAL_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     /** A message to a VM's actor. Each replaces an older one of its kind, so senders never block. */
     private sealed interface Message {
         record Desire(PlannedVm vm) implements Message {}
 
-        record Ran(ReportedStatus status) implements Message {}
+        record RunStatus(ReportedStatus status) implements Message {}
 
-        record Heard(VmReport report) implements Message {}
+        record StatusAcknowledged(VmReport report) implements Message {}
 
-        record Worked(JobThread<Operation> work, JobEnd end) implements Message {}
+        record OperationFinished(JobThread<Operation> work, JobResult end) implements Message {}
 
-        record HeardDone(String operationId) implements Message {}
+        record ResultAcknowledged(String operationId) implements Message {}
     }
 
     private final Path file;
     private final Instances runs;
     private final VmDisks disks;
-    private final DiskWork diskWork;
+    private final DiskOperations diskOperations;
     private final Timeline timeline;
     private final VmOutbox outbox;
     private final Mailbox<Message> mailbox;
@@ -66,14 +66,14 @@ final class VmActor {
             Path file,
             Instances runs,
             VmDisks disks,
-            DiskWork diskWork,
+            DiskOperations diskOperations,
             VmOutbox outbox,
             Timeline timeline,
             VmRecord initial) {
         this.file = file;
         this.runs = runs;
         this.disks = disks;
-        this.diskWork = diskWork;
+        this.diskOperations = diskOperations;
         this.timeline = timeline;
         this.outbox = outbox;
         this.mailbox = new Mailbox<>(8, timeline);
@@ -86,11 +86,11 @@ final class VmActor {
                 new Message.Desire(vm));
     }
 
-    void ran(ReportedStatus status) {
-        mailbox.replace(Message.Ran.class::isInstance, new Message.Ran(status));
+    void onRunStatus(ReportedStatus status) {
+        mailbox.replace(Message.RunStatus.class::isInstance, new Message.RunStatus(status));
     }
 
-    boolean isForgotten() {
+    boolean isRemoved() {
         return finished;
     }
 
@@ -110,13 +110,13 @@ final class VmActor {
         if (mailbox.isClosed()) {
             return; // closed before the supervisor could restart it
         }
-        VmReport unheard = record().reported();
-        if (unheard != null && record().acknowledged() && unheard.status().equals("deleted")) {
+        VmReport lastReport = record().reported();
+        if (lastReport != null && record().acknowledged() && lastReport.status().equals("deleted")) {
             forget();
             return;
         }
-        if (unheard != null && !record().acknowledged()) {
-            send(unheard);
+        if (lastReport != null && !record().acknowledged()) {
+            send(lastReport);
         }
         VmRecord.Done done = record().done();
         if (done != null && !done.heard()) {
@@ -126,7 +126,7 @@ final class VmActor {
         if (run == null && isMoving()) {
             runs.clear(id());
         } else if (run != null && !isMoving() && !runs.isMoving(id())) {
-            say(VmReport.of(id(), record().lastEpoch(), run));
+            report(VmReport.of(id(), record().lastEpoch(), run));
         }
         try {
             while (!finished) {
@@ -145,18 +145,18 @@ final class VmActor {
                 }
             }
         } finally {
-            letGo();
+            shutDown();
         }
     }
 
     /** Cancels the running disk operation. The next actor repeats it. */
-    private void letGo() {
+    private void shutDown() {
         JobThread<Operation> running = work;
         work = null;
         if (running != null) {
             running.cancel();
             try {
-                running.awaitEnd(LET_GO);
+                running.awaitEnd(SHUTDOWN_TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -165,7 +165,7 @@ final class VmActor {
 
     /** Reports an error after the actor failed too often. A running VM is left as it is. */
     void giveUp() {
-        say(new VmReport(id(), record().lastEpoch(), "error", "driver_start_failed", "agent_internal", null));
+        report(new VmReport(id(), record().lastEpoch(), "error", "driver_start_failed", "agent_internal", null));
     }
 
     private void handle(Message message) {
@@ -173,16 +173,19 @@ final class VmActor {
             case Message.Desire(PlannedVm wanted) -> {
                 VmRecord known = record();
                 if (wanted.runEpoch() < known.lastEpoch()) {
-                    log.warn("ignoring vm assignment with a stale epoch vm={} epoch={}", wanted.vmId(), wanted.runEpoch());
+                    log.warn(
+                            "ignoring vm assignment with a stale epoch vm={} epoch={}",
+                            wanted.vmId(),
+                            wanted.runEpoch());
                 } else if (wanted.generation() >= known.desired().generation()) {
                     boolean stays = isMoving() && wanted.operation() == null;
-                    save(known.wanting(wanted));
+                    save(known.withDesired(wanted));
                     if (stays
                             && run != null
                             && !runs.isMoving(id())
                             && wanted.desiredState() != PlannedVm.DesiredState.DELETED) {
                         // The migration failed, so report the VM's state on this node.
-                        say(VmReport.of(id(), known.lastEpoch(), run));
+                        report(VmReport.of(id(), known.lastEpoch(), run));
                     }
                     VmRecord.Done done = known.done();
                     if (done != null && done.heard() && known.hasDone(wanted.operation())) {
@@ -191,24 +194,25 @@ final class VmActor {
                     }
                 }
             }
-            case Message.Worked(JobThread<Operation> ended, JobEnd end) -> worked(ended, end);
-            case Message.HeardDone(String operationId) -> {
+            case Message.OperationFinished(JobThread<Operation> ended, JobResult end) ->
+                onOperationFinished(ended, end);
+            case Message.ResultAcknowledged(String operationId) -> {
                 VmRecord.Done done = record().done();
                 if (done != null && done.operationId().equals(operationId)) {
                     save(record().done(new VmRecord.Done(operationId, done.end(), true)));
                 }
             }
-            case Message.Ran(ReportedStatus status) -> {
+            case Message.RunStatus(ReportedStatus status) -> {
                 run = status;
                 if (isMoving()) {
                     // The node on which the VM resumes reports its status.
                     return;
                 }
-                say(VmReport.of(id(), record().lastEpoch(), status));
+                report(VmReport.of(id(), record().lastEpoch(), status));
             }
-            case Message.Heard(VmReport report) -> {
+            case Message.StatusAcknowledged(VmReport report) -> {
                 if (report.equals(record().reported())) {
-                    save(record().heard());
+                    save(record().withAcknowledged());
                     if (report.status().equals("deleted")) {
                         forget();
                     }
@@ -232,7 +236,7 @@ final class VmActor {
         if (wanted.diskMade()) {
             disks.expect(wanted.vmId());
         }
-        if (isWorkedOn(wanted)) {
+        if (reconcileOperation(wanted)) {
             return;
         }
         if (runs.isMoving(wanted.vmId())) {
@@ -244,20 +248,20 @@ final class VmActor {
             }
         }
         switch (wanted.desiredState()) {
-            case RUNNING -> keep(wanted, DesiredState.RUNNING);
-            case PAUSED -> keep(wanted, DesiredState.PAUSED);
+            case RUNNING -> ensureRun(wanted, DesiredState.RUNNING);
+            case PAUSED -> ensureRun(wanted, DesiredState.PAUSED);
             case STOPPED -> {
                 if (run != null && !run.status().equals("stopped")) {
                     // Includes a failed run, which might otherwise be retried.
-                    tell(wanted, DesiredState.STOPPED, null);
+                    desireRun(wanted, DesiredState.STOPPED, null);
                 } else if (wanted.runEpoch() > record().lastEpoch()) {
-                    callOff(wanted);
+                    cancelStart(wanted);
                 }
             }
             case DELETED -> {
                 if (endRun(wanted)) {
                     disks.free(wanted.vmId());
-                    say(VmReport.of(wanted.vmId(), wanted.runEpoch(), "deleted"));
+                    report(VmReport.of(wanted.vmId(), wanted.runEpoch(), "deleted"));
                 }
             }
         }
@@ -270,7 +274,7 @@ final class VmActor {
     }
 
     /** Starts or cancels the planned disk operation. Returns true while it needs exclusive use of the disk. */
-    private boolean isWorkedOn(PlannedVm wanted) {
+    private boolean reconcileOperation(PlannedVm wanted) {
         Operation operation = wanted.operation();
         JobThread<Operation> running = work;
         if (running == null) {
@@ -295,24 +299,25 @@ final class VmActor {
         String vmId = wanted.vmId();
         log.info("disk operation started vm={} operation={} kind={}", vmId, operation.operationId(), operation.kind());
         ReportedStatus last = run;
-        DiskWork.Guest guest = last == null || hasEnded(last)
-                ? DiskWork.Guest.OFF
-                : last.status().equals("paused") ? DiskWork.Guest.PAUSED : DiskWork.Guest.RUNNING;
+        DiskOperations.Guest guest = last == null || hasEnded(last)
+                ? DiskOperations.Guest.OFF
+                : last.status().equals("paused") ? DiskOperations.Guest.PAUSED : DiskOperations.Guest.RUNNING;
         AtomicReference<@Nullable JobThread<Operation>> self = new AtomicReference<>();
         JobThread<Operation> next = new JobThread<>(
                 operation,
                 operation.operationId() + " of " + vmId,
                 Instant.MAX,
-                diskWork.permits(operation.kind()),
-                diskWork.of(wanted, operation, guest),
-                end -> mailbox.replace(message -> false, new Message.Worked(Objects.requireNonNull(self.get()), end)));
+                diskOperations.permits(operation.kind()),
+                diskOperations.of(wanted, operation, guest),
+                end -> mailbox.replace(
+                        message -> false, new Message.OperationFinished(Objects.requireNonNull(self.get()), end)));
         self.set(next);
         work = next;
         next.start();
         return next;
     }
 
-    private void worked(JobThread<Operation> ended, JobEnd end) {
+    private void onOperationFinished(JobThread<Operation> ended, JobResult end) {
         if (ended != work) {
             return;
         }
@@ -329,7 +334,7 @@ final class VmActor {
             if (operation.kind() == Operation.Kind.RECEIVE) {
                 // If the VM arrived running, that is the run of this epoch.
                 run = runs.status(id()).orElse(null);
-                save(record().at(record().desired().runEpoch()));
+                save(record().withEpoch(record().desired().runEpoch()));
             }
             save(record().done(done));
             send(done);
@@ -346,34 +351,36 @@ final class VmActor {
                         done.end().isSuccess() ? "succeeded" : "failed",
                         done.end(),
                         timeline.instant()),
-                () -> mailbox.replace(Message.HeardDone.class::isInstance, new Message.HeardDone(done.operationId())));
+                () -> mailbox.replace(
+                        Message.ResultAcknowledged.class::isInstance,
+                        new Message.ResultAcknowledged(done.operationId())));
     }
 
     /** Records the epoch of a run that was stopped before it reached this node, so that it cannot start later. */
-    private void callOff(PlannedVm wanted) throws InterruptedException {
+    private void cancelStart(PlannedVm wanted) throws InterruptedException {
         endRun(wanted);
-        save(record().at(wanted.runEpoch()));
-        say(VmReport.of(wanted.vmId(), wanted.runEpoch(), "stopped"));
+        save(record().withEpoch(wanted.runEpoch()));
+        report(VmReport.of(wanted.vmId(), wanted.runEpoch(), "stopped"));
     }
 
     static boolean hasEnded(ReportedStatus run) {
         return run.status().equals("stopped") || run.status().equals("failed");
     }
 
-    private void keep(PlannedVm wanted, DesiredState state) throws InterruptedException {
+    private void ensureRun(PlannedVm wanted, DesiredState state) throws InterruptedException {
         if (wanted.runEpoch() == record().lastEpoch() && run != null) {
-            tell(wanted, state, null);
+            desireRun(wanted, state, null);
             return;
         }
         if (wanted.runEpoch() > record().lastEpoch() && !endRun(wanted)) {
             return;
         }
         // Persist the epoch before starting, so that no lower epoch can start afterwards.
-        save(record().at(wanted.runEpoch()));
+        save(record().withEpoch(wanted.runEpoch()));
         log.info("vm run starting vm={} epoch={}", wanted.vmId(), wanted.runEpoch());
         run = new ReportedStatus("booting", "", "", "", 0, null);
-        say(VmReport.of(wanted.vmId(), wanted.runEpoch(), "starting"));
-        tell(wanted, state, wanted.spec());
+        report(VmReport.of(wanted.vmId(), wanted.runEpoch(), "starting"));
+        desireRun(wanted, state, wanted.spec());
     }
 
     /** @return true if the last run has been removed; false if it is still stopping */
@@ -383,17 +390,17 @@ final class VmActor {
             return true;
         }
         if (!hasEnded(last)) {
-            tell(wanted, DesiredState.STOPPED, null);
+            desireRun(wanted, DesiredState.STOPPED, null);
             return false;
         }
-        runs.forget(wanted.vmId(), RUN_ENDS);
+        runs.forget(wanted.vmId(), RUN_REMOVAL_TIMEOUT);
         run = null;
         // Queued statuses belong to the removed run.
-        mailbox.discard(Message.Ran.class::isInstance);
+        mailbox.discard(Message.RunStatus.class::isInstance);
         return true;
     }
 
-    private void tell(PlannedVm wanted, DesiredState state, @Nullable WorkloadSpec spec) {
+    private void desireRun(PlannedVm wanted, DesiredState state, @Nullable WorkloadSpec spec) {
         runs.desire(run(wanted, state, spec));
     }
 
@@ -416,9 +423,9 @@ final class VmActor {
         record.set(next);
     }
 
-    private void say(VmReport report) {
+    private void report(VmReport report) {
         if (!report.equals(record().reported())) {
-            save(record().saying(report));
+            save(record().withReported(report));
             log.info(
                     "vm status vm={} epoch={} status={} reason={}",
                     report.vmId(),
@@ -430,6 +437,9 @@ final class VmActor {
     }
 
     private void send(VmReport report) {
-        outbox.report(report, () -> mailbox.replace(Message.Heard.class::isInstance, new Message.Heard(report)));
+        outbox.report(
+                report,
+                () -> mailbox.replace(
+                        Message.StatusAcknowledged.class::isInstance, new Message.StatusAcknowledged(report)));
     }
 }

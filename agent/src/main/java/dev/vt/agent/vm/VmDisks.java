@@ -1,13 +1,13 @@
 package dev.vt.agent.vm;
 
-import dev.vt.agent.instance.BootException;
-import dev.vt.agent.instance.NodeServices;
-import dev.vt.agent.instance.Outcome;
-import dev.vt.agent.pool.Draft;
+import dev.vt.agent.boot.BootException;
+import dev.vt.agent.boot.BootOutcome;
+import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.pool.FileSystemTools;
 import dev.vt.agent.pool.ImageDisks;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;
+import dev.vt.agent.pool.StagedDevice;
 import dev.vt.agent.pool.ToolException;
 import dev.vt.runtime.channel.GuestConfig;
 import java.nio.charset.StandardCharsets;
@@ -21,18 +21,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Manages the persistent disks of standalone VMs, from the first run until deletion. Thread-safe. */
-public final class VmDisks implements NodeServices.Scratch {
+public final class VmDisks implements BootResources.Scratch {
     /** The maximum length of an error detail. Tools may print much more about a bad disk. */
-    private static final int MAX_SAID = 400;
+    private static final int MAX_DETAIL_LENGTH = 400;
 
     private final Pool pool;
     private final FileSystemTools tools;
     private final ImageDisks images;
-    private final NodeServices.Scratch boots;
+    private final BootResources.Scratch boots;
     private final Set<String> made = ConcurrentHashMap.newKeySet();
 
     /** @param boots provides the disks that last for one boot */
-    public VmDisks(Pool pool, FileSystemTools tools, NodeServices.Scratch boots) {
+    public VmDisks(Pool pool, FileSystemTools tools, BootResources.Scratch boots) {
         this.boots = boots;
         this.pool = pool;
         this.tools = tools;
@@ -64,7 +64,8 @@ public final class VmDisks implements NodeServices.Scratch {
                 long needed = images.copy(vmId, image, disk, bytes);
                 if (needed > bytes) {
                     throw refused(
-                            "the image's disk needs " + mebibytes(needed) + "Mi, but the VM's disk has only " + mebibytes(bytes)
+                            "the image's disk needs " + mebibytes(needed) + "Mi, but the VM's disk has only "
+                                    + mebibytes(bytes)
                                     + "Mi: stop the VM, enlarge its disk with 'vt vms update --disk', and start it",
                             null);
                 }
@@ -76,7 +77,9 @@ public final class VmDisks implements NodeServices.Scratch {
 
     private static BootException refused(String why, @Nullable Exception cause) {
         return new BootException(
-                Outcome.DISK_REFUSED, why.length() > MAX_SAID ? why.substring(0, MAX_SAID) : why, cause);
+                BootOutcome.DISK_REFUSED,
+                why.length() > MAX_DETAIL_LENGTH ? why.substring(0, MAX_DETAIL_LENGTH) : why,
+                cause);
     }
 
     private static long mebibytes(long bytes) {
@@ -101,9 +104,9 @@ public final class VmDisks implements NodeServices.Scratch {
             if (made.contains(vmId)) {
                 throw new BootException("volume_attach_failed", "not_on_node", null);
             }
-            try (Draft draft = pool.draft(vmId, bytes)) {
-                filler.fill(draft.path());
-                draft.commit();
+            try (StagedDevice staged = pool.stage(vmId, bytes)) {
+                filler.fill(staged.path());
+                staged.commit();
             }
             return pool.device(vmId).orElseThrow();
         } catch (PoolException e) {

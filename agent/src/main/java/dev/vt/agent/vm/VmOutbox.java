@@ -1,6 +1,6 @@
 package dev.vt.agent.vm;
 
-import dev.vt.agent.volume.JobReport;
+import dev.vt.agent.diskjob.JobReport;
 
 /** Delivers VM statuses and disk operation results to the servers, resending until one acknowledges. Thread-safe. */
 public interface VmOutbox {

@@ -3,7 +3,7 @@ package dev.vt.agent.vm;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
-import dev.vt.agent.volume.JobEnd;
+import dev.vt.agent.diskjob.JobResult;
 import dev.vt.api.node.PlannedVm;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,7 @@ record VmRecord(
      * @param heard whether a server has acknowledged the result
      */
     @JsonNaming(SnakeCaseStrategy.class)
-    record Done(String operationId, JobEnd end, boolean heard) {}
+    record Done(String operationId, JobResult end, boolean heard) {}
 
     static VmRecord fresh(PlannedVm vm) {
         return new VmRecord(vm, 0, null, false, null);
@@ -41,19 +41,19 @@ record VmRecord(
         return desired.vmId();
     }
 
-    VmRecord wanting(PlannedVm next) {
+    VmRecord withDesired(PlannedVm next) {
         return new VmRecord(next, lastEpoch, reported, acknowledged, done);
     }
 
-    VmRecord at(int runEpoch) {
+    VmRecord withEpoch(int runEpoch) {
         return new VmRecord(desired, runEpoch, reported, acknowledged, done);
     }
 
-    VmRecord saying(VmReport report) {
+    VmRecord withReported(VmReport report) {
         return new VmRecord(desired, lastEpoch, report, false, done);
     }
 
-    VmRecord heard() {
+    VmRecord withAcknowledged() {
         return new VmRecord(desired, lastEpoch, reported, true, done);
     }
 

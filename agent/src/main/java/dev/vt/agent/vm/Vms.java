@@ -1,12 +1,12 @@
 package dev.vt.agent.vm;
 
 import dev.vt.agent.actor.Supervisor;
+import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.instance.InstanceReport;
 import dev.vt.agent.instance.InstanceStore;
 import dev.vt.agent.instance.Instances;
 import dev.vt.agent.instance.NodeServices;
 import dev.vt.agent.state.StateFiles;
-import dev.vt.agent.volume.Guests;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.runtime.channel.GuestChannel;
 import java.nio.file.Path;
@@ -25,11 +25,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Vms {
     private static final Logger log = LoggerFactory.getLogger(Vms.class);
-    private static final Duration CLOSE = Duration.ofSeconds(20);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(20);
 
     private final NodeServices node;
     private final VmDisks disks;
-    private final DiskWork diskWork;
+    private final DiskOperations diskOperations;
     private final Path files;
     private final VmOutbox outbox;
     private final Supervisor supervisor;
@@ -52,8 +52,9 @@ public final class Vms {
         this.files = objects.resolve("vm");
         this.outbox = outbox;
         this.supervisor = supervisor;
-        this.runs = new Instances(node.forVms(disks, this::ran, new InstanceStore(runFiles(objects))), supervisor);
-        this.diskWork = new DiskWork(disks.pool(), new RunningGuests(), transfers, runs);
+        this.runs =
+                new Instances(node.forVms(disks, this::onRunStatus, new InstanceStore(runFiles(objects))), supervisor);
+        this.diskOperations = new DiskOperations(disks.pool(), new RunningGuests(), transfers, runs);
         StateFiles.makeDirectory(files);
     }
 
@@ -129,7 +130,7 @@ public final class Vms {
         // Close the runs first, because a VM's actor may be waiting for its run to end.
         runs.close();
         for (Thread thread : threads.values()) {
-            thread.join(CLOSE);
+            thread.join(SHUTDOWN_TIMEOUT);
         }
     }
 
@@ -139,7 +140,7 @@ public final class Vms {
                 .status(vm.vmId())
                 .map(run -> !VmActor.hasEnded(run))
                 .orElse(this.runs.unreadable().contains(vm.vmId()));
-        return runs ? VmRecord.fresh(vm).at(vm.runEpoch()) : VmRecord.fresh(vm);
+        return runs ? VmRecord.fresh(vm).withEpoch(vm.runEpoch()) : VmRecord.fresh(vm);
     }
 
     private void start(VmRecord record) {
@@ -148,7 +149,7 @@ public final class Vms {
             runs.desire(VmActor.run(record.desired()));
         }
         VmActor actor = new VmActor(
-                files.resolve(record.id() + ".json"), runs, disks, diskWork, outbox, node.timeline(), record);
+                files.resolve(record.id() + ".json"), runs, disks, diskOperations, outbox, node.timeline(), record);
         // Register the actor before it starts, so that it misses no status of its run.
         actors.put(record.id(), actor);
         Thread thread = supervisor.start(
@@ -163,14 +164,14 @@ public final class Vms {
     }
 
     private void forgetIfOver(String vmId, VmActor actor) {
-        if (actor.isForgotten()) {
+        if (actor.isRemoved()) {
             actors.remove(vmId, actor);
             threads.remove(vmId);
         }
     }
 
     /** Gives disk operations access to the guests of standalone VMs. */
-    private final class RunningGuests implements Guests {
+    private final class RunningGuests implements GuestAccess {
         @Override
         public Optional<GuestChannel> channel(String vmId) {
             return runs.anyChannel(vmId);
@@ -188,10 +189,10 @@ public final class Vms {
     }
 
     /** Passes a run's status to the VM's actor, which reports to the servers, and acknowledges it locally. */
-    private void ran(InstanceReport report, Runnable onAcknowledged) {
+    private void onRunStatus(InstanceReport report, Runnable onAcknowledged) {
         VmActor actor = actors.get(report.instanceId());
         if (actor != null) {
-            actor.ran(report.status());
+            actor.onRunStatus(report.status());
         }
         // This is the run's own thread, which could block on its own mailbox.
         Thread.ofVirtual().start(onAcknowledged);

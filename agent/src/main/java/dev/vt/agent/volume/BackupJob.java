@@ -4,6 +4,8 @@ import dev.vt.agent.backup.BackupEngine;
 import dev.vt.agent.backup.BackupException;
 import dev.vt.agent.backup.Cancellation;
 import dev.vt.agent.backup.Repository;
+import dev.vt.agent.diskjob.JobResult;
+import dev.vt.agent.diskjob.JobThread;
 import dev.vt.agent.pool.Pool;
 import dev.vt.api.node.VolumeJob;
 import java.io.IOException;
@@ -34,15 +36,15 @@ final class BackupJob implements JobThread.Body {
     }
 
     @Override
-    public JobEnd run(Cancellation cancellation) throws InterruptedException {
+    public JobResult run(Cancellation cancellation) throws InterruptedException {
         String snapshotId = job.snapshotId();
         Optional<Path> snapshot = snapshotId == null ? Optional.empty() : pool.snapshot(job.volumeId(), snapshotId);
         if (snapshot.isEmpty()) {
-            return JobEnd.failed("snapshot_missing", "");
+            return JobResult.failed("snapshot_missing", "");
         }
         Optional<Repository> repository = repository(node, job);
         if (repository.isEmpty()) {
-            return JobEnd.failed("key_unavailable", "");
+            return JobResult.failed("key_unavailable", "");
         }
         MessageDigest digest = sha256();
         try (InputStream bytes = new DigestInputStream(Files.newInputStream(snapshot.get()), digest)) {
@@ -50,7 +52,7 @@ final class BackupJob implements JobThread.Body {
             free(repository.get(), cancellation);
             BackupEngine.Stored stored =
                     node.backups().backup(repository.get(), job.jobId(), bytes, length, cancellation);
-            return new JobEnd(
+            return new JobResult(
                     "", "", "", length, stored.addedBytes(), HexFormat.of().formatHex(digest.digest()));
         } catch (IOException e) {
             throw new BackupException(BackupException.Problem.READ_FAILED, "the snapshot could not be opened", e);

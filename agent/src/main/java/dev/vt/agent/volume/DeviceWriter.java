@@ -14,15 +14,15 @@ final class DeviceWriter extends OutputStream {
     private static final byte[] ZEROS = new byte[BLOCK];
 
     private final RandomAccessFile device;
-    private final long most;
+    private final long maxBytes;
     private final MessageDigest digest = BackupJob.sha256();
     private final byte[] block = new byte[BLOCK];
     private int filled;
     private long length;
 
-    DeviceWriter(RandomAccessFile device, long most) {
+    DeviceWriter(RandomAccessFile device, long maxBytes) {
         this.device = device;
-        this.most = most;
+        this.maxBytes = maxBytes;
     }
 
     MessageDigest digest() {
@@ -41,7 +41,7 @@ final class DeviceWriter extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int count) throws IOException {
-        if (count > most - length - filled) {
+        if (count > maxBytes - length - filled) {
             throw new IOException("the backup is longer than the device");
         }
         digest.update(bytes, offset, count);

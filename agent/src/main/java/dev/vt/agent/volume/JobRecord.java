@@ -3,6 +3,7 @@ package dev.vt.agent.volume;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.vt.agent.diskjob.JobResult;
 import dev.vt.api.node.VolumeJob;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record JobRecord(VolumeJob job, @Nullable JobEnd end, boolean acknowledged) {
+record JobRecord(VolumeJob job, @Nullable JobResult end, boolean acknowledged) {
     static JobRecord begun(VolumeJob job) {
         return new JobRecord(job, null, false);
     }
 
-    JobRecord ended(JobEnd how) {
+    JobRecord ended(JobResult how) {
         return new JobRecord(job, how, false);
     }
 

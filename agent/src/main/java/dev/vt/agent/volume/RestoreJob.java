@@ -3,8 +3,10 @@ package dev.vt.agent.volume;
 import dev.vt.agent.backup.BackupException;
 import dev.vt.agent.backup.Cancellation;
 import dev.vt.agent.backup.Repository;
-import dev.vt.agent.pool.Draft;
+import dev.vt.agent.diskjob.JobResult;
+import dev.vt.agent.diskjob.JobThread;
 import dev.vt.agent.pool.Pool;
+import dev.vt.agent.pool.StagedDevice;
 import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.VolumeJob;
 import java.io.IOException;
@@ -34,27 +36,27 @@ final class RestoreJob implements JobThread.Body {
     }
 
     @Override
-    public JobEnd run(Cancellation cancellation) throws InterruptedException {
+    public JobResult run(Cancellation cancellation) throws InterruptedException {
         String backupId = job.backupId();
         if (backupId == null) {
-            return JobEnd.failed("backup_not_usable", "");
+            return JobResult.failed("backup_not_usable", "");
         }
         Optional<Repository> repository = BackupJob.repository(node, job);
         if (repository.isEmpty()) {
-            return JobEnd.failed("key_unavailable", "");
+            return JobResult.failed("key_unavailable", "");
         }
-        try (Draft draft = pool.draft(volume.volumeId(), volume.sizeBytes())) {
-            DeviceWriter written = write(draft, repository.get(), backupId, cancellation);
+        try (StagedDevice staged = pool.stage(volume.volumeId(), volume.sizeBytes())) {
+            DeviceWriter written = write(staged, repository.get(), backupId, cancellation);
             String sha256 = HexFormat.of().formatHex(written.digest().digest());
             if (!sha256.equals(job.plaintextSha256())) {
                 return notIntact("the checksum does not match the backup");
             }
-            if (!Ext4Superblock.hasUuid(draft.path(), volume.fsUuid())
-                    || !node.tools().isSound(draft.path())) {
+            if (!Ext4Superblock.hasUuid(staged.path(), volume.fsUuid())
+                    || !node.tools().passesCheck(staged.path())) {
                 return notIntact("the file system check failed");
             }
-            draft.commit();
-            return new JobEnd("", "", "", written.length(), 0, sha256);
+            staged.commit();
+            return new JobResult("", "", "", written.length(), 0, sha256);
         } catch (IOException e) {
             throw new BackupException(BackupException.Problem.WRITE_FAILED, "the device could not be written", e);
         } finally {
@@ -62,17 +64,21 @@ final class RestoreJob implements JobThread.Body {
         }
     }
 
-    private DeviceWriter write(Draft draft, Repository repository, String backupId, Cancellation cancellation)
+    private DeviceWriter write(StagedDevice staged, Repository repository, String backupId, Cancellation cancellation)
             throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(draft.path().toFile(), "rw");
+        try (RandomAccessFile file = new RandomAccessFile(staged.path().toFile(), "rw");
                 DeviceWriter device = new DeviceWriter(file, volume.sizeBytes())) {
             node.backups().restore(repository, backupId, device, cancellation);
             return device;
         }
     }
 
-    private JobEnd notIntact(String why) {
-        log.error("restored data failed verification and was discarded job={} volume={} why={}", job.jobId(), volume.volumeId(), why);
-        return JobEnd.failed("integrity_check_failed", why);
+    private JobResult notIntact(String why) {
+        log.error(
+                "restored data failed verification and was discarded job={} volume={} why={}",
+                job.jobId(),
+                volume.volumeId(),
+                why);
+        return JobResult.failed("integrity_check_failed", why);
     }
 }

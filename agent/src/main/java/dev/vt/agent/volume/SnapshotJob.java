@@ -1,6 +1,10 @@
 package dev.vt.agent.volume;
 
 import dev.vt.agent.backup.Cancellation;
+import dev.vt.agent.diskjob.ConsistentCopy;
+import dev.vt.agent.diskjob.GuestAccess;
+import dev.vt.agent.diskjob.JobResult;
+import dev.vt.agent.diskjob.JobThread;
 import dev.vt.agent.pool.Pool;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -8,12 +12,12 @@ import java.util.function.Supplier;
 /** Takes a snapshot of a volume. */
 final class SnapshotJob implements JobThread.Body {
     private final Pool pool;
-    private final Guests guests;
+    private final GuestAccess guests;
     private final Supplier<VolumeRecord> current;
     private final String snapshotId;
 
     /** @param current returns the volume's current record, which may change while the job waits for a permit */
-    SnapshotJob(Pool pool, Guests guests, Supplier<VolumeRecord> current, String snapshotId) {
+    SnapshotJob(Pool pool, GuestAccess guests, Supplier<VolumeRecord> current, String snapshotId) {
         this.pool = pool;
         this.guests = guests;
         this.current = current;
@@ -21,13 +25,13 @@ final class SnapshotJob implements JobThread.Body {
     }
 
     @Override
-    public JobEnd run(Cancellation cancellation) throws InterruptedException {
+    public JobResult run(Cancellation cancellation) throws InterruptedException {
         VolumeRecord volume = current.get();
         String holder = volume.holder();
         LongSupplier take = () -> pool.takeSnapshot(volume.id(), snapshotId, cancellation::isCancelled);
         return holder == null
-                ? JobEnd.snapshot("application", take.getAsLong())
-                : new StillCopy(pool, guests, volume.id(), volume.planned().fsUuid())
+                ? JobResult.snapshot("application", take.getAsLong())
+                : new ConsistentCopy(pool, guests, volume.id(), volume.planned().fsUuid())
                         .run(holder, take, () -> pool.deleteSnapshot(volume.id(), snapshotId));
     }
 }

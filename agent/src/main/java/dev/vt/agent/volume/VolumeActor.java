@@ -1,9 +1,10 @@
 package dev.vt.agent.volume;
 
 import dev.vt.agent.actor.Mailbox;
-import dev.vt.agent.pool.Draft;
+import dev.vt.agent.diskjob.JobResult;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;
+import dev.vt.agent.pool.StagedDevice;
 import dev.vt.agent.pool.ToolException;
 import dev.vt.agent.state.StateFiles;
 import dev.vt.agent.volume.VolumeRecord.Status;
@@ -56,14 +57,14 @@ final class VolumeActor {
          */
         record Holder(String instanceId, Status status) implements Message {}
 
-        record JobEnded(String jobId, JobEnd end) implements Message {}
+        record JobEnded(String jobId, JobResult end) implements Message {}
 
         /** The plan omits the volume. Its data is left untouched, and only finished state is cleaned up. */
         record Unnamed() implements Message {}
 
-        record Heard(Status status) implements Message {}
+        record StatusAcknowledged(Status status) implements Message {}
 
-        record JobHeard(String jobId, JobEnd end) implements Message {}
+        record JobAcknowledged(String jobId, JobResult end) implements Message {}
     }
 
     private final VolumeServices node;
@@ -98,8 +99,8 @@ final class VolumeActor {
     }
 
     /** Blocks while the mailbox is full. Returns false if the message cannot be delivered. */
-    boolean tell(Message message) {
-        return mailbox.tell(message);
+    boolean deliver(Message message) {
+        return mailbox.send(message);
     }
 
     /** Returns the current state. Any thread may call. */
@@ -107,7 +108,7 @@ final class VolumeActor {
         return Objects.requireNonNull(record.get());
     }
 
-    boolean isForgotten() {
+    boolean isRemoved() {
         return finished;
     }
 
@@ -147,7 +148,7 @@ final class VolumeActor {
                 }
             }
         } finally {
-            jobs.letGo();
+            jobs.shutDown();
         }
     }
 
@@ -175,7 +176,7 @@ final class VolumeActor {
         retryDelay = next.compareTo(MAX_RETRY) < 0 ? next : MAX_RETRY;
     }
 
-    private void tryAtOnce() {
+    private void resetBackoff() {
         retryAt = Instant.MAX;
         retryDelay = FIRST_RETRY;
     }
@@ -196,10 +197,10 @@ final class VolumeActor {
             return advanceDeleting(pool);
         }
         boolean there = pool.device(known.id()).isPresent();
-        if (!there && known.planned().desired() == Desired.CREATE && !known.wasThere() && mayTry()) {
+        if (!there && known.planned().desired() == Desired.CREATE && !known.hasExisted() && mayTry()) {
             return create(pool);
         }
-        if (!known.wasThere() && known.planned().desired() == Desired.PRESENT && !(there && isTheVolume(pool))) {
+        if (!known.hasExisted() && known.planned().desired() == Desired.PRESENT && !(there && matchesPlan(pool))) {
             if (mayTry()) {
                 // The device may still be being copied to this node.
                 tryLater();
@@ -210,7 +211,7 @@ final class VolumeActor {
         }
         if (!there
                 && (known.planned().desired() == Desired.PRESENT
-                        || known.planned().desired() == Desired.CREATE && known.wasThere())) {
+                        || known.planned().desired() == Desired.CREATE && known.hasExisted())) {
             return becomeError("not_on_node", "");
         }
         if (there
@@ -225,7 +226,7 @@ final class VolumeActor {
     }
 
     /** Verifies the UUID and size of a device that was copied to this node, before it can be attached. */
-    private boolean isTheVolume(Pool pool) {
+    private boolean matchesPlan(Pool pool) {
         String id = record().id();
         Path device = pool.device(id).orElseThrow();
         try {
@@ -252,9 +253,9 @@ final class VolumeActor {
     private boolean create(Pool pool) {
         VolumeRecord known = record();
         PlannedVolume wanted = known.planned();
-        try (Draft draft = pool.draft(known.id(), wanted.sizeBytes())) {
-            node.tools().makeExt4(draft.path(), wanted.fsUuid());
-            draft.commit();
+        try (StagedDevice staged = pool.stage(known.id(), wanted.sizeBytes())) {
+            node.tools().makeExt4(staged.path(), wanted.fsUuid());
+            staged.commit();
             log.info("volume created volume={} pool={} size_bytes={}", known.id(), pool.name(), wanted.sizeBytes());
             save(known.withStatus(Status.AVAILABLE, wanted.sizeBytes()));
             return true;
@@ -312,17 +313,17 @@ final class VolumeActor {
             case Message.Desire desire -> onDesire(desire);
             case Message.Attach attach -> onAttach(attach);
             case Message.Holder holder -> onHolder(holder);
-            case Message.JobEnded(String jobId, JobEnd end) -> jobs.ended(jobId, end, record());
+            case Message.JobEnded(String jobId, JobResult end) -> jobs.ended(jobId, end, record());
             case Message.Unnamed() -> {
                 named = false;
                 jobs.desire(List.of());
             }
-            case Message.Heard(Status status) -> {
+            case Message.StatusAcknowledged(Status status) -> {
                 if (status == record().status()) {
-                    keep(record().withAcknowledged());
+                    persist(record().withAcknowledged());
                 }
             }
-            case Message.JobHeard(String jobId, JobEnd end) -> jobs.heard(jobId, end);
+            case Message.JobAcknowledged(String jobId, JobResult end) -> jobs.acknowledged(jobId, end);
         }
     }
 
@@ -332,9 +333,9 @@ final class VolumeActor {
             return;
         }
         named = true;
-        tryAtOnce();
+        resetBackoff();
         if (!desire.volume().equals(known.planned())) {
-            keep(known.withPlanned(desire.volume()));
+            persist(known.withPlanned(desire.volume()));
         }
         jobs.desire(desire.jobs());
         Optional<Pool> pool = node.pool(desire.volume().pool());
@@ -367,7 +368,7 @@ final class VolumeActor {
         String holder = known.holder();
         if (holder != null && !holder.equals(instanceId)
                 || !List.of(instanceId).containsAll(node.guests().holders(known.id()))
-                || jobs.needsQuiet(pool)) {
+                || jobs.needsExclusiveAccess(pool)) {
             throw new AttachRefused("busy");
         }
         try {
@@ -400,7 +401,7 @@ final class VolumeActor {
 
     /** Persists the record and reports its status. */
     private void save(VolumeRecord next) {
-        keep(next);
+        persist(next);
         log.info(
                 "volume status volume={} status={} reason={}",
                 next.id(),
@@ -411,7 +412,7 @@ final class VolumeActor {
         }
     }
 
-    private void keep(VolumeRecord next) {
+    private void persist(VolumeRecord next) {
         node.files().save(next);
         record.set(next);
     }
@@ -427,7 +428,7 @@ final class VolumeActor {
                                 of.detail(),
                                 of.sizeBytes(),
                                 node.timeline().instant()),
-                        () -> tell(new Message.Heard(status)));
+                        () -> deliver(new Message.StatusAcknowledged(status)));
     }
 
     /** Thrown when a volume cannot be attached. The message is the detail code of {@code volume_attach_failed}. */
@@ -445,13 +446,13 @@ final class VolumeActor {
 
     private final class JobListener implements VolumeJobs.Listener {
         @Override
-        public void ended(String jobId, JobEnd end) {
-            mailbox.tellSurely(new Message.JobEnded(jobId, end));
+        public void ended(String jobId, JobResult end) {
+            mailbox.putUninterruptibly(new Message.JobEnded(jobId, end));
         }
 
         @Override
-        public void heard(String jobId, JobEnd end) {
-            tell(new Message.JobHeard(jobId, end));
+        public void acknowledged(String jobId, JobResult end) {
+            deliver(new Message.JobAcknowledged(jobId, end));
         }
     }
 }

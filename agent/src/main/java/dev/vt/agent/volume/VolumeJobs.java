@@ -1,5 +1,8 @@
 package dev.vt.agent.volume;
 
+import dev.vt.agent.diskjob.JobReport;
+import dev.vt.agent.diskjob.JobResult;
+import dev.vt.agent.diskjob.JobThread;
 import dev.vt.agent.pool.Pool;
 import dev.vt.api.node.PlannedVolume;
 import dev.vt.api.node.VolumeJob;
@@ -24,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class VolumeJobs {
     private static final Logger log = LoggerFactory.getLogger(VolumeJobs.class);
 
-    private static final Duration LET_GO = Duration.ofSeconds(10);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     private final VolumeServices node;
     private final JobLimits limits;
@@ -37,10 +40,10 @@ final class VolumeJobs {
 
     /** Receives job events, on other threads. */
     interface Listener {
-        void ended(String jobId, JobEnd end);
+        void ended(String jobId, JobResult end);
 
         /** Called when a server has acknowledged the result. */
-        void heard(String jobId, JobEnd end);
+        void acknowledged(String jobId, JobResult end);
     }
 
     VolumeJobs(VolumeServices node, JobLimits limits, List<JobRecord> known, Listener listener) {
@@ -55,7 +58,7 @@ final class VolumeJobs {
         for (JobRecord record : List.copyOf(records.values())) {
             if (record.end() == null && !running.containsKey(record.id())) {
                 undo(pool, record.job());
-                end(record, JobEnd.failed("agent_restarted", ""));
+                end(record, JobResult.failed("agent_restarted", ""));
             } else if (record.end() != null && !record.acknowledged()) {
                 send(record);
             }
@@ -85,7 +88,7 @@ final class VolumeJobs {
             if (record.end() != null && record.acknowledged()) {
                 if (ids.contains(record.id())) {
                     // The plan still contains the job, so the server has not recorded the result.
-                    keep(record.withAcknowledged(false));
+                    persist(record.withAcknowledged(false));
                     send(record);
                 } else {
                     forget(record.id());
@@ -110,7 +113,7 @@ final class VolumeJobs {
     private void begin(Pool pool, Supplier<VolumeRecord> volume, VolumeJob job) {
         log.info("job started job={} kind={} volume={}", job.jobId(), job.kind(), job.volumeId());
         JobRecord record = JobRecord.begun(job);
-        keep(record);
+        persist(record);
         send(record);
         JobThread.Body body = switch (job.kind()) {
             case SNAPSHOT -> new SnapshotJob(pool, node.guests(), volume, job.jobId());
@@ -128,7 +131,7 @@ final class VolumeJobs {
         thread.start();
     }
 
-    void ended(String jobId, JobEnd end, VolumeRecord volume) {
+    void ended(String jobId, JobResult end, VolumeRecord volume) {
         JobThread<VolumeJob> thread = running.remove(jobId);
         JobRecord record = records.get(jobId);
         if (thread == null || record == null) {
@@ -143,13 +146,13 @@ final class VolumeJobs {
         }
     }
 
-    void heard(String jobId, JobEnd end) {
+    void acknowledged(String jobId, JobResult end) {
         JobRecord record = records.get(jobId);
         if (record == null || !end.equals(record.end())) {
             return;
         }
         if (wanted.stream().anyMatch(job -> job.jobId().equals(jobId))) {
-            keep(record.withAcknowledged(true));
+            persist(record.withAcknowledged(true));
         } else {
             forget(jobId);
         }
@@ -181,7 +184,7 @@ final class VolumeJobs {
     }
 
     /** Returns whether a job is copying or filling the device, so that it must not be written. */
-    boolean needsQuiet(Pool pool) {
+    boolean needsExclusiveAccess(Pool pool) {
         return running.values().stream().anyMatch(thread -> switch (thread.job().kind()) {
             case SNAPSHOT -> pool.pausesWriters();
             case RESTORE -> true;
@@ -225,11 +228,11 @@ final class VolumeJobs {
     }
 
     /** Cancels the running jobs when the actor stops. The next start reports them as {@code agent_restarted}. */
-    void letGo() {
+    void shutDown() {
         running.values().forEach(JobThread::cancel);
         try {
             for (JobThread<VolumeJob> thread : running.values()) {
-                thread.awaitEnd(LET_GO);
+                thread.awaitEnd(SHUTDOWN_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -237,14 +240,14 @@ final class VolumeJobs {
         running.clear();
     }
 
-    private void end(JobRecord record, JobEnd how) {
+    private void end(JobRecord record, JobResult how) {
         log.info("job ended job={} reason={} size_bytes={}", record.id(), how.reason(), how.sizeBytes());
         JobRecord ended = record.ended(how);
-        keep(ended);
+        persist(ended);
         send(ended);
     }
 
-    private void keep(JobRecord record) {
+    private void persist(JobRecord record) {
         node.files().save(record);
         records.put(record.id(), record);
     }
@@ -255,11 +258,11 @@ final class VolumeJobs {
     }
 
     private void send(JobRecord of) {
-        JobEnd end = of.end() == null ? JobEnd.NONE : of.end();
+        JobResult end = of.end() == null ? JobResult.NONE : of.end();
         String status = of.end() == null ? "running" : end.isSuccess() ? "succeeded" : "failed";
         node.outbox()
                 .report(
                         new JobReport(of.id(), status, end, node.timeline().instant()),
-                        () -> listener.heard(of.id(), end));
+                        () -> listener.acknowledged(of.id(), end));
     }
 }

@@ -59,7 +59,7 @@ record VolumeRecord(
      * Returns whether the device has ever existed. If so, it is never recreated empty, even if a stale plan still
      * requests creation.
      */
-    boolean wasThere() {
+    boolean hasExisted() {
         return sizeBytes > 0;
     }
 

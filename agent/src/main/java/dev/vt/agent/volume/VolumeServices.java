@@ -3,6 +3,8 @@ package dev.vt.agent.volume;
 import dev.vt.agent.actor.Timeline;
 import dev.vt.agent.backup.BackupEngine;
 import dev.vt.agent.backup.Repository;
+import dev.vt.agent.diskjob.GuestAccess;
+import dev.vt.agent.diskjob.JobReport;
 import dev.vt.agent.pool.FileSystemTools;
 import dev.vt.agent.pool.Pool;
 import java.util.Map;
@@ -18,9 +20,9 @@ public record VolumeServices(
         FileSystemTools tools,
         BackupEngine backups,
         Credentials credentials,
-        Guests guests,
+        GuestAccess guests,
         Outbox outbox,
-        ObjectFiles files,
+        VolumeStore files,
         Timeline timeline) {
     public VolumeServices {
         pools = Map.copyOf(pools);

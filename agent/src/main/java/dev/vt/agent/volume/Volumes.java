@@ -1,8 +1,8 @@
 package dev.vt.agent.volume;
 
 import dev.vt.agent.actor.Supervisor;
-import dev.vt.agent.instance.BootException;
-import dev.vt.agent.instance.NodeServices;
+import dev.vt.agent.boot.BootException;
+import dev.vt.agent.boot.BootResources;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.volume.VolumeActor.AttachRefused;
 import dev.vt.agent.volume.VolumeActor.Message;
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * The volumes on this node, each with its own actor. The plan's thread sets desired state, and instances attach volumes
  * from their own threads. Any thread may read.
  */
-public final class Volumes implements NodeServices.Volumes {
+public final class Volumes implements BootResources.Volumes {
     private static final Logger log = LoggerFactory.getLogger(Volumes.class);
     /** Long enough for the actor to finish creating the device first. */
     private static final Duration ATTACH_LIMIT = Duration.ofMinutes(2);
@@ -49,7 +49,7 @@ public final class Volumes implements NodeServices.Volumes {
 
     /** Deletes leftover staged devices and starts an actor for each state file. */
     public void load() {
-        node.pools().values().forEach(Pool::removeDrafts);
+        node.pools().values().forEach(Pool::removeStaged);
         Map<String, List<JobRecord>> jobs = node.files().loadJobs().stream()
                 .collect(Collectors.groupingBy(record -> record.job().volumeId()));
         for (VolumeRecord record : node.files().loadVolumes(this::isHere)) {
@@ -92,7 +92,7 @@ public final class Volumes implements NodeServices.Volumes {
         VolumeActor actor = start(VolumeRecord.fresh(volume).withHolder(holder), List.of());
         if (holder != null && node.guests().holders(volume.volumeId()).isEmpty()) {
             // The VM exited before the actor existed to be notified.
-            actor.tell(new Message.Holder(holder, Status.AVAILABLE));
+            actor.deliver(new Message.Holder(holder, Status.AVAILABLE));
         }
         return actor;
     }
@@ -112,7 +112,7 @@ public final class Volumes implements NodeServices.Volumes {
             throw new BootException("volume_attach_failed", "not_on_node", null);
         }
         CompletableFuture<Path> answer = new CompletableFuture<>();
-        if (!running.actor().tell(new Message.Attach(instanceId, mount, answer))) {
+        if (!running.actor().deliver(new Message.Attach(instanceId, mount, answer))) {
             throw new BootException("volume_attach_failed", "busy", null);
         }
         try {
@@ -131,28 +131,28 @@ public final class Volumes implements NodeServices.Volumes {
 
     /** Releases an abandoned attachment, which the actor may still complete. */
     private static void release(Running running, String instanceId) {
-        running.actor().tell(new Message.Holder(instanceId, Status.AVAILABLE));
+        running.actor().deliver(new Message.Holder(instanceId, Status.AVAILABLE));
     }
 
     @Override
     public void started(String instanceId) {
-        tellHeld(instanceId, Status.IN_USE);
+        notifyHeldVolumes(instanceId, Status.IN_USE);
     }
 
     @Override
     public void stopping(String instanceId) {
-        tellHeld(instanceId, Status.DETACHING);
+        notifyHeldVolumes(instanceId, Status.DETACHING);
     }
 
     @Override
     public void release(String instanceId) {
-        tellHeld(instanceId, Status.AVAILABLE);
+        notifyHeldVolumes(instanceId, Status.AVAILABLE);
     }
 
-    private void tellHeld(String instanceId, Status status) {
+    private void notifyHeldVolumes(String instanceId, Status status) {
         for (Running running : actors.values()) {
             if (running.actor().record().isHeldBy(instanceId)) {
-                running.actor().tell(new Message.Holder(instanceId, status));
+                running.actor().deliver(new Message.Holder(instanceId, status));
             }
         }
     }
@@ -166,7 +166,7 @@ public final class Volumes implements NodeServices.Volumes {
                         "releasing volume of an instance that no longer exists volume={} instance={}",
                         running.actor().record().id(),
                         holder);
-                running.actor().tell(new Message.Holder(holder, Status.AVAILABLE));
+                running.actor().deliver(new Message.Holder(holder, Status.AVAILABLE));
             }
         }
     }
@@ -192,13 +192,13 @@ public final class Volumes implements NodeServices.Volumes {
                 "volume/" + record.id(),
                 () -> {
                     actor.run();
-                    if (actor.isForgotten()) {
+                    if (actor.isRemoved()) {
                         actors.remove(record.id());
                     }
                 },
                 actor::giveUp);
         actors.put(record.id(), new Running(actor, thread));
-        if (actor.isForgotten()) {
+        if (actor.isRemoved()) {
             // The actor finished before it was added to the map.
             actors.remove(record.id());
         }

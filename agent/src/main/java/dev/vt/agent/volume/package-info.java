@@ -8,7 +8,7 @@
  * </pre>
  *
  * <p>{@link dev.vt.agent.volume.VolumeActor} owns one volume. It creates, attaches and deletes on its own thread,
- * because those steps are fast. Each snapshot, backup and restore runs in a {@link dev.vt.agent.volume.JobThread} and
+ * because those steps are fast. Each snapshot, backup and restore runs in a {@link dev.vt.agent.diskjob.JobThread} and
  * returns as a message, so a VM never waits for a backup. State that must survive a crash is saved before anything
  * depends on it. A job interrupted by a crash is undone and reported as {@code agent_restarted}.
  *

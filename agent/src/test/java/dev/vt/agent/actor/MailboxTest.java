@@ -62,8 +62,8 @@ class MailboxTest {
     @Test
     void whatMustArriveDoesSoThoughItsSenderIsInterrupted() throws Exception {
         Thread.currentThread().interrupt();
-        assertThat(mailbox.tell("a")).isFalse();
-        assertThat(mailbox.tellSurely("b")).isTrue();
+        assertThat(mailbox.send("a")).isFalse();
+        assertThat(mailbox.putUninterruptibly("b")).isTrue();
         assertThat(Thread.interrupted()).isTrue();
         assertThat(mailbox.take(Instant.MAX)).contains("b");
     }

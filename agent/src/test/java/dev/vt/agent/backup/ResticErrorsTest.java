@@ -26,16 +26,16 @@ class ResticErrorsTest {
 
     @Test
     void noRepositoryIsNoFailure() {
-        assertThat(ResticErrors.saysThereIsNone(
+        assertThat(ResticErrors.isRepositoryMissing(
                         "Fatal: unable to open config file: stat /x/config: no such file or directory\n"
                                 + "Is there a repository at the following location?\n/x"))
                 .isTrue();
-        assertThat(ResticErrors.saysThereIsNone(
+        assertThat(ResticErrors.isRepositoryMissing(
                         "Fatal: unable to open config file: Stat: Head \"http://127.0.0.1:1/bucket/x/config\":"
                                 + " dial tcp 127.0.0.1:1: connect: connection refused\n"
                                 + "Is there a repository at the following location?\ns3:http://127.0.0.1:1/bucket/x"))
                 .isFalse();
-        assertThat(ResticErrors.saysThereIsNone("Fatal: wrong password or no key found"))
+        assertThat(ResticErrors.isRepositoryMissing("Fatal: wrong password or no key found"))
                 .isFalse();
     }
 }

@@ -3,7 +3,7 @@ package dev.vt.agent.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.vt.agent.instance.BootException;
+import dev.vt.agent.boot.BootException;
 import dev.vt.api.node.WorkloadSpec;
 import dev.vt.images.ImageConfig;
 import dev.vt.images.ImageException;

@@ -2,6 +2,8 @@ package dev.vt.agent.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.agent.boot.SnapshotStarts;
+import dev.vt.agent.boot.StandbyShape;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.Workloads;
 import dev.vt.runtime.VmDriver;

@@ -35,9 +35,9 @@ class HealthTrackerTest {
         assertThat(tracker.healthy()).isTrue();
         tracker = tracker.miss(CHECK, at(120));
         assertThat(tracker.healthy()).isFalse();
-        assertThat(tracker.isHopeless(CHECK, at(209))).isFalse();
-        assertThat(tracker.isHopeless(CHECK, at(210))).isTrue();
-        assertThat(tracker.hit(CHECK).hit(CHECK).isHopeless(CHECK, at(300))).isFalse();
+        assertThat(tracker.needsRestart(CHECK, at(209))).isFalse();
+        assertThat(tracker.needsRestart(CHECK, at(210))).isTrue();
+        assertThat(tracker.hit(CHECK).hit(CHECK).needsRestart(CHECK, at(300))).isFalse();
     }
 
     private static Instant at(long seconds) {

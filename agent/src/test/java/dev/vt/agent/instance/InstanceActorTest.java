@@ -2,9 +2,9 @@ package dev.vt.agent.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.agent.diskjob.GuestAccess;
 import dev.vt.agent.testing.Await;
 import dev.vt.agent.testing.Workloads;
-import dev.vt.agent.volume.Guests;
 import dev.vt.api.node.NodePlan.Assignment;
 import dev.vt.api.node.NodePlan.DesiredState;
 import dev.vt.api.node.WorkloadSpec;
@@ -30,18 +30,18 @@ class InstanceActorTest extends SimulatedInstances {
     void aVmThatIsHeldStillGoesOn() throws Exception {
         instances.desire(Workloads.of(ID).running(1));
         awaitPhase(Phase.STARTING);
-        Guests.Pause first = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
+        GuestAccess.Pause first = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
         assertThat(vmPhase()).isEqualTo(VmState.Phase.PAUSED);
         assertThat(instances.pause(ID, Duration.ofMinutes(1))).isEmpty();
         assertThat(first.end()).isTrue();
         assertThat(vmPhase()).isEqualTo(VmState.Phase.RUNNING);
 
-        Guests.Pause second = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
+        GuestAccess.Pause second = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
         timeline.advance(Duration.ofMinutes(1));
         Await.until("goes on at the limit", () -> vmPhase() == VmState.Phase.RUNNING);
         assertThat(second.end()).isFalse();
 
-        Guests.Pause third = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
+        GuestAccess.Pause third = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
         instances.desire(Workloads.of(ID).desired(2, DesiredState.STOPPED));
         awaitPhase(Phase.STOPPED);
         assertThat(third.end()).isFalse();

@@ -2,8 +2,9 @@ package dev.vt.agent.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.agent.instance.Outcome.Exited;
-import dev.vt.agent.instance.Outcome.PlatformFailure;
+import dev.vt.agent.boot.BootOutcome;
+import dev.vt.agent.boot.BootOutcome.Exited;
+import dev.vt.agent.boot.BootOutcome.PlatformFailure;
 import dev.vt.agent.instance.RestartPolicy.Decision;
 import dev.vt.api.node.WorkloadSpec.Lifecycle;
 import java.time.Duration;
@@ -14,9 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class RestartPolicyTest {
     private static final Instant NOW = Instant.parse("2026-11-21T10:00:00Z");
-    private static final Outcome CRASH = new Exited(1, null, false, "");
-    private static final Outcome DONE = new Exited(0, null, false, "");
-    private static final Outcome PULL = new PlatformFailure("image_pull_failed", "network");
+    private static final BootOutcome CRASH = new Exited(1, null, false, "");
+    private static final BootOutcome DONE = new Exited(0, null, false, "");
+    private static final BootOutcome PULL = new PlatformFailure("image_pull_failed", "network");
     private final Random random = new Random(7);
 
     @Test
@@ -31,25 +32,25 @@ class RestartPolicyTest {
 
     @Test
     void neverAndOnFailureCompleteWhenTheyShould() {
-        assertThat(decide("never", History.NONE, CRASH)).isInstanceOf(Decision.Complete.class);
-        assertThat(decide("never", History.NONE, DONE)).isInstanceOf(Decision.Complete.class);
-        assertThat(decide("on-failure", History.NONE, DONE)).isInstanceOf(Decision.Complete.class);
-        assertThat(decide("on-failure", History.NONE, CRASH)).isInstanceOf(Decision.Retry.class);
-        assertThat(decide("always", History.NONE, DONE)).isInstanceOf(Decision.Retry.class);
+        assertThat(decide("never", RestartHistory.NONE, CRASH)).isInstanceOf(Decision.Complete.class);
+        assertThat(decide("never", RestartHistory.NONE, DONE)).isInstanceOf(Decision.Complete.class);
+        assertThat(decide("on-failure", RestartHistory.NONE, DONE)).isInstanceOf(Decision.Complete.class);
+        assertThat(decide("on-failure", RestartHistory.NONE, CRASH)).isInstanceOf(Decision.Retry.class);
+        assertThat(decide("always", RestartHistory.NONE, DONE)).isInstanceOf(Decision.Retry.class);
     }
 
     @Test
     void aTaskIsNotRestartedAfterAnyFailure() {
-        assertThat(decide("once", History.NONE, CRASH)).isInstanceOf(Decision.Complete.class);
-        assertThat(decide("once", History.NONE, new PlatformFailure("exited", "vmm_exited")))
+        assertThat(decide("once", RestartHistory.NONE, CRASH)).isInstanceOf(Decision.Complete.class);
+        assertThat(decide("once", RestartHistory.NONE, new PlatformFailure("exited", "vmm_exited")))
                 .isInstanceOf(Decision.Complete.class);
     }
 
     @Test
     void onFailureCountsNonZeroSignalAndOomUpToItsLimit() {
-        Outcome oom = new Exited(137, 9, true, "");
-        Outcome signal = new Exited(139, 11, false, "");
-        Decision first = decide("on-failure", History.NONE, CRASH);
+        BootOutcome oom = new Exited(137, 9, true, "");
+        BootOutcome signal = new Exited(139, 11, false, "");
+        Decision first = decide("on-failure", RestartHistory.NONE, CRASH);
         Decision second = decide("on-failure", first.history(), oom);
         Decision third = decide("on-failure", second.history(), signal);
         assertThat(third).isInstanceOf(Decision.Retry.class);
@@ -62,20 +63,20 @@ class RestartPolicyTest {
 
     @Test
     void platformFailuresUseTheDelayAndNotTheCount() {
-        Decision decision = decide("on-failure", History.NONE, PULL);
+        Decision decision = decide("on-failure", RestartHistory.NONE, PULL);
         assertThat(decision).isInstanceOf(Decision.Retry.class);
         assertThat(decision.history().retries()).isZero();
         assertThat(decision.history().exponent()).isEqualTo(1);
-        assertThat(decide("never", History.NONE, PULL)).isInstanceOf(Decision.Retry.class);
+        assertThat(decide("never", RestartHistory.NONE, PULL)).isInstanceOf(Decision.Retry.class);
     }
 
     @Test
     void whatCannotGetBetterIsNotTriedAgain() {
         for (String detail : new String[] {"digest_mismatch", "unsupported"}) {
-            assertThat(decide("always", History.NONE, new PlatformFailure("image_pull_failed", detail)))
+            assertThat(decide("always", RestartHistory.NONE, new PlatformFailure("image_pull_failed", detail)))
                     .isInstanceOf(Decision.Fail.class);
         }
-        assertThat(decide("always", History.NONE, new PlatformFailure("driver_start_failed", "config_invalid")))
+        assertThat(decide("always", RestartHistory.NONE, new PlatformFailure("driver_start_failed", "config_invalid")))
                 .isInstanceOfSatisfying(
                         Decision.Fail.class,
                         fail -> assertThat(fail.history().nextAttempt()).isEmpty());
@@ -83,7 +84,7 @@ class RestartPolicyTest {
 
     @Test
     void waitingForServersIsNoFailedBoot() {
-        History history = History.NONE;
+        RestartHistory history = RestartHistory.NONE;
         for (int i = 0; i < 20; i++) {
             Decision decision =
                     decide("always", history, new PlatformFailure("secrets_injection_failed", "servers_unreachable"));
@@ -96,7 +97,7 @@ class RestartPolicyTest {
 
     @Test
     void fiveEndsInTenMinutesAreACrashLoopTriedAgainEachFiveMinutes() {
-        History history = History.NONE;
+        RestartHistory history = RestartHistory.NONE;
         Instant now = NOW;
         for (int end = 1; end <= 4; end++) {
             Decision decision = decide("always", history, CRASH, Duration.ZERO, now);
@@ -114,17 +115,18 @@ class RestartPolicyTest {
 
     @Test
     void tenMinutesOfReadinessStartTheDelayOver() {
-        History worn = History.NONE.withEnds(List.of(NOW.toEpochMilli()), 6);
+        RestartHistory worn = RestartHistory.NONE.withEnds(List.of(NOW.toEpochMilli()), 6);
         Decision decision = decide("always", worn, CRASH, Duration.ofMinutes(10), NOW.plusSeconds(700));
         assertThat(decision.history().exponent()).isEqualTo(1);
         assertThat(decision.history().ends()).hasSize(1);
     }
 
-    private Decision decide(String restart, History history, Outcome outcome) {
+    private Decision decide(String restart, RestartHistory history, BootOutcome outcome) {
         return decide(restart, history, outcome, Duration.ZERO, NOW);
     }
 
-    private Decision decide(String restart, History history, Outcome outcome, Duration readyFor, Instant now) {
+    private Decision decide(
+            String restart, RestartHistory history, BootOutcome outcome, Duration readyFor, Instant now) {
         return RestartPolicy.decide(new Lifecycle("TERM", 10, restart, 3, 2), history, outcome, readyFor, now, random);
     }
 }

@@ -3,6 +3,12 @@ package dev.vt.agent.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.agent.actor.Supervisor;
+import dev.vt.agent.boot.BootException;
+import dev.vt.agent.boot.BootResources;
+import dev.vt.agent.boot.MemoryBudget;
+import dev.vt.agent.boot.SnapshotStarts;
+import dev.vt.agent.boot.StandbyShape;
+import dev.vt.agent.boot.StandbyVms;
 import dev.vt.agent.log.LogLimits;
 import dev.vt.agent.log.LogStore;
 import dev.vt.agent.testing.Await;
@@ -95,7 +101,7 @@ abstract class SimulatedInstances {
         SimDriver driver = new SimDriver(host);
         MemoryBudget memory = new MemoryBudget(hostMemory);
         snapshots = new SnapshotStarts(memory);
-        NodeServices.Network network = new NoNetwork();
+        BootResources.Network network = new NoNetwork();
         standbys = new StandbyVms(
                 standbyShapes,
                 new StandbyVms.Parts(
@@ -108,9 +114,9 @@ abstract class SimulatedInstances {
                         prefix -> prefix + "_" + String.format("%04d", bootIds.incrementAndGet()),
                         timeline));
         new Supervisor(timeline, new Random(1)).start("standby-vms", standbys::run, () -> {});
-        NodeServices node = new NodeServices(
+        BootResources resources = new BootResources(
                 VmDrivers.only(driver),
-                new NodeServices.Images() {
+                new BootResources.Images() {
                     @Override
                     public void pin(String instanceId, WorkloadSpec.Image image) {
                         images.pin(instanceId, image.digest());
@@ -135,7 +141,7 @@ abstract class SimulatedInstances {
                     }
                 },
                 new Secrets(),
-                new NodeServices.Scratch() {
+                new BootResources.Scratch() {
                     @Override
                     public Path create(String instanceId, long bytes) {
                         return Path.of("/nowhere");
@@ -144,7 +150,7 @@ abstract class SimulatedInstances {
                     @Override
                     public void delete(String instanceId) {}
                 },
-                new NodeServices.Volumes() {
+                new BootResources.Volumes() {
                     @Override
                     public List<Path> attach(String instanceId, List<WorkloadSpec.Mount> mounts) {
                         return List.of();
@@ -164,6 +170,9 @@ abstract class SimulatedInstances {
                 snapshots,
                 standbys,
                 name -> kernel,
+                1);
+        NodeServices node = new NodeServices(
+                resources,
                 (spec, health, channel) -> {
                     probes.incrementAndGet();
                     return probeAnswers.getOrDefault(spec.instanceId(), Optional.empty());
@@ -182,13 +191,16 @@ abstract class SimulatedInstances {
                 new Random(1),
                 prefix -> prefix + "_" + String.format("%04d", bootIds.incrementAndGet()),
                 "node_test",
-                hostBoot,
-                1);
+                hostBoot);
         return new Instances(node, new Supervisor(timeline, new Random(1)));
     }
 
     Map<String, Long> marks(String id) {
-        return instances.record(id).map(InstanceRecord::boot).map(Boot::marks).orElse(Map.of());
+        return instances
+                .record(id)
+                .map(InstanceRecord::boot)
+                .map(BootRecord::marks)
+                .orElse(Map.of());
     }
 
     List<String> statuses() {
@@ -222,7 +234,7 @@ abstract class SimulatedInstances {
         return instances.views().getFirst().phase() == phase;
     }
 
-    private static final class NoNetwork implements NodeServices.Network {
+    private static final class NoNetwork implements BootResources.Network {
         @Override
         public List<VmSpec.Nic> attach(
                 String instanceId, WorkloadSpec.Network network, VmDriver.NetworkDevice device, OptionalInt owner) {
@@ -246,7 +258,7 @@ abstract class SimulatedInstances {
         public void detach(String instanceId) {}
     }
 
-    private final class Secrets implements NodeServices.Secrets {
+    private final class Secrets implements BootResources.Secrets {
         @Override
         public void prepare(String instanceId, String versionId) throws SecretsUnavailableException {
             secretTries.incrementAndGet();

@@ -44,7 +44,7 @@ class DirPoolTest extends PoolContract {
         pool.takeSnapshot("vol_0000000000000000000000000a", "snap_1", () -> false);
         free[0] = 9;
         assertThat(pool.facts().isFull()).isTrue();
-        assertProblem(Problem.POOL_LOW_SPACE, () -> pool.draft("vol_b", 1 << 20));
+        assertProblem(Problem.POOL_LOW_SPACE, () -> pool.stage("vol_b", 1 << 20));
         assertProblem(
                 Problem.POOL_LOW_SPACE,
                 () -> pool.takeSnapshot("vol_0000000000000000000000000a", "snap_2", () -> false));
@@ -59,7 +59,7 @@ class DirPoolTest extends PoolContract {
         Files.writeString(directory.resolve("partial"), "in the way");
         DirPool pool = DirPool.open("default", directory);
         assertThat(pool.facts().degraded()).isEqualTo("probe_failed");
-        assertProblem(Problem.DRIVER_ERROR, () -> pool.draft("vol_b", 1 << 20));
+        assertProblem(Problem.DRIVER_ERROR, () -> pool.stage("vol_b", 1 << 20));
         assertThat(pool.size("vol_0000000000000000000000000a")).isEqualTo(64L << 20);
         assertThat(pool.isFree("vol_0000000000000000000000000a")).isTrue();
         Files.delete(directory.resolve("partial"));

@@ -37,7 +37,7 @@ class FileSystemToolsTest {
         tools.makeExt4(device, UUID);
         assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device.toString())))
                 .contains(UUID);
-        assertThat(tools.isSound(device)).isTrue();
+        assertThat(tools.passesCheck(device)).isTrue();
         assertThat(HostCommand.run(List.of("stat", "-c", "%b", device.toString()))
                         .strip())
                 .satisfies(blocks -> assertThat(Long.parseLong(blocks) * 512).isLessThan(2L << 20));
@@ -51,7 +51,7 @@ class FileSystemToolsTest {
         HostCommand.run(List.of("debugfs", "-w", "-R", "feature needs_recovery", device.toString()));
         assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device.toString())))
                 .contains("needs_recovery");
-        assertThat(tools.isSound(device)).isTrue();
+        assertThat(tools.passesCheck(device)).isTrue();
         assertThat(HostCommand.run(List.of("dumpe2fs", "-h", device.toString())))
                 .doesNotContain("needs_recovery");
     }
@@ -65,7 +65,7 @@ class FileSystemToolsTest {
 
     @Test
     void anEmptyOrBrokenDeviceIsNotSound() throws Exception {
-        assertThat(tools.isSound(device)).isFalse();
+        assertThat(tools.passesCheck(device)).isFalse();
         tools.makeExt4(device, UUID);
         // A guest filled the inode table with noise. The check fails without harming the host.
         byte[] noise = new byte[64 << 10];
@@ -76,6 +76,6 @@ class FileSystemToolsTest {
                 file.write(noise);
             }
         }
-        assertThat(tools.isSound(device)).isFalse();
+        assertThat(tools.passesCheck(device)).isFalse();
     }
 }

@@ -52,8 +52,8 @@ abstract class PoolContract {
 
     @Test
     void whatIsNotCommittedIsNotThere() throws Exception {
-        try (Draft draft = pool.draft(VOLUME, SIZE)) {
-            write(draft.path(), 0, "half");
+        try (StagedDevice staged = pool.stage(VOLUME, SIZE)) {
+            write(staged.path(), 0, "half");
             assertThat(pool.device(VOLUME)).isEmpty();
         }
         assertThat(contents()).isEmpty();
@@ -62,10 +62,10 @@ abstract class PoolContract {
     /** The staged device is left by a crashed agent. */
     @Test
     void leftoverDraftsAreRemoved() throws Exception {
-        pool.draft(VOLUME, SIZE);
+        pool.stage(VOLUME, SIZE);
         assertThat(contents()).hasSize(1);
         Pool next = newPool();
-        next.removeDrafts();
+        next.removeStaged();
         assertThat(contents()).isEmpty();
         assertThat(next.device(VOLUME)).isEmpty();
     }
@@ -74,7 +74,7 @@ abstract class PoolContract {
     @Test
     void aDeviceIsNotMadeTwice() {
         create(pool);
-        assertProblem(Problem.DRIVER_ERROR, () -> pool.draft(VOLUME, SIZE));
+        assertProblem(Problem.DRIVER_ERROR, () -> pool.stage(VOLUME, SIZE));
     }
 
     @Test
@@ -96,9 +96,9 @@ abstract class PoolContract {
     /** A snapshot of an empty terabyte takes no space. */
     @Test
     void snapshotOfAnEmptyDeviceTakesNoRoom() throws Exception {
-        try (Draft draft = pool.draft(VOLUME, 1L << 40)) {
-            write(draft.path(), 1L << 39, "one block");
-            draft.commit();
+        try (StagedDevice staged = pool.stage(VOLUME, 1L << 40)) {
+            write(staged.path(), 1L << 39, "one block");
+            staged.commit();
         }
         pool.takeSnapshot(VOLUME, SNAPSHOT, () -> false);
         Path snapshot = pool.snapshot(VOLUME, SNAPSHOT).orElseThrow();
@@ -172,7 +172,7 @@ abstract class PoolContract {
                 "-vol_a"
             })
     void hostileIdsNameNoFile(String id) throws Exception {
-        assertThatThrownBy(() -> pool.draft(id, SIZE)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> pool.stage(id, SIZE)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> pool.device(id)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> pool.delete(id)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> pool.snapshot(VOLUME, id)).isInstanceOf(IllegalArgumentException.class);
@@ -180,8 +180,8 @@ abstract class PoolContract {
     }
 
     protected static void create(Pool in) {
-        try (Draft draft = in.draft(VOLUME, SIZE)) {
-            draft.commit();
+        try (StagedDevice staged = in.stage(VOLUME, SIZE)) {
+            staged.commit();
         }
     }
 

@@ -42,7 +42,7 @@ class ReflinkPoolTest extends PoolContract {
     @AfterEach
     void empty() throws IOException {
         Pool pool = newPool();
-        pool.removeDrafts();
+        pool.removeStaged();
         pool.delete("vol_0000000000000000000000000a");
         assertThat(contents()).isEmpty();
     }

@@ -1,7 +1,7 @@
 package dev.vt.agent.testing;
 
 import dev.vt.agent.actor.Timeline;
-import dev.vt.agent.instance.StandbyShape;
+import dev.vt.agent.boot.StandbyShape;
 import dev.vt.agent.link.NodeIdentity;
 import dev.vt.agent.network.HostNetwork;
 import dev.vt.agent.network.TapNetwork;

@@ -1,0 +1,83 @@
+package dev.vt.agent.boot;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.WorkloadSpec;
+import dev.vt.kernel.Json;
+import dev.vt.runtime.VmSpec;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Builds the files of a cloud-init NoCloud disk, which configures a guest that boots its own operating system (ADR
+ * 103). The content is JSON, which is valid YAML.
+ */
+final class CloudInit {
+    static final String LABEL = "CIDATA";
+
+    /**
+     * Makes cloud-init apply the network configuration on every boot, so that joining or leaving a network takes
+     * effect. The image's own settings take precedence.
+     */
+    private static final String NETWORK_ON_EVERY_BOOT =
+            "#cloud-config\n{\"updates\": {\"network\": {\"when\": [\"boot-new-instance\", \"boot\"]}}}\n";
+
+    private CloudInit() {}
+
+    /** @param nics the VM's interfaces: {@code eth0}, then one for each joined network */
+    static SortedMap<String, byte[]> files(WorkloadSpec spec, List<VmSpec.Nic> nics) {
+        return new TreeMap<>(Map.of(
+                "meta-data", Json.bytes(identity(spec)),
+                "network-config", Json.bytes(network(spec.network(), nics)),
+                "user-data", new byte[0],
+                "vendor-data", NETWORK_ON_EVERY_BOOT.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    private static ObjectNode identity(WorkloadSpec spec) {
+        ObjectNode out =
+                Json.object().put("instance-id", spec.instanceId()).put("local-hostname", GuestConfigs.hostname(spec));
+        WorkloadSpec.Boot boot = spec.boot();
+        if (boot != null && !boot.sshKeys().isEmpty()) {
+            boot.sshKeys().forEach(out.putArray("public-keys")::add);
+        }
+        return out;
+    }
+
+    /**
+     * Uses network configuration version 1. In version 2, each way to set an IPv6 gateway is deprecated on some systems
+     * and unknown on others.
+     */
+    private static ObjectNode network(WorkloadSpec.Network network, List<VmSpec.Nic> nics) {
+        ObjectNode out = Json.object().put("version", 1);
+        ArrayNode devices = out.putArray("config");
+        for (int i = 0; i < nics.size(); i++) {
+            VmSpec.Nic nic = nics.get(i);
+            ArrayNode subnets = devices.addObject()
+                    .put("type", "physical")
+                    .put("name", "eth" + i)
+                    .put("mac_address", nic.mac())
+                    .put("mtu", nic.mtu())
+                    .put("accept-ra", false)
+                    .putArray("subnets");
+            if (i == 0) {
+                ObjectNode first = address(subnets, network.address() + "/128").put("gateway", network.gateway());
+                network.dns().forEach(first.putArray("dns_nameservers")::add);
+                network.search().forEach(first.putArray("dns_search")::add);
+            } else {
+                WorkloadSpec.Joined joined = network.joined().get(i - 1);
+                address(subnets, joined.ipv6());
+                if (joined.ipv4() != null) {
+                    address(subnets, joined.ipv4());
+                }
+            }
+        }
+        return out;
+    }
+
+    private static ObjectNode address(ArrayNode subnets, String withLength) {
+        return subnets.addObject().put("type", "static").put("address", withLength);
+    }
+}

@@ -1,0 +1,174 @@
+package dev.vt.agent.boot;
+
+import dev.vt.api.node.WorkloadSpec;
+import dev.vt.images.rootfs.RootFilesystem;
+import dev.vt.runtime.VmDriver;
+import dev.vt.runtime.VmSpec;
+import dev.vt.runtime.channel.GuestConfig;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Acquires the memory, disks, taps and kernel for one boot of an instance and builds its {@link VmSpec}. Used by one
+ * thread. It releases nothing; the instance's owner does.
+ */
+public final class VmProvisioner {
+    /** The VM label that lists the ids of its volumes, separated by spaces. */
+    public static final String VOLUMES_LABEL = "volumes";
+
+    private final BootResources host;
+    private final WorkloadSpec spec;
+    private final VmDriver driver;
+    private final String bootId;
+    private @Nullable Path bundle;
+
+    public VmProvisioner(BootResources host, WorkloadSpec spec, VmDriver driver, String bootId) {
+        this.host = host;
+        this.spec = spec;
+        this.driver = driver;
+        this.bootId = bootId;
+    }
+
+    /** Reserves memory for the guest and the VMM, evicting standby VMs if necessary. */
+    void takeMemory() {
+        long bytes = spec.resources().memoryBytes() + driver.selfTest().overheadBytes();
+        String id = spec.instanceId();
+        if (!host.memory().take(id, bytes)
+                && !(host.standbys().evictAll() && host.memory().take(id, bytes))) {
+            throw new BootException("driver_start_failed", "memory", null);
+        }
+    }
+
+    /**
+     * Prepares the destination of a live migration. Its disk has the right size; the migration supplies the content.
+     */
+    public VmSpec forIncomingMigration() throws InterruptedException {
+        String id = spec.instanceId();
+        RootFilesystem root = host.images().rootfs(id, spec.orgId(), spec.image());
+        if (firmware().isPresent()) {
+            return withFirmware(root);
+        }
+        takeMemory();
+        return vmSpec(disks(root, List.of()), openNics());
+    }
+
+    Optional<VmSpec.Firmware> firmware() {
+        return Optional.ofNullable(spec.boot())
+                .map(WorkloadSpec.Boot::firmware)
+                .map(word -> VmSpec.Firmware.valueOf(word.toUpperCase(Locale.ROOT)));
+    }
+
+    /** Prepares a VM that boots the disk contained in its image. */
+    VmSpec withFirmware(RootFilesystem image) throws InterruptedException {
+        String id = spec.instanceId();
+        takeMemory();
+        Path disk = host.scratch().fromImage(id, spec.resources().scratchBytes(), image.path());
+        List<VmSpec.Nic> nics = openNics();
+        Path cloudInit = host.scratch().withFiles(id, CloudInit.LABEL, CloudInit.files(spec, nics));
+        return vmSpec(
+                firmware().orElseThrow(),
+                List.of(new VmSpec.Disk(disk, false, "root", true), new VmSpec.Disk(cloudInit, true, "cidata", false)),
+                nics);
+    }
+
+    List<VmSpec.Nic> nics() {
+        return host.network()
+                .attach(spec.instanceId(), spec.network(), driver.networkDevice(), driver.tapOwner(spec.instanceId()));
+    }
+
+    private List<VmSpec.Nic> openNics() {
+        List<VmSpec.Nic> nics = nics();
+        if (!nics.isEmpty()) {
+            host.network().open(spec.instanceId(), spec.network());
+        }
+        return nics;
+    }
+
+    /**
+     * Attaches the volumes in id order, so that the device layout is the same on every boot. Init identifies them by
+     * file system UUID.
+     */
+    List<VmSpec.Disk> attachVolumes() throws InterruptedException {
+        if (spec.mounts().stream().anyMatch(mount -> !MountPaths.isAllowed(mount.path()))) {
+            throw new BootException("volume_attach_failed", "path_invalid", null);
+        }
+        List<WorkloadSpec.Mount> mounts = spec.mounts().stream()
+                .sorted(Comparator.comparing(WorkloadSpec.Mount::volumeId))
+                .toList();
+        List<Path> files = host.volumes().attach(spec.instanceId(), mounts);
+        return IntStream.range(0, files.size())
+                .mapToObj(i -> new VmSpec.Disk(files.get(i), mounts.get(i).readOnly(), "volume", true))
+                .toList();
+    }
+
+    /**
+     * Returns the root and scratch disks, which every instance has.
+     *
+     * @param emptyBytes see {@link VmSpec.Disk#emptyBytes}
+     */
+    static List<VmSpec.Disk> disks(Path root, Path scratch, long emptyBytes) {
+        return List.of(
+                new VmSpec.Disk(root, true, "root", false),
+                new VmSpec.Disk(scratch, VmSpec.Format.RAW, false, "scratch", true, emptyBytes));
+    }
+
+    /** Creates the scratch disk and returns all disks of the VM. */
+    List<VmSpec.Disk> disks(RootFilesystem root, List<VmSpec.Disk> volumes) throws InterruptedException {
+        Path scratch = host.scratch().create(spec.instanceId(), spec.resources().scratchBytes());
+        boolean ephemeral = host.scratch().kind() == GuestConfig.Scratch.DISK;
+        List<VmSpec.Disk> disks = new ArrayList<>(
+                disks(root.path(), scratch, ephemeral ? spec.resources().scratchBytes() : 0));
+        disks.addAll(volumes);
+        return disks;
+    }
+
+    VmSpec vmSpec(List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {
+        return vmSpec(new VmSpec.Kernel(bundle()), disks, nics);
+    }
+
+    private VmSpec vmSpec(VmSpec.Boot boot, List<VmSpec.Disk> disks, List<VmSpec.Nic> nics) {
+        return new VmSpec(
+                spec.instanceId(),
+                bootId,
+                boot,
+                spec.resources().vcpus(),
+                spec.resources().memoryBytes(),
+                spec.resources().cpuWeight(),
+                disks,
+                nics,
+                labels());
+    }
+
+    /** Returns the kernel bundle. The choice is fixed for the boot, even if the default changes. */
+    Path bundle() {
+        if (bundle == null) {
+            bundle = host.kernels().bundle(Optional.ofNullable(spec.boot()).map(WorkloadSpec.Boot::kernelBundle));
+        }
+        return bundle;
+    }
+
+    /** Returns the kernel bundle, or empty if none has been chosen yet. */
+    Optional<Path> chosenBundle() {
+        return Optional.ofNullable(bundle);
+    }
+
+    private Map<String, String> labels() {
+        Map<String, String> labels =
+                new TreeMap<>(Map.of("org", spec.orgId(), "app", spec.appId(), "env", spec.envId()));
+        if (!spec.mounts().isEmpty()) {
+            labels.put(
+                    VOLUMES_LABEL,
+                    spec.mounts().stream().map(WorkloadSpec.Mount::volumeId).collect(Collectors.joining(" ")));
+        }
+        return labels;
+    }
+}

@@ -1,0 +1,35 @@
+package dev.vt.agent.diskjob;
+
+import dev.vt.runtime.channel.GuestChannel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives storage code access to the guests that use its disks. Thread-safe. */
+public interface GuestAccess {
+    /** Returns the channel of an instance if it is open. */
+    Optional<GuestChannel> channel(String instanceId);
+
+    /**
+     * Returns the ids of the VMs that have this volume attached, including VMs that have exited but are not yet
+     * removed.
+     */
+    List<String> holders(String volumeId);
+
+    /**
+     * Pauses an instance's VM. Its actor resumes it after the limit, or earlier if the instance must stop.
+     *
+     * @return empty if no VM is running
+     */
+    Optional<Pause> pause(String instanceId, Duration limit) throws InterruptedException;
+
+    /** The handle of a paused VM. */
+    interface Pause {
+        /**
+         * Resumes the VM.
+         *
+         * @return whether it stayed paused until this call
+         */
+        boolean end() throws InterruptedException;
+    }
+}

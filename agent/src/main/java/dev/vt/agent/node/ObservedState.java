@@ -1,0 +1,98 @@
+package dev.vt.agent.node;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.agent.boot.SnapshotStarts;
+import dev.vt.agent.boot.StandbyVms;
+import dev.vt.agent.bundle.NodeBundles;
+import dev.vt.agent.instance.Instances;
+import dev.vt.agent.log.LogStore;
+import dev.vt.agent.logforward.LogForwarders;
+import dev.vt.agent.network.HostNetwork;
+import dev.vt.agent.plan.NodeConditions;
+import dev.vt.agent.pool.Pool;
+import dev.vt.agent.vm.Vms;
+import dev.vt.agent.volume.Volumes;
+import dev.vt.api.node.Inventory;
+import dev.vt.identity.MemberCredentials;
+import dev.vt.kernel.Json;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects the node's observed state for a heartbeat from the agent's components. Called on the links' threads. */
+record ObservedState(
+        Instances instances,
+        Vms vms,
+        Volumes volumes,
+        SnapshotStarts snapshots,
+        StandbyVms standbys,
+        NodeBundles bundles,
+        LogStore logs,
+        LogForwarders logForwarders,
+        Optional<HostNetwork> hostNetwork,
+        MemberCredentials credentials,
+        NodeConditions conditions) {
+    ObjectNode json(Inventory inventory) {
+        ObjectNode json = Json.object();
+        addInstances(json.putArray("instances"));
+        addStarts(json.putObject("starts"));
+        ObjectNode problems = json.putObject("conditions");
+        conditions.active().forEach(problems::put);
+        credentials.conditions().forEach(problems::put);
+        json.set("identity", credentials.observed());
+        Set<String> waiting = logForwarders.failing();
+        if (!waiting.isEmpty()) {
+            problems.put(
+                    "logs_not_forwarded",
+                    "log lines for " + String.join(", ", waiting)
+                            + " are not being delivered; they are queued until retention deletes them");
+        }
+        bundles.problem().ifPresent(why -> problems.put("kernel_bundle", why));
+        json.set("kernel", bundles.observed());
+        json.set("log_forwarders", logForwarders.observed());
+        json.set("log_losses", logs.losses().observed());
+        instances.unreadable().forEach(id -> problems.put("state_unreadable", id));
+        vms.unreadable().forEach(id -> problems.put("state_unreadable", id));
+        if (logs.isFailing()) {
+            problems.put("log_disk_full", "new workload log lines cannot be stored");
+        }
+        hostNetwork.flatMap(HostNetwork::observed).ifPresent(overlay -> json.set("overlay", overlay));
+        ObjectNode pools = json.putObject("pools");
+        for (Pool pool : volumes.pools()) {
+            Pool.Facts facts = pool.facts();
+            pools.putObject(pool.name()).put("free_bytes", facts.freeBytes());
+            if (facts.isLow()) {
+                problems.put("pool_low_space", pool.name());
+            }
+        }
+        json.set("inventory", Json.toTree(inventory));
+        return json;
+    }
+
+    private void addInstances(ArrayNode array) {
+        for (Instances.View view : instances.views()) {
+            ObjectNode instance = array.addObject();
+            instance.put("instance_id", view.instanceId());
+            instance.put("phase", view.phase().name().toLowerCase(Locale.ROOT));
+            instance.put("boot_id", view.bootId());
+            instance.put("spec_hash", view.specHash());
+            view.metrics()
+                    .ifPresent(metrics -> instance.put(
+                                    "memory_bytes", metrics.memoryTotalBytes() - metrics.memoryAvailableBytes())
+                            .put("cpu_millis_used", metrics.cpuMillis())
+                            .put("uptime_ms", metrics.uptimeMs()));
+        }
+    }
+
+    private void addStarts(ObjectNode starts) {
+        SnapshotStarts.Counts counts = snapshots.counts();
+        StandbyVms.Counts ready = standbys.counts();
+        starts.put("standby", ready.taken())
+                .put("standby_failures", ready.failures())
+                .put("standby_waiting", ready.waiting())
+                .put("cold", counts.cold())
+                .put("restored", counts.restored())
+                .put("restore_failures", counts.restoreFailures());
+    }
+}

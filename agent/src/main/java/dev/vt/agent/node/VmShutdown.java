@@ -1,0 +1,91 @@
+package dev.vt.agent.node;
+
+import dev.vt.agent.disk.ScratchDisks;
+import dev.vt.agent.instance.InstanceStore;
+import dev.vt.agent.link.NodeIdentity;
+import dev.vt.agent.network.TapNetwork;
+import dev.vt.agent.secret.SecretVersions;
+import dev.vt.runtime.VmDriver;
+import dev.vt.runtime.VmDriverException;
+import dev.vt.runtime.VmDrivers;
+import dev.vt.runtime.VmState;
+import dev.vt.runtime.channel.ChannelException;
+import dev.vt.runtime.channel.GuestChannel;
+import dev.vt.runtime.channel.NoGuestEvents;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stops all VMs of a node concurrently, in order to shut down the host, and marks their instances to boot again when
+ * the agent next starts. The agent must not be running. Runs only on explicit request, because VMs normally outlive the
+ * agent.
+ */
+public final class VmShutdown {
+    private static final Logger log = LoggerFactory.getLogger(VmShutdown.class);
+    private static final Duration HELLO = Duration.ofSeconds(5);
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    private VmShutdown() {}
+
+    /**
+     * @param objectFiles the directories with the state files of instances and VM runs
+     * @param secrets the tmpfs with the secrets files, which are deleted
+     */
+    public static void stopAll(
+            VmDrivers drivers, List<Path> objectFiles, Path scratchDir, Path secrets, NodeIdentity identity)
+            throws InterruptedException {
+        List<Thread> stops = new ArrayList<>();
+        for (VmState vm : drivers.adopt()) {
+            VmDriver driver = drivers.of(vm.id(), Optional.empty());
+            stops.add(Thread.ofVirtual().name("stop/" + vm.id()).start(() -> stop(driver, vm)));
+        }
+        for (Thread stop : stops) {
+            stop.join();
+        }
+        objectFiles.forEach(directory -> new InstanceStore(directory).markAllForBoot());
+        TapNetwork network = new TapNetwork(identity.nodeId(), () -> false);
+        network.retainOnly(Set.of());
+        network.releaseHost(identity.overlayIpv6());
+        new ScratchDisks(scratchDir).retainOnly(Set.of());
+        SecretVersions.forget(secrets);
+    }
+
+    private static void stop(VmDriver driver, VmState vm) {
+        try {
+            if (vm.phase() == VmState.Phase.RUNNING) {
+                askToStop(driver, vm);
+            }
+        } catch (VmDriverException | IOException e) {
+            log.warn("could not stop vm cleanly, killing it vm={}", vm.id(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            driver.destroy(vm.id());
+            log.info("vm stopped vm={}", vm.id());
+        }
+    }
+
+    /** Sends a stop request, or presses the power button of a guest without vt's init. */
+    private static void askToStop(VmDriver driver, VmState vm) throws IOException, InterruptedException {
+        try (GuestChannel channel = GuestChannel.open(
+                driver.control(vm.id()),
+                vm.id(),
+                vm.bootId(),
+                Long.MAX_VALUE,
+                HELLO,
+                new NoGuestEvents("servers_unreachable"))) {
+            channel.stop(GRACE);
+        } catch (ChannelException e) {
+            log.info("guest does not respond, pressing the power button vm={}", vm.id());
+            driver.pressPowerButton(vm.id());
+        }
+        driver.awaitExit(vm.id(), GRACE.plusSeconds(2));
+    }
+}

@@ -1,5 +1,0 @@
-/** Tests. */
-@NullUnmarked
-package dev.vt.agent.forward;
-
-import org.jspecify.annotations.NullUnmarked;
