@@ -14,6 +14,7 @@
     <dependency><groupId>dev.vt</groupId><artifactId>edge</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>images</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
   </dependencies>
 

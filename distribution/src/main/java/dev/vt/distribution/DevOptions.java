@@ -1,28 +1,24 @@
 package dev.vt.distribution;
 
-import dev.vt.kernel.NearestName;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Where {@code vt dev} keeps things and listens.
+ * The validated options of {@code vt dev}, and the command lines of its child processes.
  *
- * @param dataDir of all roles
- * @param runDir for sockets, whose paths must stay short (unix(7): 108 bytes)
- * @param httpPort of the API, on 127.0.0.1
- * @param grpcPort for agent and edge, on ::1
- * @param driver of the agent
- * @param kernelBundle directory of the guest kernel
- * @param edgeAddress where the edge listens
- * @param servers 1, in direct mode, or 3, in Raft mode; the ports of each are {@link #STRIDE} beyond those of the one before
+ * @param dataDir the parent of each role's data directory
+ * @param runDir the directory for sockets, whose paths must stay short (unix(7): 108 bytes)
+ * @param httpPort the API port, on 127.0.0.1
+ * @param grpcPort the port for the agent and the edge, on ::1
+ * @param driver the agent's VM driver
+ * @param kernelBundle the directory of the guest kernel
+ * @param edgeAddress the address that the edge listens on
+ * @param servers 1 in direct mode, or 3 in Raft mode; each server's ports are {@link #STRIDE} above the previous one's
  */
 record DevOptions(
         Path dataDir,
@@ -34,95 +30,6 @@ record DevOptions(
         String edgeAddress,
         int servers) {
     private static final int STRIDE = 10;
-
-    private static final List<String> KNOWN = List.of(
-            "--data-dir",
-            "--kernel-bundle",
-            "--run-dir",
-            "--http-port",
-            "--grpc-port",
-            "--driver",
-            "--edge-address",
-            "--servers");
-
-    static final String USAGE = """
-            Usage: vt dev --data-dir DIR --kernel-bundle DIR [--run-dir DIR] [--http-port N] [--grpc-port N]
-                          [--driver NAME] [--edge-address ADDRESS] [--servers 1|3]
-
-            Runs server, agent and edge on this machine until stopped, to try things out; VMs go on without it.
-
-              --data-dir DIR          where all three keep what they have
-              --kernel-bundle DIR     kernel and init of the guests; ./dev build makes one
-              --run-dir DIR           sockets and secret files, default /run/vt-dev
-              --http-port N           the API, on 127.0.0.1; default 8440
-              --grpc-port N           for agent and edge, on ::1; default 8441
-              --driver NAME           qemu (default): a microVM per instance; container: weaker isolation, starts at once;
-                                      or sim, which runs nothing at all
-              --edge-address A        where the edge listens, default ::1
-              --servers N             1 (default), or 3 that survive the loss of one, each at ports 10 higher; what a
-                                      data directory was made with it keeps
-            """;
-
-    /** @param problems gets everything that is wrong with the arguments */
-    static Optional<DevOptions> parse(String[] args, List<String> problems) {
-        Map<String, String> given = new TreeMap<>(Map.of(
-                "--run-dir", "/run/vt-dev",
-                "--http-port", "8440",
-                "--grpc-port", "8441",
-                "--driver", "qemu",
-                "--edge-address", "::1",
-                "--servers", "1"));
-        for (int i = 0; i < args.length; i += 2) {
-            if (!KNOWN.contains(args[i])) {
-                problems.add("unknown argument " + args[i]
-                        + NearestName.of(args[i], KNOWN)
-                                .map(near -> ", did you mean " + near + "?")
-                                .orElse(""));
-                return Optional.empty();
-            }
-            if (i + 1 == args.length) {
-                problems.add(args[i] + " needs a value");
-            } else {
-                given.put(args[i], args[i + 1]);
-            }
-        }
-        for (String needed : List.of("--data-dir", "--kernel-bundle")) {
-            if (!given.containsKey(needed)) {
-                problems.add(needed + " is needed");
-            }
-        }
-        int http = port("--http-port", given, problems);
-        int grpc = port("--grpc-port", given, problems);
-        String servers = String.valueOf(given.get("--servers"));
-        if (!List.of("1", "3").contains(servers)) {
-            problems.add("--servers takes 1 or 3, not '" + servers + "'");
-        }
-        if (!problems.isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new DevOptions(
-                directory("--data-dir", given),
-                directory("--run-dir", given),
-                http,
-                grpc,
-                String.valueOf(given.get("--driver")),
-                directory("--kernel-bundle", given),
-                String.valueOf(given.get("--edge-address")),
-                Integer.parseInt(servers)));
-    }
-
-    private static Path directory(String flag, Map<String, String> given) {
-        return Path.of(String.valueOf(given.get(flag))).toAbsolutePath();
-    }
-
-    private static int port(String flag, Map<String, String> given, List<String> problems) {
-        String text = String.valueOf(given.get(flag));
-        int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
-        if (port < 1 || port > 65535) {
-            problems.add(flag + " takes a port, not '" + text + "'");
-        }
-        return port;
-    }
 
     /** @param number the server's number, starting at 1 */
     InetSocketAddress httpAddress(int number) {

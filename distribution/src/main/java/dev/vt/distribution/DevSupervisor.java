@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -40,19 +39,8 @@ final class DevSupervisor {
         this.options = options;
     }
 
-    static int run(String[] args) {
-        if (List.of(args).contains("--help") || List.of(args).contains("-h")) {
-            System.out.print(DevOptions.USAGE);
-            return 0;
-        }
-        List<String> problems = new ArrayList<>();
-        Optional<DevOptions> options = DevOptions.parse(args, problems);
-        if (options.isEmpty()) {
-            problems.forEach(problem -> System.err.println("error: " + problem));
-            System.err.print(DevOptions.USAGE);
-            return 2;
-        }
-        DevSupervisor supervisor = new DevSupervisor(options.get());
+    static int run(DevOptions options) {
+        DevSupervisor supervisor = new DevSupervisor(options);
         try {
             return supervisor.supervise();
         } catch (IOException e) {
@@ -99,7 +87,7 @@ final class DevSupervisor {
             enroll("edge", "edge");
             startSupervised("edge", options.edgeCommand());
         }
-        System.out.println("vt dev runs: api " + options.urls() + ", data " + options.dataDir());
+        System.out.println("vt dev is running: api " + options.urls() + ", data " + options.dataDir());
         System.out.flush();
         stopped.await();
         return 0;

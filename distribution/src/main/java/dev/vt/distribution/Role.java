@@ -1,8 +1,11 @@
 package dev.vt.distribution;
 
-import dev.vt.agent.AgentMain;
 import dev.vt.control.ServerMain;
-import dev.vt.edge.EdgeMain;
+import dev.vt.distribution.command.AgentRole;
+import dev.vt.distribution.command.BenchRole;
+import dev.vt.distribution.command.EdgeRole;
+import dev.vt.distribution.command.RoleCommandLine;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -31,12 +34,20 @@ enum Role {
     int run(String[] args) {
         return switch (this) {
             case SERVER -> ServerMain.run(args);
-            case AGENT -> AgentMain.run(args);
-            case EDGE -> EdgeMain.run(args);
-            case IMAGE -> ImageTool.run(args);
             case ADMIN -> ServerMain.admin(args);
-            case BENCH -> AgentMain.bench(args);
-            case DEV -> DevSupervisor.run(args);
+            default -> RoleCommandLine.run(command(), List.of(args), System.out, System.err);
+        };
+    }
+
+    /** Creates the role's top-level picocli command. */
+    Object command() {
+        return switch (this) {
+            case SERVER, ADMIN -> throw new IllegalStateException();
+            case AGENT -> new AgentRole();
+            case EDGE -> new EdgeRole();
+            case IMAGE -> new ImageRole();
+            case BENCH -> new BenchRole();
+            case DEV -> new DevRole();
         };
     }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param trustedProxies the addresses whose PROXY headers are trusted
  * @param probes whether backends are always probed, not only while no server is connected
  */
-record EdgeOptions(
+public record EdgeOptions(
         Path dataDir,
         List<ServerAddress> servers,
         InetAddress listenAddress,
@@ -36,7 +36,7 @@ record EdgeOptions(
         boolean truncateAddresses,
         List<AddressBlock> trustedProxies,
         boolean probes) {
-    EdgeOptions {
+    public EdgeOptions {
         servers = List.copyOf(servers);
         trustedProxies = List.copyOf(trustedProxies);
     }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,7 +27,7 @@ class EdgeProcessTest extends EdgeProcesses {
     void successorTakesOverUnderLoadWithoutAFailedOrBrokenConnection() throws Exception {
         try (TestBackend backend = TestBackend.echo("A")) {
             control.send(Tables.revision(3).tcp("rt_a", port, backend.port()).build());
-            Process first = startEdge("one", "--unready-seconds", "1", "--drain-seconds", "30");
+            Process first = startEdge("one", Duration.ofSeconds(1), Duration.ofSeconds(30));
             awaitReady("one");
             AtomicBoolean done = new AtomicBoolean();
             AtomicInteger served = new AtomicInteger();
@@ -43,7 +44,7 @@ class EdgeProcessTest extends EdgeProcesses {
             });
             try (Socket open = new Socket(LOOPBACK, port)) {
                 assertThat(open.getInputStream().read()).isEqualTo('A');
-                startEdge("two", "--unready-seconds", "0");
+                startEdge("two", Duration.ZERO, Duration.ofSeconds(300));
                 awaitReady("two");
                 first.destroy();
                 await(() -> Files.readString(directory.resolve("one.log")).contains("edge is draining")
@@ -68,7 +69,7 @@ class EdgeProcessTest extends EdgeProcesses {
     void restartWithOneDirectoryLosesNoConnect() throws Exception {
         try (TestBackend backend = TestBackend.echo("A")) {
             control.send(Tables.revision(3).tcp("rt_a", port, backend.port()).build());
-            Process running = startEdge("one", "--unready-seconds", "0", "--drain-seconds", "20");
+            Process running = startEdge("one", Duration.ZERO, Duration.ofSeconds(20));
             awaitReady("one");
             AtomicBoolean done = new AtomicBoolean();
             AtomicInteger served = new AtomicInteger();
@@ -87,7 +88,7 @@ class EdgeProcessTest extends EdgeProcesses {
                 }));
             }
             for (int restart = 0; restart < 3; restart++) {
-                Process successor = startEdge("one", "--unready-seconds", "0", "--drain-seconds", "20");
+                Process successor = startEdge("one", Duration.ZERO, Duration.ofSeconds(20));
                 awaitReady("one");
                 running.destroy();
                 assertThat(running.waitFor(25, TimeUnit.SECONDS)).isTrue();

@@ -3,6 +3,7 @@ package dev.vt.edge;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -52,37 +54,20 @@ abstract class EdgeProcesses {
         control.close();
     }
 
-    Process startEdge(String name, String... more) throws Exception {
+    Process startEdge(String name) throws Exception {
+        return startEdge(name, Duration.ofSeconds(5), Duration.ofMinutes(5));
+    }
+
+    Process startEdge(String name, Duration unready, Duration drain) throws Exception {
         Path dataDir = directory.resolve(name);
-        String server = "[::1]:" + control.port();
+        ServerAddress server = new ServerAddress("::1", control.port());
         if (!Files.exists(dataDir)) {
-            assertThat(EdgeMain.run(new String[] {
-                        "enroll",
-                        "--data-dir",
-                        dataDir.toString(),
-                        "--server",
-                        server,
-                        "--ca-file",
-                        directory.resolve("ca.pem").toString(),
-                        "--token-file",
-                        directory.resolve("token").toString(),
-                        "--name",
-                        name
-                    }))
+            String ca = directory.resolve("ca.pem").toString();
+            assertThat(EdgeCommands.enroll(dataDir, server, ca, directory.resolve("token"), name, List.of()))
                     .isZero();
         }
         Files.deleteIfExists(dataDir.resolve(Edge.ADMIN_FILE));
-        List<String> args = new ArrayList<>(List.of(
-                "run",
-                "--data-dir",
-                dataDir.toString(),
-                "--server",
-                server,
-                "--listen-address",
-                "::1",
-                "--no-client-limits"));
-        args.addAll(Arrays.asList(more));
-        Process process = EdgeProcess.start(directory.resolve(name + ".log"), args.toArray(String[]::new));
+        Process process = EdgeProcess.start(directory.resolve(name + ".log"), dataDir, server, unready, drain);
         processes.add(process);
         return process;
     }

@@ -406,42 +406,33 @@ class EdgeTest {
                         HttpResponse.BodyHandlers.ofString(UTF_8));
                 assertThat(answer.statusCode()).as(path).isEqualTo(200);
             }
-            assertThat(EdgeMain.run(new String[] {"status", "--data-dir", dataDir.toString()}))
-                    .isZero();
+            assertThat(EdgeCommands.status(dataDir)).isZero();
             assertThat(edge.isHealthy()).isTrue();
         }
     }
 
     @Test
-    void wrongUseIsExplainedAndRefused() {
-        assertThat(EdgeMain.run(new String[] {})).isEqualTo(2);
-        assertThat(EdgeMain.run(new String[] {"run", "--data-dir", dataDir.toString(), "--server", "nowhere"}))
-                .isEqualTo(2);
-        assertThat(EdgeMain.run(new String[] {
-                    "run", "--data-dir", directory.resolve("none").toString(), "--server", "[::1]:1"
-                }))
-                .isEqualTo(2);
+    void anEdgeThatIsNotEnrolledDoesNotRun() {
+        assertThat(EdgeCommands.run(options(directory.resolve("none")))).isEqualTo(2);
     }
 
     private int enroll(String tokenFile) {
-        return EdgeMain.run(new String[] {
-            "enroll",
-            "--data-dir",
-            dataDir.toString(),
-            "--server",
-            "[::1]:" + controlPort,
-            "--ca-file",
-            directory.resolve("ca.pem").toString(),
-            "--token-file",
-            directory.resolve(tokenFile).toString(),
-            "--name",
-            "e1"
-        });
+        return EdgeCommands.enroll(
+                dataDir,
+                new ServerAddress("::1", controlPort),
+                directory.resolve("ca.pem").toString(),
+                directory.resolve(tokenFile),
+                "e1",
+                List.of());
     }
 
     private Edge start() throws IOException {
-        EdgeOptions options = new EdgeOptions(
-                dataDir,
+        return new Edge(options(dataDir), EdgeIdentity.load(dataDir).orElseThrow());
+    }
+
+    private EdgeOptions options(Path data) {
+        return new EdgeOptions(
+                data,
                 List.of(new ServerAddress("::1", controlPort)),
                 LOOPBACK,
                 new InetSocketAddress("127.0.0.1", 0),
@@ -452,7 +443,6 @@ class EdgeTest {
                 false,
                 List.of(),
                 false);
-        return new Edge(options, EdgeIdentity.load(dataDir).orElseThrow());
     }
 
     private EdgeTable table(long revision) {

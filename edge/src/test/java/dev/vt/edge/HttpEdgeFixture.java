@@ -48,9 +48,9 @@ final class HttpEdgeFixture implements AutoCloseable {
         caFile = directory.resolve("ca.pem");
         authority.write(caFile);
         Path token = Files.writeString(directory.resolve("token"), ControlPlaneFixture.TOKEN);
-        String enroll = "enroll --data-dir %s --server [::1]:%d --ca-file %s --token-file %s --name e1"
-                .formatted(dataDir, control.port(), caFile, token);
-        assertThat(EdgeMain.run(enroll.split(" "))).isZero();
+        ServerAddress server = new ServerAddress("::1", control.port());
+        assertThat(EdgeCommands.enroll(dataDir, server, caFile.toString(), token, "e1", List.of()))
+                .isZero();
         KeyStore trusted = KeyStore.getInstance("JKS");
         trusted.load(null, null);
         trusted.setCertificateEntry("ca", authority.certificate);

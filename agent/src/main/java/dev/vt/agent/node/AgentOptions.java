@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How {@code vt agent run} was called.
+ * The validated options of {@code vt agent run}.
  *
- * @param dataDir identity, plan, object files, image cache, logs: survives a reboot
- * @param runDir sockets and secrets: may be lost with the host
- * @param drivers that take new VMs: {@code firecracker}, {@code qemu}, {@code container}; or {@code sim} alone
- * @param allowEmulation whether tenants' guests may run under TCG (RT14)
- * @param allowWeakIsolation whether tenants may run in containers (RT14)
- * @param stopVmsOnExit SIGTERM also stops the VMs; otherwise they outlive the agent (RT2)
- * @param overlayDevice interface name of the mesh (network.md O1)
- * @param pools directories of volumes by name (storage.md §2)
- * @param standbys VMs that wait here for instances to become (RT37)
+ * @param dataDir holds the identity, plan, object files, image cache and logs; must survive a reboot
+ * @param runDir holds sockets and secrets; may be lost at a reboot
+ * @param drivers the drivers for new VMs: {@code firecracker}, {@code qemu}, {@code container}; or only {@code sim}
+ * @param allowEmulation whether tenants' guests may run under TCG
+ * @param allowWeakIsolation whether tenants' workloads may run in containers
+ * @param stopVmsOnExit whether SIGTERM also stops the VMs; otherwise they outlive the agent
+ * @param overlayDevice the interface name of the WireGuard mesh
+ * @param pools the directories of the storage pools, by name
+ * @param standbys the warm pools of standby VMs
  */
 public record AgentOptions(
         Path dataDir,
@@ -69,12 +69,12 @@ public record AgentOptions(
                 List.of());
     }
 
-    /** Whether there are VMs with network devices at all. */
+    /** Returns whether VMs have network devices, which simulated ones do not. */
     boolean hasNetwork() {
         return !drivers.contains("sim");
     }
 
-    /** The pools of a node that names none: {@code default}, beside everything else it keeps. */
+    /** Returns the pools of a node that configures none: one named {@code default}, in the data directory. */
     public static Map<String, Path> defaultPools(Path dataDir) {
         return Map.of("default", dataDir.resolve("volumes"));
     }

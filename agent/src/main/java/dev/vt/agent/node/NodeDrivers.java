@@ -18,12 +18,12 @@ public final class NodeDrivers {
     private static final List<String> REAL = List.of("firecracker", "qemu", "container");
 
     /** The valid values of {@code --driver}. */
-    static final List<String> NAMES = List.of("firecracker", "qemu", "container", "sim");
+    public static final List<String> NAMES = List.of("firecracker", "qemu", "container", "sim");
 
     private NodeDrivers() {}
 
     /** Returns the default drivers. The container driver is included only if weak isolation is allowed. */
-    static List<String> defaults(boolean allowWeakIsolation) {
+    public static List<String> defaults(boolean allowWeakIsolation) {
         return allowWeakIsolation ? REAL : List.of("firecracker", "qemu");
     }
 
