@@ -1,6 +1,6 @@
 package dev.vt.distribution;
 
-import dev.vt.control.ServerMain;
+import dev.vt.control.server.launcher.ServerMain;
 import dev.vt.distribution.command.AgentRole;
 import dev.vt.distribution.command.BenchRole;
 import dev.vt.distribution.command.EdgeRole;

@@ -28,19 +28,22 @@ class SecretsInCodeTest {
 
     /** What opens something that is sealed, and what holds it then. */
     private static final List<String> OPEN = List.of(
-            "dev/vt/control/key/", "dev/vt/manifest/secrets/SecretB", "javax/crypto/Cipher", "com/google/crypto/");
+            "dev/vt/control/crypto/masterkey/",
+            "dev/vt/manifest/secrets/SecretB",
+            "javax/crypto/Cipher",
+            "com/google/crypto/");
 
     /** Each takes the bytes themselves, for what it says; one more is a decision. */
     private static final Map<String, String> REVEAL = new TreeMap<>(Map.of(
             "dev/vt/manifest/secrets/SecretBundle", "writes the file that is delivered",
-            "dev/vt/control/secret/OrgFingerprints$OrgKey", "hashes them with the org's key",
-            "dev/vt/control/secret/SealedMaterial", "seals them",
-            "dev/vt/control/secret/SecretVault", "parses a file that it opened",
-            "dev/vt/control/secret/SecretEdit", "copies what an edit leaves as it is",
-            "dev/vt/control/secret/SecretHandlers", "shows a generated value once",
-            "dev/vt/control/exec/ArgvRedaction", "takes them out of commands",
-            "dev/vt/control/Planes$SecretFiles", "hands them to the node that has the instance",
-            "dev/vt/control/volumejob/BackupStores", "hands a store's credentials to the node that has the job",
+            "dev/vt/control/apps/secret/OrgFingerprints$OrgKey", "hashes them with the org's key",
+            "dev/vt/control/apps/secret/SealedMaterial", "seals them",
+            "dev/vt/control/apps/secret/SecretVault", "parses a file that it opened",
+            "dev/vt/control/apps/secret/SecretEdit", "copies what an edit leaves as it is",
+            "dev/vt/control/apps/secret/SecretHandlers", "shows a generated value once",
+            "dev/vt/control/compute/exec/ArgvRedaction", "takes them out of commands",
+            "dev/vt/control/compute/SecretFileDelivery", "hands them to the node that has the instance",
+            "dev/vt/control/storage/job/BackupStores", "hands a store's credentials to the node that has the job",
             "dev/vt/cli/platform/SecretsFile", "sends what a person imports"));
 
     private static Map<String, ClassModel> classes(String... modules) throws IOException {
@@ -78,7 +81,7 @@ class SecretsInCodeTest {
                 .toList();
         assertThat(apply).hasSizeGreaterThan(100);
         assertThat(thatOpen(classes, apply)).isEmpty();
-        assertThat(thatOpen(classes, List.of("dev/vt/control/secret/SecretFeature")))
+        assertThat(thatOpen(classes, List.of("dev/vt/control/apps/secret/SecretFeature")))
                 .as("it sees what is there, also by way of others")
                 .anyMatch(way -> way.contains("SecretHandlers > "));
     }

@@ -116,6 +116,9 @@ public record EdgeTable(
             @Nullable String ipv4,
             @Nullable String pathPrefix,
             List<Backend> backends) {
+        /** The {@code kind} of a route that the HTTP proxy serves. */
+        public static final String HTTP = "http";
+
         public Route {
             proxyTlvs = List.copyOf(proxyTlvs);
             backends = List.copyOf(backends);

@@ -1,6 +1,7 @@
 package dev.vt.control.server;
 
-import dev.vt.control.cluster.Maintenance;
+import dev.vt.control.cluster.membership.Maintenance;
+import dev.vt.control.cluster.store.ControlStore;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.ProjectionSet;
 import dev.vt.eventlog.Verification;

@@ -1,4 +1,8 @@
-/** What surrounds the nouns in a server process: configuration, the data directory, the event store before it is open. */
+/**
+ * The assembled server. {@link dev.vt.control.server.ControlPlane} starts and stops it, {@code Domains} connects the
+ * wiring classes of the domains, and {@code ServerGroup} represents the other servers. This is the highest domain: no
+ * other imports it.
+ */
 @NullMarked
 package dev.vt.control.server;
 

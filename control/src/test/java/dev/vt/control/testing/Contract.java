@@ -10,7 +10,7 @@ import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaLocation;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.vt.control.http.Endpoint;
+import dev.vt.control.framework.http.Endpoint;
 import dev.vt.kernel.ErrorCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

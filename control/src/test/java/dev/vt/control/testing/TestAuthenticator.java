@@ -2,7 +2,7 @@ package dev.vt.control.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.control.auth.Totp;
+import dev.vt.control.iam.auth.Totp;
 import dev.vt.kernel.Json;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;

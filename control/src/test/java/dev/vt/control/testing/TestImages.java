@@ -1,7 +1,7 @@
 package dev.vt.control.testing;
 
-import dev.vt.control.release.ImageSource;
-import dev.vt.control.release.ReleaseImage;
+import dev.vt.control.apps.release.ImageSource;
+import dev.vt.control.apps.release.ReleaseImage;
 import dev.vt.images.ImageConfig;
 import dev.vt.images.RegistryCredentials;
 import dev.vt.images.client.RegistryRoute;

@@ -14,7 +14,7 @@ import dev.vt.api.proto.NodeHello;
 import dev.vt.api.proto.NodePlaneGrpc;
 import dev.vt.api.proto.ToEdge;
 import dev.vt.api.proto.ToNode;
-import dev.vt.control.ca.TestRequests;
+import dev.vt.control.crypto.ca.TestRequests;
 import dev.vt.kernel.Json;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;

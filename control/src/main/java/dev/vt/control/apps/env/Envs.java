@@ -1,0 +1,66 @@
+package dev.vt.control.apps.env;
+
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.kernel.ProblemException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What other nouns may know of environments. Thread-safe. */
+public final class Envs {
+    private final StateReader state;
+
+    public Envs(StateReader state) {
+        this.state = state;
+    }
+
+    /** Also one that was deleted. */
+    public Optional<Env> find(OrgScope org, String id) {
+        return state.read(handle -> handle.createQuery("SELECT * FROM envs WHERE org_id = :org AND id = :id")
+                .bind("org", org.orgId())
+                .bind("id", id)
+                .map((row, context) -> Env.of(row))
+                .findOne());
+    }
+
+    /** @throws ProblemException {@code not_found} if the org has none with this id, {@code resource_deleted} */
+    public Env require(OrgScope org, String id) {
+        Env env = find(org, id).orElseThrow(Refusals::notFound);
+        if (env.row().deleted()) {
+            throw Refusals.deleted();
+        }
+        return env;
+    }
+
+    /** As {@link Protection#requireAdmin}, for each environment of an app. */
+    public void requireAdminOfApp(Call call, String appId, String what) {
+        state.read(handle -> handle.createQuery(
+                                "SELECT * FROM envs WHERE org_id = :org AND app_id = :app AND protected AND deleted_at IS NULL")
+                        .bind("org", call.org().orgId())
+                        .bind("app", appId)
+                        .map((row, context) -> Env.of(row))
+                        .list())
+                .forEach(env -> Protection.requireAdmin(call, env, what));
+    }
+
+    /** Those whose lines keep the values of secrets; deleted ones included. */
+    public List<String> unredacted() {
+        return state.read(handle -> handle.createQuery("SELECT id FROM envs WHERE NOT log_redaction ORDER BY id")
+                .mapTo(String.class)
+                .list());
+    }
+
+    /** How long nodes keep lines of environments that want another time than most; deleted ones included. */
+    public Map<String, Integer> logDays() {
+        Map<String, Integer> out = new TreeMap<>();
+        state.read(handle -> handle.createQuery("SELECT id, log_days FROM envs WHERE log_days <> :usual ORDER BY id")
+                .bind("usual", Env.LOG_DAYS)
+                .map((row, context) -> out.put(row.getString("id"), row.getInt("log_days")))
+                .list());
+        return out;
+    }
+}

@@ -1,0 +1,23 @@
+package dev.vt.control.apps.registry;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a server's command line and host determine about registries.
+ *
+ * @param advertised the name or address at which other machines reach this server; empty if none was given
+ * @param names all DNS names and addresses of this server beyond those it listens on; its certificate lists them
+ * @param plainRegistries {@code host:port} of registries without TLS
+ * @param privateRegistries registries that may have private addresses, in addition to {@code registry.private_hosts}
+ */
+public record RegistrySettings(
+        String advertised, List<String> names, Set<String> plainRegistries, Set<String> privateRegistries) {
+    public static final RegistrySettings NONE = new RegistrySettings("", List.of(), Set.of(), Set.of());
+
+    public RegistrySettings {
+        names = List.copyOf(names);
+        plainRegistries = Set.copyOf(plainRegistries);
+        privateRegistries = Set.copyOf(privateRegistries);
+    }
+}

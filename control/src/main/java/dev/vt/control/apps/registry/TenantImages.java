@@ -1,0 +1,93 @@
+package dev.vt.control.apps.registry;
+
+import dev.vt.control.apps.release.ImageLookup;
+import dev.vt.control.apps.release.ImageSource;
+import dev.vt.control.apps.release.ReleaseImage;
+import dev.vt.control.framework.http.OrgScope;
+import dev.vt.images.ImageReference;
+import dev.vt.images.RegistryCredentials;
+import dev.vt.images.RegistryHost;
+import dev.vt.images.client.RegistryRoute;
+import dev.vt.images.client.RegistryTrust;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Resolves an image reference with the permissions of an org: its logins for external registries, and its own repositories of the
+ * built-in registry. The server reads the built-in registry with its own token, so this class is the only check that a release passes.
+ */
+public final class TenantImages implements ImageLookup {
+    private final ImageSource source;
+    private final Registries registries;
+    private final Function<String, Optional<String>> orgName;
+
+    /** @param orgName by org id */
+    public TenantImages(ImageSource source, Registries registries, Function<String, Optional<String>> orgName) {
+        this.source = source;
+        this.registries = registries;
+        this.orgName = orgName;
+    }
+
+    @Override
+    public ReleaseImage resolve(OrgScope org, String reference) {
+        ImageReference parsed = parse(reference);
+        if (!registries.builtIn().contains(parsed.registry())) {
+            return external(org.orgId(), reference, parsed.registry());
+        }
+        String name = orgName.apply(org.orgId()).orElse("");
+        if (!parsed.path().startsWith(name + "/") || !registries.builtInMayBelongTo(org.orgId(), parsed.path())) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.IMAGE_NOT_FOUND,
+                            "there is no image " + reference + " in this org's part of the registry")
+                    .withHint("push it below " + parsed.host() + "/" + name + "/"));
+        }
+        return builtIn(parsed);
+    }
+
+    /** For a standalone VM: an operator may use every image of the built-in registry, and no org's login. */
+    public ReleaseImage resolveForOperator(String reference) {
+        ImageReference parsed = parse(reference);
+        return registries.builtIn().contains(parsed.registry())
+                ? builtIn(parsed)
+                : external("", reference, parsed.registry());
+    }
+
+    private ReleaseImage external(String orgId, String reference, RegistryHost host) {
+        RegistryConnection connection = registries.external(orgId, host);
+        return source.resolve(reference, connection.credentials(), connection.route());
+    }
+
+    /** Every server has the same content, so this server asks itself, whichever server the reference names. */
+    private ReleaseImage builtIn(ImageReference reference) {
+        try {
+            return source.resolve(
+                    reference.at(registries.builtIn().local()).toString(),
+                    new RegistryCredentials.Bearer(
+                            registries.pullToken(reference.path()).getBytes(StandardCharsets.US_ASCII)),
+                    RegistryRoute.unguarded(registries.builtInIsPlain(), RegistryTrust.only(registries.clusterCa())));
+        } catch (ProblemException e) {
+            if (e.problem().code() != ErrorCode.IMAGE_NOT_FOUND) {
+                throw e;
+            }
+            throw new ProblemException(
+                    Problem.of(ErrorCode.IMAGE_NOT_FOUND, "the built-in registry has no image " + reference)
+                            .withHint("vt image push ARCHIVE '" + reference + "'"));
+        }
+    }
+
+    private static ImageReference parse(String reference) {
+        try {
+            ImageReference parsed = ImageReference.parse(reference);
+            RegistryHost _ = parsed.registry();
+            return parsed;
+        } catch (IllegalArgumentException e) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.INVALID_ARGUMENT, "image_ref is not an OCI reference: " + e.getMessage())
+                            .withHint("write [HOST[:PORT]/]REPOSITORY[:TAG], with the repository in lower case"));
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.vt.control.apps.release;
+
+import dev.vt.control.apps.app.Apps;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.util.List;
+
+/** Registers the noun. */
+public final class ReleaseFeature implements Feature {
+    private final ReleaseHandlers handlers;
+
+    public ReleaseFeature(Mutations mutations, StateReader state, Releases releases, Apps apps, ImageLookup images) {
+        this.handlers = new ReleaseHandlers(mutations, state, releases, apps, images);
+    }
+
+    @Override
+    public String name() {
+        return "release";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(ReleaseFeature.class, "release.events.json");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new ReleaseProjection());
+    }
+}

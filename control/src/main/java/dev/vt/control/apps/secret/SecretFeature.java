@@ -1,0 +1,78 @@
+package dev.vt.control.apps.secret;
+
+import dev.vt.control.apps.desired.DesiredReleases;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Registers the noun. */
+public final class SecretFeature implements Feature {
+    private final SecretHandlers handlers;
+    private final Secrets secrets;
+    private final SecretShredder shredder;
+
+    /**
+     * @param used whether an instance has this version
+     * @param outcomes is told of each request to change secrets: {@code ok} or {@code refused}
+     */
+    public SecretFeature(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            Envs envs,
+            Secrets secrets,
+            KeyWrapper wrapper,
+            SecureRandom random,
+            DesiredReleases desired,
+            Predicate<String> used,
+            Consumer<String> outcomes) {
+        this.secrets = secrets;
+        SecretVault vault = new SecretVault(state, wrapper);
+        OrgFingerprints fingerprints = new OrgFingerprints(state, wrapper, random);
+        this.handlers =
+                new SecretHandlers(mutations, state, envs, secrets, vault, fingerprints, random, desired, outcomes);
+        this.shredder = new SecretShredder(state, system, secrets, vault, used);
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(shredder);
+    }
+
+    @Override
+    public String name() {
+        return "secret";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public List<SealedRecords> sealedRecords() {
+        return List.of(SecretVault.records(secrets::version), OrgFingerprints.RECORDS);
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(SecretFeature.class, "secret.events.json");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new SecretProjection());
+    }
+}

@@ -1,0 +1,97 @@
+package dev.vt.control.apps.secret;
+
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Shreds the values of versions that nobody needs (secrets.md §2): all but the current one, the last ten before it, and those that an instance
+ * still has. Of a deleted environment nothing is kept once its instances are gone. Names and fingerprints stay.
+ */
+final class SecretShredder implements Reconciler {
+    static final int KEPT = 10;
+    private static final int AT_ONCE = 500;
+
+    private final StateReader state;
+    private final SystemMutations mutations;
+    private final Secrets secrets;
+    private final SecretVault vault;
+    private final Predicate<String> used;
+
+    /** @param used whether an instance has this version */
+    SecretShredder(
+            StateReader state, SystemMutations mutations, Secrets secrets, SecretVault vault, Predicate<String> used) {
+        this.state = state;
+        this.mutations = mutations;
+        this.secrets = secrets;
+        this.vault = vault;
+        this.used = used;
+    }
+
+    @Override
+    public String name() {
+        return "secret-shredder";
+    }
+
+    @Override
+    public Duration period() {
+        return Duration.ofMinutes(10);
+    }
+
+    @Override
+    public boolean wakesOn(String eventType) {
+        return eventType.equals(SecretEventCodec.VERSION_SET);
+    }
+
+    @Override
+    public ReconcileReport reconcile() {
+        List<SecretVersion> old = state.read(handle -> handle.createQuery("""
+            SELECT v.* FROM secret_versions v
+            JOIN secret_bundles b ON b.id = v.bundle_id
+            JOIN secret_versions c ON c.id = b.current_version_id
+            LEFT JOIN envs e ON e.id = v.env_id
+            WHERE NOT v.shredded AND (v.number < c.number - :kept OR e.deleted_at IS NOT NULL)
+            ORDER BY v.bundle_id, v.number LIMIT :limit\
+            """)
+                .bind("kept", KEPT)
+                .bind("limit", AT_ONCE)
+                .map((row, context) -> SecretVersion.of(row))
+                .list());
+        Map<String, List<SecretVersion>> unused = old.stream()
+                .filter(version -> !used.test(version.id()))
+                .collect(Collectors.groupingBy(SecretVersion::envId, TreeMap::new, Collectors.toList()));
+        unused.forEach(this::shred);
+        return ReconcileReport.of(old.size(), unused.size());
+    }
+
+    private void shred(String envId, List<SecretVersion> versions) {
+        mutations.asSystem(
+                "secrets",
+                draft -> secrets.bundle(envId).ifPresent(bundle -> {
+                    List<String> ids = versions.stream().map(SecretVersion::id).toList();
+                    SecretEvent event = new SecretEvent.MaterialShredded(ids);
+                    draft.expect(
+                                    SecretBundleRow.key(bundle.row().id()),
+                                    bundle.row().resourceVersion())
+                            .append(new NewEvent(
+                                    SecretBundleRow.key(bundle.row().id()),
+                                    SecretEventCodec.type(event),
+                                    new Owner(
+                                            bundle.row().orgId(),
+                                            bundle.row().projectId(),
+                                            bundle.row().appId(),
+                                            bundle.row().envId()),
+                                    SecretEventCodec.payload(event)));
+                    ids.forEach(id -> vault.shred(draft, id));
+                }));
+    }
+}

@@ -1,0 +1,74 @@
+package dev.vt.control.cluster.backup;
+
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.iam.audit.ReadAudits;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import dev.vt.eventlog.Verification;
+import dev.vt.eventlog.postgres.PostgresAddress;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+
+/** Registers backups of the control plane that are asked for over the API. */
+public final class BackupFeature implements Feature {
+    private final BackupHandlers handlers;
+    private final BackupReconciler reconciler;
+
+    /**
+     * @param directory for this server's files
+     * @param log the database of this server
+     * @param replay of the log in a database, into views that are compared
+     * @param keep how many files a server keeps
+     */
+    public BackupFeature(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            ReadAudits reads,
+            Path directory,
+            PostgresAddress log,
+            KeyWrapper keys,
+            Function<PostgresAddress, Verification> replay,
+            IntSupplier keep,
+            String self,
+            Clock clock) {
+        ClusterBackups backups = new ClusterBackups(state);
+        BackupShelf shelf = new BackupShelf(directory, log, keys, replay);
+        this.handlers = new BackupHandlers(mutations, state, backups, shelf, reads, self);
+        this.reconciler = new BackupReconciler(backups, shelf, system, keep, self, clock);
+    }
+
+    @Override
+    public String name() {
+        return "backup";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new ClusterBackupProjection());
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(BackupFeature.class, "backup.events.json");
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(reconciler);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.vt.control.cluster.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.eventlog.AggregateKey;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A backup of the control plane that somebody asked for over the API, as the view shows it.
+ *
+ * @param note of who asked for it; may be empty
+ * @param serverId in whose data directory the file is; null until it was tried
+ * @param reason why it failed; null if it did not
+ * @param made what is in the file; null unless it succeeded
+ */
+record ClusterBackup(
+        AggregateRow row,
+        Status status,
+        String note,
+        @Nullable String serverId,
+        @Nullable String reason,
+        @Nullable Made made) {
+    enum Status {
+        /** The leader has yet to make it. */
+        REQUESTED,
+        SUCCEEDED,
+        FAILED,
+        /** Newer ones took its place; the file is gone. */
+        PRUNED;
+
+        String wire() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        static Status of(String wire) {
+            return valueOf(wire.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    /**
+     * @param sizeBytes of the file
+     * @param sha256 of the file, lower-case hexadecimal
+     * @param lastEventId the newest event in it
+     * @param chainHash of that event
+     */
+    record Made(long sizeBytes, String sha256, long lastEventId, String chainHash, long events, long sideRecords) {}
+
+    static AggregateKey key(String id) {
+        return new AggregateKey("cluster_backup", id);
+    }
+
+    static ClusterBackup of(ResultSet row) throws SQLException {
+        String chain = row.getString("chain_hash");
+        return new ClusterBackup(
+                AggregateRow.of(row),
+                Status.of(row.getString("status")),
+                row.getString("note"),
+                row.getString("server_id"),
+                row.getString("reason"),
+                chain == null
+                        ? null
+                        : new Made(
+                                row.getLong("size_bytes"),
+                                row.getString("sha256"),
+                                row.getLong("archived_event_id"),
+                                chain,
+                                row.getLong("events"),
+                                row.getLong("side_records")));
+    }
+
+    String id() {
+        return row.id();
+    }
+
+    ObjectNode json() {
+        ObjectNode out = row.json().put("status", status.wire());
+        if (!note.isEmpty()) {
+            out.put("note", note);
+        }
+        if (serverId != null) {
+            out.put("server_id", serverId);
+        }
+        if (reason != null) {
+            out.put("reason", reason);
+        }
+        if (made != null) {
+            out.put("size_bytes", made.sizeBytes())
+                    .put("sha256", made.sha256())
+                    .put("last_event_id", made.lastEventId())
+                    .put("chain_hash", made.chainHash())
+                    .put("events", made.events())
+                    .put("side_records", made.sideRecords());
+        }
+        return out;
+    }
+}

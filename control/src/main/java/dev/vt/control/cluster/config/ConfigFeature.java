@@ -1,0 +1,52 @@
+package dev.vt.control.cluster.config;
+
+import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Registers the configuration. Comes before whatever reads it while applying. */
+public final class ConfigFeature implements Feature {
+    private final ConfigHandlers handlers;
+
+    /**
+     * @param serverId of this server
+     * @param raft whether servers vote (V13)
+     */
+    public ConfigFeature(
+            Mutations mutations,
+            StateReader state,
+            Clusters clusters,
+            ConfigWatch watch,
+            String serverId,
+            BooleanSupplier raft) {
+        ConfigRevisions revisions = new ConfigRevisions(state);
+        ConfigStatus status = new ConfigStatus(state, revisions, watch, serverId);
+        this.handlers = new ConfigHandlers(mutations, clusters, revisions, watch, raft, status);
+    }
+
+    @Override
+    public String name() {
+        return "config";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(ConfigFeature.class, "config.events.json");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new ConfigProjection());
+    }
+}

@@ -1,0 +1,36 @@
+package dev.vt.control.cluster.event;
+
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.eventlog.EventReader;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Registers the log's endpoints. */
+public final class EventFeature implements Feature {
+    private final EventHandlers handlers;
+
+    public EventFeature(EventReader events, Supplier<ClusterConfig.Limits> limits) {
+        this.handlers = new EventHandlers(events, limits);
+    }
+
+    /** Open streams of events, and how many events the slowest is behind. */
+    public int openStreams() {
+        return handlers.openStreams();
+    }
+
+    public long slowestLag() {
+        return handlers.slowestLag();
+    }
+
+    @Override
+    public String name() {
+        return "event";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.vt.control.cluster.membership;
+
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.iam.audit.ReadAudits;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import dev.vt.eventlog.raft.RaftMembership;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Registers the cluster, its servers, and the maintenance of the log. */
+public final class ClusterFeature implements Feature {
+    private final ClusterHandlers handlers;
+    private final List<Reconciler> reconcilers;
+
+    /**
+     * @param group null in direct mode
+     * @param config in force
+     * @param diverged ids of servers that must be seeded again (S13)
+     * @param understands the feature level of another server's program; 0 if it has not said so lately (S25)
+     */
+    public ClusterFeature(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            Clusters clusters,
+            Maintenance maintenance,
+            ReadAudits reads,
+            @Nullable Supplier<RaftMembership> group,
+            Supplier<ClusterConfig.Raft> config,
+            String self,
+            Clock clock,
+            Predicate<String> diverged,
+            ToIntFunction<String> understands) {
+        Servers servers = new Servers(state);
+        this.handlers =
+                new ClusterHandlers(mutations, state, clusters, servers, maintenance, reads, group, config, self);
+        List<Reconciler> all = new ArrayList<>();
+        all.add(new FeatureLevelReconciler(state, clusters, system, FeatureLevels.SUPPORTED, understands));
+        if (group != null) {
+            all.add(new MembershipController(
+                    group, servers, system, self, config, clock, new SecureRandom()::nextDouble, diverged));
+        }
+        this.reconcilers = List.copyOf(all);
+    }
+
+    @Override
+    public String name() {
+        return "cluster";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(ClusterFeature.class, "cluster.events.json");
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return reconcilers;
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new ClusterProjection(), new ServerProjection());
+    }
+}

@@ -1,0 +1,70 @@
+package dev.vt.control.cluster.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.kernel.Json;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * {@code raft.json} of the data directory: that this server keeps its log by Raft, and how it came to it.
+ *
+ * @param seed the gRPC address of the server through which it joined; empty on the first server of a cluster
+ * @param refused ids of servers that are let in no more, known before the log is open: those of a group that was given up
+ * @param flags with which it says where it is reached; the others know it there, so it keeps them
+ */
+public record RaftFile(Optional<URI> seed, Set<String> refused, SortedMap<String, String> flags) {
+    private static final String NAME = "raft.json";
+
+    public RaftFile {
+        refused = Set.copyOf(refused);
+        flags = Collections.unmodifiableSortedMap(new TreeMap<>(flags));
+    }
+
+    public RaftFile(Optional<URI> seed) {
+        this(seed, Set.of(), new TreeMap<>());
+    }
+
+    /** Empty in direct mode. */
+    public static Optional<RaftFile> load(Path dataDir) {
+        Path file = dataDir.resolve(NAME);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            JsonNode json = Json.parse(Files.readAllBytes(file));
+            Set<String> refused = new TreeSet<>();
+            json.path("refused").forEach(id -> refused.add(id.asText()));
+            SortedMap<String, String> flags = new TreeMap<>();
+            json.path("flags")
+                    .properties()
+                    .forEach(flag -> flags.put(flag.getKey(), flag.getValue().asText()));
+            return Optional.of(new RaftFile(
+                    Optional.ofNullable(json.path("seed").textValue()).map(URI::create), refused, flags));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
+    public void save(Path dataDir) {
+        ObjectNode json = Json.object().put("mode", "raft");
+        seed.ifPresent(uri -> json.put("seed", uri.toString()));
+        if (!refused.isEmpty()) {
+            new TreeSet<>(refused).forEach(json.putArray("refused")::add);
+        }
+        if (!flags.isEmpty()) {
+            ObjectNode kept = json.putObject("flags");
+            flags.forEach(kept::put);
+        }
+        DataDir.publish(dataDir.resolve(NAME), json + "\n");
+    }
+}

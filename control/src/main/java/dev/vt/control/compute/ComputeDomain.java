@@ -1,0 +1,211 @@
+package dev.vt.control.compute;
+
+import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.registry.NodePulls;
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.compute.exec.ExecFeature;
+import dev.vt.control.compute.exec.ExecRelays;
+import dev.vt.control.compute.exec.ExecServers;
+import dev.vt.control.compute.exec.ExecTarget;
+import dev.vt.control.compute.log.LogFeature;
+import dev.vt.control.compute.log.LogForwarding;
+import dev.vt.control.compute.log.LogGauges;
+import dev.vt.control.compute.log.LogQueries;
+import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.compute.placement.NodePlans;
+import dev.vt.control.compute.placement.PlacementFeature;
+import dev.vt.control.compute.placement.StatusReports;
+import dev.vt.control.compute.placement.TaskCommands;
+import dev.vt.control.compute.task.TaskFeature;
+import dev.vt.control.compute.task.Tasks;
+import dev.vt.control.compute.vm.VmFeature;
+import dev.vt.control.compute.vm.VmOperations;
+import dev.vt.control.compute.vm.VmPlace;
+import dev.vt.control.compute.vm.VmReports;
+import dev.vt.control.compute.vm.VmStatus;
+import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vm.VmsOfNode;
+import dev.vt.control.compute.vmnetwork.NetworkFeature;
+import dev.vt.control.fleet.FleetDomain;
+import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.IamDomain;
+import dev.vt.control.transport.TransportDomain;
+import dev.vt.control.transport.machineapi.NodeLinks;
+import dev.vt.eventlog.Owner;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Wires the compute domain. */
+public final class ComputeDomain {
+    public final Instances instances;
+    public final Tasks tasks;
+    public final VmReports vmReports;
+    public final ExecFeature exec;
+    /** Not among {@link #features}: its views read those of the domains above, so it is registered last. */
+    public final PlacementFeature placement;
+
+    private final ClusterDomain cluster;
+    private final ClusterDomain.Peers peers;
+    private final ServerContext context;
+    private final IamDomain iam;
+    private final FleetDomain fleet;
+    private final NodeLinks links;
+    private final AppsDomain apps;
+    private final Vms vms;
+    private final VmOperations vmOperations;
+    private final ExecRelays execRelays;
+    private final LogQueries logs;
+
+    public ComputeDomain(
+            ClusterDomain cluster,
+            ClusterDomain.Peers peers,
+            IamDomain iam,
+            FleetDomain fleet,
+            NodeLinks links,
+            AppsDomain apps,
+            ExecServers execServers) {
+        this.cluster = cluster;
+        this.peers = peers;
+        this.context = cluster.context;
+        this.iam = iam;
+        this.fleet = fleet;
+        this.links = links;
+        this.apps = apps;
+        StateReader state = context.state();
+        TaskCommands taskCommands = new TaskCommands(state, cluster.keys);
+        this.instances = new Instances(state, context.system());
+        this.placement = new PlacementFeature(
+                context.mutations(),
+                context.system(),
+                state,
+                apps.envs,
+                instances,
+                taskCommands,
+                fleet.heartbeats,
+                cluster.config,
+                context.clock(),
+                context.ids());
+        this.tasks = new Tasks(state, taskCommands, instances, placement.tasks());
+        this.vms = new Vms(state, cluster.store::featureLevel);
+        this.vmOperations = new VmOperations(state);
+        this.vmReports = new VmReports(vms, vmOperations, context.system(), peers.role()::executes);
+        this.execRelays = new ExecRelays(links);
+        this.logs = new LogQueries(links, context.ids());
+        this.exec = new ExecFeature(
+                context.mutations(),
+                context.system(),
+                state,
+                cluster.keys,
+                instances,
+                this::execTarget,
+                links,
+                execRelays,
+                (org, env) ->
+                        apps.envs.find(new OrgScope(org), env).map(Env::guarded).orElse(true),
+                this::limits,
+                iam.authenticator,
+                apps.secretDelivery::bundle,
+                execServers,
+                peers.role(),
+                cluster.serverId,
+                context.random(),
+                context.clock());
+    }
+
+    public List<Feature> features() {
+        StateReader state = context.state();
+        Mutations mutations = context.mutations();
+        Envs envs = apps.envs;
+        return List.of(
+                new VmFeature(
+                        mutations,
+                        context.system(),
+                        state,
+                        vms,
+                        vmOperations,
+                        placement.vms(),
+                        links,
+                        apps.images::resolveForOperator,
+                        context.clock()),
+                new NetworkFeature(
+                        mutations, state, vms, () -> cluster.clusters.require().ipv6Prefix()),
+                new TaskFeature(new TaskFeature.Wiring(
+                        mutations,
+                        context.system(),
+                        state,
+                        envs,
+                        apps.desired,
+                        tasks,
+                        placement,
+                        logs,
+                        apps.secretDelivery::bundle,
+                        this::limits,
+                        context.clock())),
+                exec,
+                new LogFeature(
+                        instances,
+                        logs,
+                        (org, env) -> envs.find(new OrgScope(org), env).isPresent(),
+                        id -> execTarget(id).map(ExecTarget::nodeId),
+                        (call, env) -> envs.find(call.org(), env)
+                                .filter(Env::guarded)
+                                .ifPresent(guarded -> iam.readAudits.record(call, "log.read", env)),
+                        this::limits,
+                        context.clock()));
+    }
+
+    public TransportDomain.ComputeSources sources() {
+        NodePlans plans = placement.nodePlans();
+        NodeVms nodeVms = new NodeVms(context.state());
+        LogForwarding forwarding =
+                new LogForwarding(() -> cluster.committedConfig().logs().forwarders(), apps.secretDelivery);
+        NodePulls pulls = new NodePulls(
+                apps.registries,
+                node -> Stream.concat(
+                        plans.of(node).stream().flatMap(assignment -> Stream.ofNullable(assignment.workload())),
+                        nodeVms.of(node).stream().flatMap(vm -> Stream.ofNullable(vm.spec()))));
+        return new TransportDomain.ComputeSources(
+                new NodeAssignments(plans, apps.envs, forwarding, context.state()),
+                new StatusReports(instances, peers.role()::executes, cluster.metrics, context.clock()),
+                nodeVms,
+                vmReports,
+                new SecretFileDelivery(instances, apps.secretDelivery, forwarding, context.system(), cluster.metrics),
+                pulls::answer,
+                vmOperations::isParty,
+                execRelays,
+                logs);
+    }
+
+    public NodeTenants vmTenants() {
+        return new VmsOfNode(context.state());
+    }
+
+    public List<Runnable> gauges() {
+        return List.of(new LogGauges(cluster.metrics, fleet.nodes, fleet.heartbeats));
+    }
+
+    private ClusterConfig.Limits limits() {
+        return cluster.config.get().limits();
+    }
+
+    private Optional<ExecTarget> execTarget(String vmId) {
+        return vms.find(vmId).map(vm -> {
+            VmPlace place = vm.place();
+            return new ExecTarget(
+                    vm.id(),
+                    Owner.NONE,
+                    place == null ? "" : place.nodeId(),
+                    vm.status() == VmStatus.RUNNING,
+                    vm.status().word());
+        });
+    }
+}

@@ -1,0 +1,73 @@
+package dev.vt.control.compute.exec;
+
+import dev.vt.manifest.secrets.SecretBundle;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Takes secrets, and what is likely to be one, out of a command before it is written down (exec-and-logs.md §5). */
+public final class ArgvRedaction {
+    private static final Pattern TELLING =
+            Pattern.compile("pass|secret|token|key|credential|auth", Pattern.CASE_INSENSITIVE);
+    private static final String REDACTED = "[redacted]";
+    private static final int MAX_WORD = 256;
+    /** A shorter value is replaced only where it is a word of its own: elsewhere it would be found in everything. */
+    private static final int MIN_PART = 8;
+
+    private ArgvRedaction() {}
+
+    /**
+     * The value of every flag or assignment whose name sounds like a secret is replaced, and so is every value of the environment; long words
+     * are cut.
+     */
+    public static List<String> redact(List<String> argv, SecretBundle secrets) {
+        List<String> out = new ArrayList<>();
+        Map<String, String> known = texts(secrets);
+        boolean valueFollows = false;
+        for (String word : argv) {
+            int equals = word.indexOf('=');
+            if (valueFollows && !word.startsWith("-")) {
+                out.add(REDACTED);
+                valueFollows = false;
+            } else if (equals > 0 && TELLING.matcher(word.substring(0, equals)).find()) {
+                out.add(word.substring(0, equals + 1) + REDACTED);
+                valueFollows = false;
+            } else {
+                valueFollows = word.startsWith("-")
+                        && equals < 0
+                        && TELLING.matcher(word).find();
+                String clean = without(known, word);
+                out.add(clean.length() > MAX_WORD ? clean.substring(0, MAX_WORD) + "…" : clean);
+            }
+        }
+        return out;
+    }
+
+    /** The same of a sentence: only whole values are looked for. */
+    public static String redact(String text, SecretBundle secrets) {
+        return without(texts(secrets), text);
+    }
+
+    private static Map<String, String> texts(SecretBundle secrets) {
+        // Strings stay until they are collected; so do the words of the command, which hold the same.
+        Map<String, String> texts = new TreeMap<>();
+        secrets.values().forEach((key, value) -> texts.put(key, new String(value.reveal(), StandardCharsets.UTF_8)));
+        return texts;
+    }
+
+    private static String without(Map<String, String> secrets, String word) {
+        String clean = word;
+        for (Map.Entry<String, String> secret : secrets.entrySet()) {
+            String value = secret.getValue();
+            if (value.length() >= MIN_PART) {
+                clean = clean.replace(value, "[redacted:" + secret.getKey() + "]");
+            } else if (!value.isEmpty() && clean.equals(value)) {
+                clean = "[redacted:" + secret.getKey() + "]";
+            }
+        }
+        return clean;
+    }
+}

@@ -1,0 +1,442 @@
+package dev.vt.control.compute.exec;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.apps.env.Protection;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
+import dev.vt.control.crypto.masterkey.SealBrokenException;
+import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Caller;
+import dev.vt.control.framework.http.Checks;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.ListQuery;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.audit.Audit;
+import dev.vt.control.iam.auth.TokenSecrets;
+import dev.vt.control.iam.quota.Dimension;
+import dev.vt.control.iam.quota.Quotas;
+import dev.vt.control.transport.machineapi.InstanceDirectory;
+import dev.vt.control.transport.machineapi.NodeLinks;
+import dev.vt.eventlog.Owner;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.secrets.SecretBundle;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** HTTP: grants, and what became of them. */
+final class ExecHandlers {
+    /** Body of a grant (exec-and-logs.md §1). */
+    record Grant(
+            @Nullable List<String> command,
+            @Nullable Boolean tty,
+            @Nullable Integer cols,
+            @Nullable Integer rows,
+            @Nullable Boolean stdin,
+            @Nullable Map<String, String> env,
+            @Nullable String reason,
+            @Nullable Integer maxDurationS,
+            @Nullable Integer resumeGraceS) {
+        @Override
+        public String toString() {
+            return "Grant[redacted]";
+        }
+    }
+
+    /** Body of a resumption: none. */
+    record Resume() {}
+
+    /** Body of a grant to connect to ports. */
+    record Forward(
+            @Nullable List<Integer> ports,
+            @Nullable String reason,
+            @Nullable Integer maxDurationS) {}
+
+    /** An instance that never becomes healthy needs a shell most; its node says whether its guest runs. */
+    private static final Set<String> MAY_RUN = Set.of("booting", "ready");
+
+    private static final String FORWARD = "/v1/orgs/{org_id}/instances/{instance_id}/port-forwards";
+    private static final String INSTANCE = "/v1/orgs/{org_id}/instances/{instance_id}/exec";
+    private static final String VM = "/v1/vms/{vm_id}/console";
+    private static final String SESSIONS = "/v1/orgs/{org_id}/exec-sessions";
+    private static final String SESSION = SESSIONS + "/{exec_id}";
+    private static final int MAX_COMMAND_BYTES = 8 * 1024;
+    private static final int MAX_SECONDS = 24 * 3600;
+    private static final int MAX_PORTS = 16;
+    /** A working day. */
+    private static final int FORWARD_SECONDS = 8 * 3600;
+
+    private static final int IDLE_SECONDS = 1800;
+
+    private static final Logger log = LoggerFactory.getLogger(ExecHandlers.class);
+
+    private final Mutations mutations;
+    private final StateReader state;
+    private final ExecSessions sessions;
+    private final InstanceDirectory instances;
+    private final Function<String, Optional<ExecTarget>> vms;
+    private final NodeLinks links;
+    private final ExecRelays relays;
+    private final BiPredicate<String, String> envProtected;
+    private final SecretWords secrets;
+    private final Supplier<ClusterConfig.Limits> limits;
+    private final SecureRandom random;
+    private final Clock clock;
+
+    ExecHandlers(
+            Mutations mutations,
+            StateReader state,
+            ExecSessions sessions,
+            InstanceDirectory instances,
+            Function<String, Optional<ExecTarget>> vms,
+            NodeLinks links,
+            ExecRelays relays,
+            BiPredicate<String, String> envProtected,
+            SecretWords secrets,
+            Supplier<ClusterConfig.Limits> limits,
+            SecureRandom random,
+            Clock clock) {
+        this.mutations = mutations;
+        this.state = state;
+        this.sessions = sessions;
+        this.instances = instances;
+        this.vms = vms;
+        this.links = links;
+        this.relays = relays;
+        this.envProtected = envProtected;
+        this.secrets = secrets;
+        this.limits = limits;
+        this.random = random;
+        this.clock = clock;
+    }
+
+    List<Endpoint> endpoints() {
+        Access exec = Access.org(ExecRights.SCOPE);
+        Access read = Access.org("audit:read");
+        return List.of(
+                Endpoint.post("exec_sessions.create", INSTANCE, exec, this::grant)
+                        .auditedAs("exec.grant"),
+                Endpoint.post("port_forwards.create", FORWARD, exec, this::forward)
+                        .auditedAs("port_forward.grant"),
+                Endpoint.post("vms.console", VM, Access.operator(ExecRights.VM_SCOPE), this::console)
+                        .auditedAs("exec.grant"),
+                Endpoint.post("exec_sessions.resume", SESSION + "/resume", exec, this::resume)
+                        .auditedAs("exec.resume"),
+                Endpoint.list("exec_sessions.list", SESSIONS, read, Set.of("env_id", "status"), this::list),
+                Endpoint.get("exec_sessions.get", SESSION, read, this::get),
+                Endpoint.delete("exec_sessions.revoke", SESSION, exec, this::revoke)
+                        .auditedAs("exec.revoke"));
+    }
+
+    private Reply grant(Call call) {
+        Grant body = call.body(Grant.class);
+        check(body);
+        InstanceDirectory.Entry instance = instance(call);
+        ExecTarget target = refuseUnless(call, instance, body.reason(), false);
+        return grant(call, target, request(call, target, body), body.reason(), "exec.grant");
+    }
+
+    /** The same in a VM, for an operator. */
+    private Reply console(Call call) {
+        Grant body = call.body(Grant.class);
+        check(body);
+        if (orElse(body.resumeGraceS(), 0) > 0) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.NOT_SUPPORTED, "sessions in VMs cannot be resumed; leave resume_grace_s out"));
+        }
+        ExecTarget vm = vms.apply(call.pathParameter("vm_id")).orElseThrow(Refusals::notFound);
+        refuseUnlessReachable(vm);
+        if (sessions.open("instance_id", vm.id(), false) >= limits.get().execPerInstance()) {
+            throw tooMany();
+        }
+        return grant(call, vm, request(call, vm, body), body.reason(), "exec.grant");
+    }
+
+    private Reply forward(Call call) {
+        Forward body = call.body(Forward.class);
+        List<Integer> ports = body.ports() == null
+                ? List.of()
+                : body.ports().stream().distinct().toList();
+        new Checks()
+                .that(!ports.isEmpty() && ports.size() <= MAX_PORTS, "/ports", "must have 1 to 16 ports")
+                .that(ports.stream().allMatch(port -> port >= 1 && port <= 65535), "/ports", "must be 1 to 65535")
+                .between("/max_duration_s", (long) orElse(body.maxDurationS(), FORWARD_SECONDS), 60, MAX_SECONDS)
+                .text("/reason", body.reason(), 500)
+                .done();
+        InstanceDirectory.Entry instance = instance(call);
+        ExecTarget target = refuseUnless(call, instance, body.reason(), true);
+        ExecRequest request = new ExecRequest(
+                target.id(),
+                target.nodeId(),
+                List.of(),
+                false,
+                80,
+                24,
+                false,
+                Map.of(),
+                orElse(body.maxDurationS(), FORWARD_SECONDS),
+                IDLE_SECONDS,
+                ports,
+                0,
+                false,
+                holder(call, target));
+        return grant(call, target, request, body.reason(), "port_forward.grant");
+    }
+
+    private InstanceDirectory.Entry instance(Call call) {
+        return instances
+                .find(call.org().orgId(), call.pathParameter("instance_id"))
+                .orElseThrow(Refusals::notFound);
+    }
+
+    private static ExecRequest.Holder holder(Call call, ExecTarget target) {
+        Caller caller = call.caller();
+        return new ExecRequest.Holder(
+                caller.actor().type(),
+                caller.actor().id(),
+                caller.tokenId(),
+                caller.scopes(),
+                target.owner().orgId(),
+                target.owner().envId());
+    }
+
+    private Reply grant(Call call, ExecTarget target, ExecRequest request, @Nullable String reason, String action) {
+        String token = TokenSecrets.next(ExecSessions.GRANT_PREFIX, random);
+        List<String> command;
+        String why;
+        try (SecretBundle known = known(target.owner().envId())) {
+            command = ArgvRedaction.redact(request.command(), known);
+            why = ArgvRedaction.redact(reason == null ? "" : reason.strip(), known);
+        }
+        return mutations.run(
+                call,
+                draft -> {
+                    String id = draft.newId("exec");
+                    ExecEvent.Granted granted = new ExecEvent.Granted(
+                            target.id(),
+                            command,
+                            request.tty(),
+                            draft.now().plus(ExecSessions.GRANT_LIFE).toString(),
+                            request.ports(),
+                            why);
+                    draft.expect(ExecSession.key(id), 0);
+                    String org = target.owner().orgId();
+                    if (org != null) {
+                        draft.require(Quotas.one(org, Dimension.MAX_EXEC_SESSIONS));
+                    }
+                    draft.decided(
+                            ExecDecider.decide(new ExecState.Absent(), new ExecCommand.Grant(granted)),
+                            event -> ExecSession.encode(id, target.owner(), event));
+                    sessions.keepGrant(draft, id, token, request);
+                    Audit.allowed(draft, call, action, id);
+                    draft.created().id("exec_session", id).resource(id).secret(token);
+                    draft.change(Change.create("exec_session", id, target.id()));
+                },
+                this::connectable);
+    }
+
+    /** A VM has no environment, so no secrets. */
+    private SecretBundle known(@Nullable String envId) {
+        if (envId == null) {
+            return SecretBundle.empty();
+        }
+        try {
+            return secrets.of(envId);
+        } catch (MasterKeyUnavailableException | SealBrokenException e) {
+            // Who must find out why needs a shell most; what sounds like a secret is still taken out.
+            log.warn("secrets of an environment cannot be looked for in a command env={}", envId, e);
+            return SecretBundle.empty();
+        }
+    }
+
+    /** Another token for a session whose client was cut off: only for whoever began it (EX10). */
+    private Reply resume(Call call) {
+        if (call.bodyBytes().length > 0) {
+            call.body(Resume.class);
+        }
+        ExecSession found = find(call);
+        String id = found.row().id();
+        String token = TokenSecrets.next(ExecSessions.GRANT_PREFIX, random);
+        return mutations.run(
+                call,
+                draft -> {
+                    ExecSession session = find(call);
+                    draft.expect(ExecSession.key(id), session.row().resourceVersion());
+                    Optional<ExecRequest> waiting = sessions.resumable(id);
+                    if (!(session.state() instanceof ExecState.Connected) || waiting.isEmpty()) {
+                        draft.refuse(Problem.of(
+                                ErrorCode.INVALID_STATE, "the session is over, or was not to outlive its connection"));
+                        return;
+                    }
+                    ExecRequest.Holder holder = waiting.get().holder();
+                    if (!holder.type().equals(call.caller().actor().type())
+                            || !holder.id().equals(call.caller().actor().id())) {
+                        draft.refuse(Problem.of(ErrorCode.FORBIDDEN, "only who began the session may resume it"));
+                        return;
+                    }
+                    sessions.keepGrant(draft, id, token, waiting.get());
+                    Audit.allowed(draft, call, "exec.resume", id);
+                    draft.id("exec_session", id).resource(id).secret(token);
+                },
+                this::connectable);
+    }
+
+    private Optional<ObjectNode> connectable(String id) {
+        return sessions.find(id)
+                .map(session -> session.json().put("exec_id", id).put("connect_url", "/v1/exec/" + id + "/connect"));
+    }
+
+    private static void check(Grant body) {
+        List<String> command = body.command() == null ? List.of() : body.command();
+        int bytes = command.stream()
+                .mapToInt(word -> word.getBytes(StandardCharsets.UTF_8).length)
+                .sum();
+        Map<String, String> env = body.env() == null ? Map.of() : body.env();
+        new Checks()
+                .that(!command.isEmpty() && command.size() <= 64, "/command", "must have 1 to 64 words")
+                .that(bytes <= MAX_COMMAND_BYTES, "/command", "must be at most 8 KiB")
+                .that(command.stream().noneMatch(word -> word.indexOf('\0') >= 0), "/command", "must not hold NUL")
+                .that(env.size() <= 64, "/env", "must have at most 64 variables")
+                .that(
+                        env.keySet().stream().allMatch(key -> key.matches("[A-Za-z_][A-Za-z0-9_]{0,127}")),
+                        "/env",
+                        "has a name that is not a variable's")
+                .between("/cols", (long) orElse(body.cols(), 80), 1, 1000)
+                .between("/rows", (long) orElse(body.rows(), 24), 1, 1000)
+                .between("/max_duration_s", (long) orElse(body.maxDurationS(), 3600), 60, MAX_SECONDS)
+                .between("/resume_grace_s", (long) orElse(body.resumeGraceS(), 0), 0, 300)
+                .text("/reason", body.reason(), 500)
+                .done();
+    }
+
+    private static int orElse(@Nullable Integer value, int otherwise) {
+        return value == null ? otherwise : value;
+    }
+
+    private ExecTarget refuseUnless(
+            Call call, InstanceDirectory.Entry instance, @Nullable String reason, boolean forward) {
+        boolean guarded = envProtected.test(instance.orgId(), instance.envId());
+        if (guarded && !Protection.mayChange(call.caller(), instance.orgId(), instance.envId())) {
+            throw new ProblemException(Problem.of(
+                    ErrorCode.PROTECTED_ENV, "a command in a protected environment needs an admin of the org"));
+        }
+        if (guarded && (reason == null || reason.isBlank())) {
+            throw new ProblemException(
+                    Problem.of(ErrorCode.PROTECTED_ENV, "a command in a protected environment needs a reason")
+                            .withHint("add --reason"));
+        }
+        ExecTarget target = new ExecTarget(
+                instance.instanceId(),
+                new Owner(instance.orgId(), instance.projectId(), instance.appId(), instance.envId()),
+                instance.nodeId(),
+                MAY_RUN.contains(instance.status()),
+                instance.status());
+        refuseUnlessReachable(target);
+        ClusterConfig.Limits most = limits.get();
+        if (sessions.open("instance_id", instance.instanceId(), forward) >= most.execPerInstance()
+                || sessions.open("env_id", instance.envId(), forward) >= most.execPerEnv()) {
+            throw tooMany();
+        }
+        if (sessions.grantedSince(instance.orgId(), clock.instant().minus(Duration.ofHours(1)))
+                >= most.execGrantsPerHour()) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.EXEC_LIMIT,
+                            "the org has begun " + most.execGrantsPerHour() + " sessions within an hour")
+                    .withHint("run several commands in one session, or raise limits.exec_grants_per_hour"));
+        }
+        return target;
+    }
+
+    private void refuseUnlessReachable(ExecTarget target) {
+        if (!target.isRunning()) {
+            throw new ProblemException(Problem.of(
+                    ErrorCode.INSTANCE_NOT_RUNNING, target.id() + " is " + target.status() + ", it takes no command"));
+        }
+        if (!links.isConnected(target.nodeId())) {
+            throw new ProblemException(Problem.of(
+                    ErrorCode.NODE_UNREACHABLE, "the node of " + target.id() + " has no link to this server"));
+        }
+    }
+
+    private static ProblemException tooMany() {
+        return new ProblemException(Problem.of(ErrorCode.EXEC_LIMIT, "too many sessions are open")
+                .withHint("end one with: vt exec revoke"));
+    }
+
+    private static ExecRequest request(Call call, ExecTarget target, Grant body) {
+        return new ExecRequest(
+                target.id(),
+                target.nodeId(),
+                body.command() == null ? List.of() : body.command(),
+                Boolean.TRUE.equals(body.tty()),
+                orElse(body.cols(), 80),
+                orElse(body.rows(), 24),
+                !Boolean.FALSE.equals(body.stdin()),
+                body.env() == null ? Map.of() : body.env(),
+                orElse(body.maxDurationS(), 3600),
+                IDLE_SECONDS,
+                List.of(),
+                orElse(body.resumeGraceS(), 0),
+                false,
+                holder(call, target));
+    }
+
+    private Reply list(Call call) {
+        return state.read(handle -> ListQuery.of("exec_sessions")
+                .in(call.org())
+                .filter(call, "env_id")
+                .filter(call, "status")
+                .page(call, handle, (row, context) -> ExecSession.of(row).json()));
+    }
+
+    private Reply get(Call call) {
+        return Reply.resource(find(call).json());
+    }
+
+    private Reply revoke(Call call) {
+        ExecSession found = find(call);
+        Reply reply = mutations.run(
+                call,
+                draft -> {
+                    ExecSession session = find(call);
+                    String id = session.row().id();
+                    draft.target(ExecSession.key(id), session.row().resourceVersion())
+                            .id("exec_session", id);
+                    boolean changed = draft.decided(
+                            ExecDecider.decide(
+                                    session.state(), new ExecCommand.End(ExecEnd.uncounted("operator_revoked"))),
+                            event -> ExecSession.encode(id, session.owner(), event));
+                    if (changed) {
+                        Audit.allowed(draft, call, "exec.revoke", id);
+                        draft.change(Change.delete("exec_session", id, session.instanceId()));
+                    }
+                },
+                id -> Optional.empty());
+        instances
+                .find(call.org().orgId(), found.instanceId())
+                .ifPresent(instance -> relays.revoke(found.row().id(), instance.nodeId()));
+        return reply;
+    }
+
+    private ExecSession find(Call call) {
+        return sessions.find(call.org().orgId(), call.pathParameter("exec_id")).orElseThrow(Refusals::notFound);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.vt.control.compute.placement;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.Nodes;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.StateReader;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the books and the nodes disagree about overlay addresses (network.md A8): a leak is allocated to an instance that ended or is
+ * not known, a stray is on a node and allocated to nobody. Thread-safe.
+ */
+final class AddressLeaks {
+    static final String LEAK = "leak";
+    private static final String STRAY = "stray";
+    private static final Duration ENDED_FOR = Duration.ofMinutes(10);
+    /** What a node said longer ago says nothing of now. */
+    private static final Duration STALE = Duration.ofMinutes(2);
+
+    private final StateReader state;
+    private final Heartbeats heartbeats;
+
+    /** @param since when its owner came to its end */
+    record Leak(
+            String address,
+            String kind,
+            @Nullable String ownerId,
+            String nodeId,
+            @Nullable Instant since) {}
+
+    /** @param lastEventId of the row that says so */
+    record Allocation(String ownerId, boolean released, long lastEventId) {}
+
+    AddressLeaks(StateReader state, Heartbeats heartbeats) {
+        this.state = state;
+        this.heartbeats = heartbeats;
+    }
+
+    /** By address. */
+    List<Leak> all(Instant now) {
+        return state.read(handle -> {
+            List<Leak> out = new ArrayList<>(leaks(handle, now));
+            Set<String> allocated =
+                    new HashSet<>(handle.createQuery("SELECT address FROM ipam WHERE released_at IS NULL")
+                            .mapTo(String.class)
+                            .list());
+            for (Node node : Nodes.all(handle)) {
+                reported(node.id(), now).stream()
+                        .filter(address -> !allocated.contains(address))
+                        .forEach(address -> out.add(new Leak(address, STRAY, null, node.id(), null)));
+            }
+            out.sort(Comparator.comparing(Leak::address));
+            return out;
+        });
+    }
+
+    private static List<Leak> leaks(Handle handle, Instant now) {
+        return handle.createQuery("""
+                        SELECT i.address, i.owner_id, i.node_id, greatest(d.desired_since, s.status_since) AS since
+                        FROM ipam i LEFT JOIN instances_desired d ON d.id = i.owner_id
+                          LEFT JOIN instances_status s ON s.id = i.owner_id
+                        WHERE i.released_at IS NULL AND i.owner_type = 'instance' AND (d.id IS NULL OR (d.desired_state <> 'running'
+                          AND s.status IN ('stopped', 'failed') AND greatest(d.desired_since, s.status_since) < :before))""")
+                .bind("before", now.minus(ENDED_FOR).atOffset(ZoneOffset.UTC))
+                .map((row, context) -> new Leak(
+                        row.getString("address"),
+                        LEAK,
+                        row.getString("owner_id"),
+                        row.getString("node_id"),
+                        AggregateRow.nullableInstant(row, "since")))
+                .list();
+    }
+
+    Optional<Allocation> allocation(String address) {
+        return state.read(handle -> handle.createQuery("SELECT * FROM ipam WHERE address = :address")
+                .bind("address", address)
+                .map((row, context) -> new Allocation(
+                        row.getString("owner_id"), row.getObject("released_at") != null, row.getLong("last_event_id")))
+                .findOne());
+    }
+
+    /** Nodes that say they have the address. */
+    List<String> reporting(String address, Instant now) {
+        return state.read(Nodes::all).stream()
+                .map(Node::id)
+                .filter(node -> reported(node, now).contains(address))
+                .toList();
+    }
+
+    private Set<String> reported(String nodeId, Instant now) {
+        Set<String> out = new HashSet<>();
+        heartbeats
+                .last(nodeId)
+                .filter(last -> Duration.between(last.at(), now).compareTo(STALE) < 0)
+                .map(last -> last.observed().path("overlay").path("addresses"))
+                .ifPresent(addresses ->
+                        addresses.valueStream().map(JsonNode::asText).forEach(out::add));
+        return out;
+    }
+}

@@ -1,0 +1,64 @@
+package dev.vt.control.compute.placement;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.kernel.Json;
+import dev.vt.scheduler.Gap;
+import dev.vt.scheduler.deploy.StartFailure;
+import dev.vt.scheduler.view.GroupKey;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Desired and actual of one group, and why they differ (DECISIONS 6).
+ *
+ * @param wanted replicas
+ * @param ready matching instances that count as ready
+ * @param completed matching instances that exited with code 0 and that the restart policy does not restart
+ * @param old instances with another spec that are not stopped; of a group that wants none, all that are not
+ * @param starting matching instances that are not ready
+ * @param releaseId null: none is desired
+ * @param gap empty: nothing is missing
+ * @param failure evidence that the process does not start, or that it exited with an error and is not restarted
+ */
+public record GroupStatus(
+        GroupKey key,
+        int wanted,
+        int ready,
+        int completed,
+        int old,
+        int starting,
+        @Nullable String releaseId,
+        @Nullable String deployId,
+        @Nullable String specHash,
+        Optional<Gap> gap,
+        Optional<StartFailure> failure) {
+
+    public boolean converged() {
+        return ready + completed == wanted && old == 0 && gap.isEmpty();
+    }
+
+    ObjectNode json() {
+        ObjectNode out = Json.object();
+        out.put("id", key.processType()).put("env_id", key.envId()).put("process_type", key.processType());
+        out.put("release_id", releaseId).put("deploy_id", deployId).put("group_spec_hash", specHash);
+        out.put("wanted", wanted).put("ready", ready).put("old", old).put("starting", starting);
+        out.put("reason_code", gap.map(Gap::reason).orElse(null));
+        out.put("detail", gap.map(Gap::detail).orElse(null));
+        out.put("completed", completed);
+        failure.ifPresent(found -> out.putObject("failure")
+                .put("instance_id", found.instanceId())
+                .put("reason_code", found.reason())
+                .put("detail", found.detail())
+                .put("exit_code", found.exitCode()));
+        out.put("blocked", gap.map(Gap::blocked).orElse(false));
+        out.putObject("desired").put("wanted", wanted).put("release_id", releaseId);
+        out.putObject("actual").put("ready", ready).put("old", old).put("starting", starting);
+        out.putArray("conditions")
+                .addObject()
+                .put("type", "converged")
+                .put("status", converged())
+                .put("reason_code", gap.map(Gap::reason).orElse(null))
+                .put("detail", gap.map(Gap::detail).orElse(null));
+        return out;
+    }
+}

@@ -1,0 +1,255 @@
+package dev.vt.control.compute.placement;
+
+import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.transport.machineapi.InstanceDirectory;
+import dev.vt.eventlog.Actor;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import dev.vt.scheduler.view.InstanceStatus;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What other nouns may know of instances, and how nodes report. Thread-safe. */
+public final class Instances implements InstanceDirectory {
+    static final String ADDRESS_SCOPE = "overlay_address";
+
+    private static final Logger log = LoggerFactory.getLogger(Instances.class);
+    private static final int MAX_DETAIL = 512;
+    private static final int MAX_LISTED = 200;
+
+    private final StateReader state;
+    private final SystemMutations mutations;
+
+    public Instances(StateReader state, SystemMutations mutations) {
+        this.state = state;
+        this.mutations = mutations;
+    }
+
+    static AggregateKey key(String id) {
+        return new AggregateKey("instance", id);
+    }
+
+    /** What became of a report; only {@code REFUSED} is to be sent again. */
+    public enum Reported {
+        APPENDED,
+        /** It says what is known. */
+        KNOWN,
+        /** Not an instance of this node, or one that is stopped for good. */
+        IGNORED,
+        /** Nothing could be appended now. */
+        REFUSED
+    }
+
+    public Optional<Instance> find(String id) {
+        return state.read(handle -> handle.createQuery("SELECT * FROM " + Instance.FROM + " WHERE id = :id")
+                .bind("id", id)
+                .map((row, context) -> Instance.of(row))
+                .findOne());
+    }
+
+    /** @throws ProblemException {@code not_found} if the org has none with this id */
+    public Instance require(OrgScope org, String id) {
+        return find(id).filter(instance -> org.orgId().equals(instance.row().orgId()))
+                .orElseThrow(Refusals::notFound);
+    }
+
+    /** Whether an instance that has not stopped was given this version of the secrets. */
+    public boolean useSecrets(String versionId) {
+        return state.read(handle -> handle.createQuery("SELECT EXISTS (SELECT 1 FROM " + Instance.FROM
+                        + " WHERE secrets_version_id = :version AND status <> 'stopped')")
+                .bind("version", versionId)
+                .mapTo(Boolean.class)
+                .one());
+    }
+
+    @Override
+    public Optional<Entry> find(String orgId, String instanceId) {
+        return find(instanceId)
+                .filter(instance -> orgId.equals(instance.row().orgId()))
+                .map(Instances::entry);
+    }
+
+    @Override
+    public List<Entry> inEnv(String orgId, String envId) {
+        // Tasks are counted apart, or a frequent schedule would displace the instances that keep running.
+        return Stream.concat(recent(envId, false).stream(), recent(envId, true).stream())
+                .filter(instance -> orgId.equals(instance.row().orgId()))
+                .map(Instances::entry)
+                .toList();
+    }
+
+    private static Entry entry(Instance instance) {
+        return new Entry(
+                instance.id(),
+                String.valueOf(instance.row().orgId()),
+                String.valueOf(instance.row().projectId()),
+                String.valueOf(instance.row().appId()),
+                String.valueOf(instance.row().envId()),
+                instance.processType(),
+                instance.releaseId(),
+                instance.nodeId(),
+                instance.status().word());
+    }
+
+    /** Those of an environment that are not finished, by process type and id. */
+    public List<Instance> live(String envId) {
+        return state.read(handle -> handle.createQuery("SELECT * FROM " + Instance.FROM
+                        + " WHERE env_id = :env AND status <> 'stopped' ORDER BY process_type, id")
+                .bind("env", envId)
+                .map((row, context) -> Instance.of(row))
+                .list());
+    }
+
+    /** The newest of an environment, finished ones too, by id. */
+    private List<Instance> recent(String envId, boolean ofTasks) {
+        return state.read(handle -> handle.createQuery(
+                                "SELECT * FROM " + Instance.FROM
+                                        + " WHERE env_id = :env AND (task_id IS NOT NULL) = :tasks ORDER BY id DESC LIMIT :limit")
+                        .bind("tasks", ofTasks)
+                        .bind("env", envId)
+                        .bind("limit", MAX_LISTED)
+                        .map((row, context) -> Instance.of(row))
+                        .list())
+                .reversed();
+    }
+
+    /** Whether the node holds an instance that uses the secrets version now (secrets.md §5). */
+    public boolean holdsSecrets(String nodeId, String instanceId, String versionId) {
+        return find(instanceId)
+                .filter(instance -> instance.nodeId().equals(nodeId)
+                        && instance.status() != InstanceStatus.STOPPED
+                        && versionId.equals(instance.secretsVersionId()))
+                .isPresent();
+    }
+
+    /**
+     * An instance that may use a volume: it was allocated with it, and neither did its node report it stopped nor was the node
+     * fenced (ST6).
+     */
+    public Optional<String> holding(String volumeId) {
+        return state.read(handle -> handle.createQuery("""
+            SELECT d.id FROM instances_desired d
+              JOIN instances_status s ON s.id = d.id
+              LEFT JOIN nodes n ON n.id = d.node_id AND n.deleted_at IS NULL
+            WHERE NOT d.finished AND d.mounts <> '[]' AND s.status <> 'stopped' AND NOT coalesce(n.fenced, true)
+              AND EXISTS (SELECT 1 FROM json_array_elements(d.mounts::json) AS mount
+                WHERE mount ->> 'volume_id' = :volume)
+            ORDER BY d.id LIMIT 1\
+            """)
+                .bind("volume", volumeId)
+                .mapTo(String.class)
+                .findOne());
+    }
+
+    /** The row of a process type as it is now: required, nothing happens to its instances meanwhile. */
+    public Precondition unchanged(String envId, String processType) {
+        long eventId = state.read(handle -> handle.createQuery(
+                        "SELECT last_event_id FROM groups WHERE env_id = :env AND process_type = :process")
+                .bind("env", envId)
+                .bind("process", processType)
+                .mapTo(Long.class)
+                .findOne()
+                .orElse(0L));
+        return new Precondition.Row("groups", envId + "/" + processType, eventId);
+    }
+
+    /** Whether the views say already what a node reports. */
+    boolean isKnown(String nodeId, InstanceReport report) {
+        return find(report.instanceId())
+                .filter(instance -> instance.nodeId().equals(nodeId) && says(instance, report))
+                .isPresent();
+    }
+
+    /** Takes a report of a node: appends {@code instance.status_changed} once per change (S21). */
+    public Reported report(String nodeId, InstanceReport report) {
+        Reported[] outcome = {Reported.KNOWN};
+        SystemMutations.Outcome appended = mutations.run(new Actor("node", nodeId), draft -> {
+            Optional<Instance> known = find(report.instanceId());
+            if (known.isEmpty()
+                    || !known.get().nodeId().equals(nodeId)
+                    || known.get().status() == InstanceStatus.STOPPED) {
+                outcome[0] = Reported.IGNORED;
+                return;
+            }
+            Instance instance = known.get();
+            if (says(instance, report)) {
+                outcome[0] = Reported.KNOWN;
+                return;
+            }
+            outcome[0] = Reported.APPENDED;
+            draft.expect(key(instance.id()), instance.row().resourceVersion());
+            if (report.status() == InstanceStatus.STOPPED) {
+                draft.require(new Precondition.Release(ADDRESS_SCOPE, instance.overlayIpv6(), key(instance.id())));
+            }
+            InstanceEvent event = new InstanceEvent.StatusChanged(
+                    report.status(),
+                    report.reasonCode(),
+                    shortened(report.detail()),
+                    report.bootId(),
+                    report.restartCount(),
+                    report.exitCode(),
+                    report.reportedAt());
+            draft.append(new NewEvent(
+                    key(instance.id()),
+                    InstanceEventCodec.type(event),
+                    1,
+                    instance.owner(),
+                    InstanceEventCodec.payload(event),
+                    instance.deployId(),
+                    null));
+        });
+        return switch (appended) {
+            case SystemMutations.Outcome.Applied applied -> {
+                log.info(
+                        "instance reported instance={} node={} status={} reason={}",
+                        report.instanceId(),
+                        nodeId,
+                        report.status().word(),
+                        report.reasonCode());
+                yield Reported.APPENDED;
+            }
+            case SystemMutations.Outcome.Unchanged unchanged -> outcome[0];
+            case SystemMutations.Outcome.Refused(Problem problem) -> {
+                log.warn(
+                        "report not appended, the node sends it again instance={} node={} code={}",
+                        report.instanceId(),
+                        nodeId,
+                        problem.code().code());
+                yield Reported.REFUSED;
+            }
+        };
+    }
+
+    private static boolean says(Instance instance, InstanceReport report) {
+        return instance.status() == report.status()
+                && Objects.equals(instance.statusReason(), report.reasonCode())
+                && Objects.toString(instance.detail(), "").equals(Objects.toString(shortened(report.detail()), ""))
+                && instance.bootId().equals(report.bootId())
+                && instance.restartCount() == report.restartCount();
+    }
+
+    private static @Nullable String shortened(@Nullable String detail) {
+        return detail == null || detail.length() <= MAX_DETAIL ? detail : detail.substring(0, MAX_DETAIL);
+    }
+
+    /** Empty if there is none, or it has been ready. */
+    Optional<Instance> neverReady(String id) {
+        return state.read(handle -> handle.createQuery(
+                                "SELECT id FROM instances_status WHERE id = :id AND first_ready_at IS NULL")
+                        .bind("id", id)
+                        .mapTo(String.class)
+                        .findOne())
+                .flatMap(this::find);
+    }
+}

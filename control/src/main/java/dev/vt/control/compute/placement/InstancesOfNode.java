@@ -1,0 +1,78 @@
+package dev.vt.control.compute.placement;
+
+import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.scheduler.view.InstanceStatus;
+import dev.vt.scheduler.view.Reasons;
+import java.util.List;
+
+/** The instances of a node that is to be deleted. Thread-safe. */
+final class InstancesOfNode implements NodeTenants {
+    /** What fits into one batch with what else is in it. */
+    private static final int MOST = 120;
+
+    private final StateReader state;
+
+    InstancesOfNode(StateReader state) {
+        this.state = state;
+    }
+
+    @Override
+    public List<String> on(Draft draft, String nodeId) {
+        long reservation = state.read(
+                handle -> handle.createQuery("SELECT last_event_id FROM node_reservations WHERE node_id = :node")
+                        .bind("node", nodeId)
+                        .mapTo(Long.class)
+                        .findOne()
+                        .orElse(0L));
+        // What is allocated meanwhile changes this row.
+        draft.require(new Precondition.Row("node_reservations", nodeId, reservation));
+        return live(nodeId).stream().map(Instance::id).toList();
+    }
+
+    private List<Instance> live(String nodeId) {
+        return state.read(handle -> handle.createQuery("SELECT * FROM " + Instance.FROM
+                        + " WHERE node_id = :node AND status <> 'stopped' ORDER BY id LIMIT :limit")
+                .bind("node", nodeId)
+                .bind("limit", MOST + 1)
+                .map((row, context) -> Instance.of(row))
+                .list());
+    }
+
+    /** Nobody is left who could report them stopped. */
+    @Override
+    public void lose(Draft draft, String nodeId) {
+        List<Instance> lost = live(nodeId);
+        if (lost.size() > MOST) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MOST + " instances")
+                    .withHint("drain it first: vt nodes drain --force"));
+            return;
+        }
+        for (Instance instance : lost) {
+            draft.expect(Instances.key(instance.id()), instance.row().resourceVersion())
+                    .require(new Precondition.Release(
+                            Instances.ADDRESS_SCOPE, instance.overlayIpv6(), Instances.key(instance.id())));
+            InstanceEvent stopped = new InstanceEvent.StatusChanged(
+                    InstanceStatus.STOPPED,
+                    Reasons.NODE_OFFLINE,
+                    "the node was deleted",
+                    instance.bootId(),
+                    instance.restartCount(),
+                    null,
+                    draft.now());
+            draft.append(new NewEvent(
+                    Instances.key(instance.id()),
+                    InstanceEventCodec.type(stopped),
+                    1,
+                    instance.owner(),
+                    InstanceEventCodec.payload(stopped),
+                    instance.deployId(),
+                    null));
+        }
+    }
+}

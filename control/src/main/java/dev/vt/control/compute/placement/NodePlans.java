@@ -1,0 +1,122 @@
+package dev.vt.control.compute.placement;
+
+import dev.vt.api.node.NodePlan;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.transport.machineapi.Sources;
+import dev.vt.kernel.Json;
+import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Subnet;
+import dev.vt.overlay.name.Zone;
+import dev.vt.scheduler.view.DesiredState;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a node should run: every instance of it that is not finished, those to be stopped included until the node says they
+ * are. Thread-safe.
+ */
+public final class NodePlans implements Sources.Assignments {
+    private static final Logger log = LoggerFactory.getLogger(NodePlans.class);
+
+    private final StateReader state;
+    private final EffectiveProcess processes;
+    private final Function<String, Optional<List<String>>> taskCommands;
+
+    /** @param taskCommands the command of a task by its id, as {@link TaskCommands#open} returns it */
+    NodePlans(StateReader state, EffectiveProcess processes, Function<String, Optional<List<String>>> taskCommands) {
+        this.taskCommands = taskCommands;
+        this.state = state;
+        this.processes = processes;
+    }
+
+    /** By instance id. */
+    @Override
+    public List<NodePlan.Assignment> of(String nodeId) {
+        List<Row> rows = state.read(handle ->
+                handle.createQuery("""
+                        SELECT d.*, n.inventory::json ->> 'arch' AS arch,
+                          d.env_name || '.' || a.name || '.' || o.name AS label
+                        FROM instances_desired d
+                          JOIN instances_status s ON s.id = d.id
+                          JOIN nodes n ON n.id = d.node_id
+                          JOIN apps a ON a.id = d.app_id
+                          JOIN orgs o ON o.id = d.org_id
+                        WHERE d.node_id = :node AND NOT d.finished AND s.status <> 'stopped' ORDER BY d.id""").bind("node", nodeId).map((row, context) -> row(handle, row)).list().stream()
+                        .flatMap(Optional::stream)
+                        .toList());
+        return rows.stream().map(this::assignment).toList();
+    }
+
+    private record Row(
+            WorkloadSpecs.Allocated instance,
+            EffectiveProcess.Found found,
+            @Nullable String taskId,
+            long generation,
+            DesiredState desired,
+            int drainGraceSeconds) {}
+
+    /** A finished task has no command any more, and so no workload; a node needs none to stop an instance. */
+    private NodePlan.Assignment assignment(Row row) {
+        Optional<EffectiveProcess.Found> found = row.taskId == null
+                ? Optional.of(row.found)
+                : taskCommands.apply(row.taskId).map(argv -> TaskWorkloads.of(row.found, argv));
+        return new NodePlan.Assignment(
+                row.instance.instanceId(),
+                row.generation,
+                desired(row.desired),
+                row.drainGraceSeconds,
+                found.map(process -> WorkloadSpecs.of(row.instance, process)).orElse(null));
+    }
+
+    private Optional<Row> row(Handle handle, ResultSet row) throws SQLException {
+        WorkloadSpecs.Allocated instance = new WorkloadSpecs.Allocated(
+                row.getString("org_id"),
+                row.getString("app_id"),
+                row.getString("env_id"),
+                row.getString("process_type"),
+                row.getString("id"),
+                row.getString("release_id"),
+                row.getString("deploy_id"),
+                row.getString("secrets_version_id"),
+                row.getString("group_spec_hash"),
+                row.getString("overlay_ipv6"),
+                Subnet.of(Ipv6Prefix.parse(row.getString("overlay_ipv6"))).resolver(),
+                row.getString("label") + "." + Zone.NAME,
+                row.getString("driver"),
+                Objects.requireNonNullElse(row.getString("arch"), ""),
+                InstanceEventCodec.mounts(Json.parse(row.getString("mounts"))));
+        Optional<EffectiveProcess.Found> found =
+                processes.find(handle, instance.releaseId(), row.getString("env_name"), instance.processType());
+        if (found.isEmpty()) {
+            // Without its release it cannot be described; leaving it out stops it, which is what its absence asks for.
+            log.error(
+                    "instance without release left out of the plan instance={} release={}",
+                    instance.instanceId(),
+                    instance.releaseId());
+            return Optional.empty();
+        }
+        return Optional.of(new Row(
+                instance,
+                found.get(),
+                row.getString("task_id"),
+                row.getLong("resource_version"),
+                DesiredState.of(row.getString("desired_state")),
+                row.getInt("drain_grace_seconds")));
+    }
+
+    private static NodePlan.DesiredState desired(DesiredState desired) {
+        return switch (desired) {
+            case RUNNING -> NodePlan.DesiredState.RUNNING;
+            case DRAINING -> NodePlan.DesiredState.DRAINING;
+            case STOPPED -> NodePlan.DesiredState.STOPPED;
+        };
+    }
+}

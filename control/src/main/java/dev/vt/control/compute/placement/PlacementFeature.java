@@ -1,0 +1,136 @@
+package dev.vt.control.compute.placement;
+
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import dev.vt.kernel.IdSource;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Registers groups, instances and the two controllers. Comes after releases, secrets and nodes, whose views it reads. */
+public final class PlacementFeature implements Feature {
+    private final NodePlans nodePlans;
+    private final EnvMembers members;
+    private final VmPlacements vms;
+    private final DeployFeasibility feasibility;
+    private final TaskInstances tasks;
+    private final ScheduledProcesses scheduled;
+    private final NodeTenants tenants;
+    private final GroupStatuses statuses;
+    private final PlacementHandlers handlers;
+    private final IpamHandlers addresses;
+    private final SchedulerReconciler scheduler;
+    private final DeployController deploys;
+
+    public PlacementFeature(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            Envs envs,
+            Instances instances,
+            TaskCommands commands,
+            Heartbeats heartbeats,
+            Supplier<ClusterConfig> config,
+            Clock clock,
+            IdSource ids) {
+        EffectiveProcess processes = new EffectiveProcess();
+        SchedulerSettings settings = new SchedulerSettings(config);
+        SnapshotReader snapshots = new SnapshotReader(processes, settings);
+        this.nodePlans = new NodePlans(state, processes, commands::open);
+        this.tasks = new TaskInstances(state, snapshots, processes, settings);
+        this.scheduled = new ScheduledProcesses(state, processes);
+        this.members = new EnvMembers(processes);
+        this.vms = new VmPlacements(state, snapshots, settings);
+        this.feasibility = new DeployFeasibility(state, snapshots, settings);
+        this.tenants = new InstancesOfNode(state);
+        this.statuses = new GroupStatuses(state, snapshots, clock, settings);
+        this.handlers = new PlacementHandlers(mutations, state, envs, instances, statuses, scheduled);
+        this.addresses = new IpamHandlers(mutations, state, new AddressLeaks(state, heartbeats), clock);
+        this.scheduler = new SchedulerReconciler(state, snapshots, system, clock, ids, settings);
+        this.deploys = new DeployController(state, snapshots, statuses, system, clock, scheduler::passedEventId);
+    }
+
+    /** What nodes should run; for the node plane. */
+    public NodePlans nodePlans() {
+        return nodePlans;
+    }
+
+    /** All instances of environments; for whoever plans the network between them. */
+    public EnvMembers members() {
+        return members;
+    }
+
+    /** Nodes for VMs; for whoever starts them. */
+    public VmPlacements vms() {
+        return vms;
+    }
+
+    /** Whether any node could run a process; for planning deploys. */
+    public DeployFeasibility feasibility() {
+        return feasibility;
+    }
+
+    public TaskInstances tasks() {
+        return tasks;
+    }
+
+    public ScheduledProcesses scheduled() {
+        return scheduled;
+    }
+
+    /** The instances of nodes; for whoever deletes a node. */
+    public NodeTenants tenants() {
+        return tenants;
+    }
+
+    /** Desired and actual per process; for whoever shows it. */
+    public GroupStatuses statuses() {
+        return statuses;
+    }
+
+    @Override
+    public String name() {
+        return "placement";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return Stream.concat(handlers.endpoints().stream(), addresses.endpoints().stream())
+                .toList();
+    }
+
+    @Override
+    public List<String> openApiFragments() {
+        return List.of("placement", "ipam");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(
+                new PlacementProjection(),
+                new ReservationProjection(),
+                new BackendProjection(),
+                new DeployTargetProjection());
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(PlacementFeature.class, "placement.events.json");
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(scheduler, deploys);
+    }
+}

@@ -1,0 +1,52 @@
+package dev.vt.control.compute.placement;
+
+import dev.vt.eventlog.Projection;
+import dev.vt.eventlog.StoredEvent;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/** Groups and their instances, in one projection because each reads the other's rows. Reads {@code releases}, {@code volumes}. */
+final class PlacementProjection implements Projection {
+    @Override
+    public String name() {
+        return "placement";
+    }
+
+    @Override
+    public int codeVersion() {
+        return 3;
+    }
+
+    @Override
+    public List<String> ddl() {
+        return Stream.of(GroupRows.ddl(), InstanceRows.ddl())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public List<ViewTable> tables() {
+        return Stream.of(GroupRows.tables(), InstanceRows.tables())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public boolean handles(String eventType) {
+        return GroupRows.handles(eventType)
+                || InstanceEventCodec.knows(eventType)
+                || eventType.equals(TaskInstances.PRUNED);
+    }
+
+    @Override
+    public void apply(StoredEvent event, Handle tx) {
+        if (InstanceEventCodec.knows(event.type())) {
+            GroupRows.touch(event, tx, InstanceRows.apply(event, tx));
+        } else if (event.type().equals(TaskInstances.PRUNED)) {
+            InstanceRows.delete(event.payload().path("instance_id").asText(), tx);
+        } else {
+            GroupRows.apply(event, tx);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+package dev.vt.control.compute.placement;
+
+import dev.vt.api.node.RunOnce;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.quota.Dimension;
+import dev.vt.control.iam.quota.Quotas;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.Digests;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Json;
+import dev.vt.manifest.ProcessSpec;
+import dev.vt.scheduler.placement.Placement;
+import dev.vt.scheduler.placement.Placer;
+import dev.vt.scheduler.view.DesiredState;
+import dev.vt.scheduler.view.GroupKey;
+import dev.vt.scheduler.view.GroupSpec;
+import dev.vt.scheduler.view.GroupView;
+import dev.vt.scheduler.view.Resources;
+import dev.vt.scheduler.view.RestartPolicy;
+import dev.vt.scheduler.view.RolloutRules;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Places, allocates and stops the instances of tasks. They take capacity, quota and an address as any instance does, but belong
+ * to no group: the scheduler neither counts nor replaces them. Thread-safe.
+ */
+public final class TaskInstances {
+    /** The event of a task that also deletes its instance, named by {@code instance_id}, from the views. */
+    public static final String PRUNED = "task.pruned";
+
+    /**
+     * A task that needs an instance.
+     *
+     * @param envName selects the manifest's overrides
+     */
+    public record Wanted(String taskId, Owner owner, String releaseId, String envName, String processType) {}
+
+    /** A place for a task, with the version of the secrets that was current when it was found. */
+    public record Offer(Placement placement, @Nullable String secretsVersionId) {}
+
+    private final StateReader state;
+    private final SnapshotReader snapshots;
+    private final EffectiveProcess processes;
+    private final SchedulerSettings settings;
+
+    TaskInstances(StateReader state, SnapshotReader snapshots, EffectiveProcess processes, SchedulerSettings settings) {
+        this.state = state;
+        this.snapshots = snapshots;
+        this.processes = processes;
+        this.settings = settings;
+    }
+
+    /** Finds a node by the placement rules of the task's process. Reserves nothing. */
+    public Offer place(Wanted task) {
+        return state.read(handle -> {
+            String envId = Objects.requireNonNull(task.owner().envId());
+            String secrets = handle.createQuery("SELECT secrets_version_id FROM env_placement WHERE env_id = :env")
+                    .bind("env", envId)
+                    .mapTo(String.class)
+                    .findOne()
+                    .orElse(null);
+            Optional<EffectiveProcess.Found> found =
+                    processes.find(handle, task.releaseId(), task.envName(), task.processType());
+            if (found.isEmpty()) {
+                return new Offer(new Placement.Blocked("process_missing", "the release has no such process"), secrets);
+            }
+            GroupSpec spec = spec(task, found.get(), secrets);
+            GroupView group = new GroupView(
+                    new GroupKey(envId, task.taskId()),
+                    Objects.requireNonNull(task.owner().orgId()),
+                    0,
+                    spec,
+                    OptionalInt.of(1),
+                    1,
+                    false,
+                    List.of(),
+                    List.of(),
+                    null);
+            Placer placer = new Placer(snapshots.env(handle, envId).snapshot(), settings.get());
+            return new Offer(placer.place(group, spec, List.of(), Set.of()), secrets);
+        });
+    }
+
+    private GroupSpec spec(Wanted task, EffectiveProcess.Found found, @Nullable String secretsVersionId) {
+        ProcessSpec process = found.process();
+        return new GroupSpec(
+                "",
+                task.releaseId(),
+                secretsVersionId,
+                null,
+                null,
+                SnapshotReader.architectures(found),
+                List.of(RunOnce.CAPABILITY),
+                SnapshotReader.resources(process),
+                SnapshotReader.placement(process.placement()),
+                settings.strategy(),
+                RolloutRules.DEFAULT,
+                RestartPolicy.NEVER,
+                List.of(),
+                process.stop().graceSeconds(),
+                process.secretsRequired() && secretsVersionId == null);
+    }
+
+    /** Adds the allocation to the draft and returns the id of the instance. */
+    public String allocate(Draft draft, Wanted task, Placement.Placed placed, @Nullable String secretsVersionId) {
+        String id = draft.newId("inst");
+        AggregateKey key = Instances.key(id);
+        Resources reserved = placed.reserved();
+        draft.expect(key, 0)
+                .require(new Precondition.Capacity(placed.nodeId(), reserved.memoryBytes()))
+                .require(
+                        new Precondition.Claim(Instances.ADDRESS_SCOPE, placed.address(), key),
+                        ErrorCode.ADDRESS_IN_USE,
+                        "another instance took the address")
+                .require(Quotas.more(
+                        Objects.requireNonNull(task.owner().orgId()),
+                        Map.of(
+                                Dimension.MAX_INSTANCES, 1L,
+                                Dimension.MAX_TOTAL_MEMORY_BYTES, reserved.memoryBytes(),
+                                Dimension.MAX_TOTAL_CPU_MILLIS, reserved.cpuMillis())));
+        append(
+                draft,
+                id,
+                task.owner(),
+                new InstanceEvent.Allocated(
+                        task.processType(),
+                        placed.nodeId(),
+                        placed.driver(),
+                        task.releaseId(),
+                        secretsVersionId,
+                        null,
+                        Digests.ofJson(Json.object().put("task_id", task.taskId())),
+                        placed.address(),
+                        reserved.cpuMillis(),
+                        reserved.memoryBytes() - placed.overheadBytes(),
+                        placed.overheadBytes(),
+                        reserved.diskBytes(),
+                        List.of(),
+                        new InstanceEvent.OfTask(task.taskId(), task.envName())));
+        return id;
+    }
+
+    /** Adds the request to stop to the draft, unless it was made before. */
+    public void stop(Draft draft, Instance instance, String reason) {
+        if (instance.desired() != DesiredState.STOPPED) {
+            draft.expect(Instances.key(instance.id()), instance.row().resourceVersion());
+            append(
+                    draft,
+                    instance.id(),
+                    instance.owner(),
+                    new InstanceEvent.DesiredStateChanged(DesiredState.STOPPED, null, reason));
+        }
+    }
+
+    /** Returns the nodes that the scheduler considers lost. */
+    public Set<String> lostNodes() {
+        return state.read(snapshots::lostNodes);
+    }
+
+    private static void append(Draft draft, String instanceId, Owner owner, InstanceEvent event) {
+        draft.append(new NewEvent(
+                Instances.key(instanceId), InstanceEventCodec.type(event), owner, InstanceEventCodec.payload(event)));
+    }
+}

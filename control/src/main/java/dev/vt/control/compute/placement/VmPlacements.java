@@ -1,0 +1,141 @@
+package dev.vt.control.compute.placement;
+
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.apply.LogHead;
+import dev.vt.scheduler.placement.Placement;
+import dev.vt.scheduler.placement.Placer;
+import dev.vt.scheduler.view.GroupKey;
+import dev.vt.scheduler.view.GroupSpec;
+import dev.vt.scheduler.view.GroupView;
+import dev.vt.scheduler.view.LabelTerm;
+import dev.vt.scheduler.view.NodeView;
+import dev.vt.scheduler.view.PlacementRules;
+import dev.vt.scheduler.view.Reasons;
+import dev.vt.scheduler.view.Resources;
+import dev.vt.scheduler.view.RestartPolicy;
+import dev.vt.scheduler.view.RolloutRules;
+import dev.vt.scheduler.view.Snapshot;
+import dev.vt.scheduler.view.Strategy;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds nodes for VMs that people own, each a group of one, by the filters and the score of instances (K3). Thread-safe. */
+public final class VmPlacements {
+    /** Of a VM whose disk is on a node that takes no work (cluster.md L2). */
+    public static final String HOME_OFFLINE = "disk_home_node_offline";
+
+    /** Only of the snapshots made here. */
+    private static final String NODE_LABEL = "vt/node";
+
+    private static final Set<String> NOT_THE_HOME =
+            Set.of(Reasons.NO_NODES_ACTIVE, Reasons.NO_NODE_DRIVER, Reasons.NO_NODE_MATCHES);
+
+    private final StateReader state;
+    private final SnapshotReader snapshots;
+    private final SchedulerSettings settings;
+
+    VmPlacements(StateReader state, SnapshotReader snapshots, SchedulerSettings settings) {
+        this.state = state;
+        this.snapshots = snapshots;
+        this.settings = settings;
+    }
+
+    /**
+     * @param architectures of its image; empty: any
+     * @param capabilities that a driver of its node must have
+     * @param homeNodeId that has its disk; null: it has none yet
+     */
+    public record Wanted(
+            String vmId,
+            Resources resources,
+            @Nullable String driver,
+            List<String> architectures,
+            List<String> capabilities,
+            @Nullable String homeNodeId) {
+        public Wanted {
+            capabilities = List.copyOf(capabilities);
+            architectures = List.copyOf(architectures);
+        }
+    }
+
+    /** By VM id, in the order given; what one gets the next does not. */
+    public Map<String, Placement> place(List<Wanted> all) {
+        List<NodeView> nodes = state.read(
+                handle -> snapshots.nodes(handle, LogHead.read(handle).logTime()).stream()
+                        .map(VmPlacements::named)
+                        .toList());
+        Placer placer = new Placer(Snapshot.of(nodes, List.of(), List.of(), List.of(), false), settings.get());
+        Map<String, Placement> out = new LinkedHashMap<>();
+        for (Wanted wanted : all) {
+            GroupSpec spec = spec(wanted);
+            out.put(wanted.vmId(), explained(wanted, placer.place(group(wanted, spec), spec, List.of(), Set.of())));
+        }
+        return out;
+    }
+
+    private static Placement explained(Wanted wanted, Placement found) {
+        return wanted.homeNodeId() != null
+                        && found instanceof Placement.Blocked(String reason, String detail)
+                        && NOT_THE_HOME.contains(reason)
+                ? new Placement.Blocked(
+                        HOME_OFFLINE, wanted.homeNodeId() + " has the VM's disk, and takes no work at the moment")
+                : found;
+    }
+
+    private static GroupView group(Wanted wanted, GroupSpec spec) {
+        return new GroupView(
+                new GroupKey("", wanted.vmId()), "", 0, spec, OptionalInt.of(1), 1, false, List.of(), List.of(), null);
+    }
+
+    private static GroupSpec spec(Wanted wanted) {
+        List<LabelTerm> home = wanted.homeNodeId() == null
+                ? List.of()
+                : List.of(new LabelTerm(NODE_LABEL, wanted.homeNodeId(), false));
+        return new GroupSpec(
+                "",
+                "",
+                null,
+                null,
+                wanted.driver(),
+                wanted.architectures(),
+                wanted.capabilities(),
+                wanted.resources(),
+                new PlacementRules(home, List.of(), List.of(), List.of(), PlacementRules.NONE.spreadBy()),
+                Strategy.MOST_FREE,
+                RolloutRules.DEFAULT,
+                RestartPolicy.NEVER,
+                List.of(),
+                0,
+                false);
+    }
+
+    private static NodeView named(NodeView node) {
+        Map<String, String> labels = new HashMap<>(node.labels());
+        labels.put(NODE_LABEL, node.id());
+        return new NodeView(
+                node.id(),
+                node.state(),
+                node.health(),
+                node.flapping(),
+                node.clockSkew(),
+                node.fenced(),
+                node.drainForced(),
+                labels,
+                node.arch(),
+                // A container has no disk of its own to keep.
+                node.drivers().stream()
+                        .filter(driver -> !driver.name().equals("container"))
+                        .toList(),
+                node.capabilities(),
+                node.physical(),
+                node.used(),
+                node.instances(),
+                node.bootFailures(),
+                node.addresses());
+    }
+}

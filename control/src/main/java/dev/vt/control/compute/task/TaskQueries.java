@@ -1,0 +1,133 @@
+package dev.vt.control.compute.task;
+
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.Precondition;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the views of tasks. Thread-safe. */
+final class TaskQueries {
+    /** Finished tasks that are retained per environment, process and kind; skipped runs are counted apart. */
+    static final int HISTORY = 20;
+
+    private static final String UNFINISHED = "status IN ('pending', 'running')";
+
+    /**
+     * The row of a scheduled process.
+     *
+     * @param handledUntil null: its schedule has not created a task yet
+     * @param unchanged holds while no other run is created
+     */
+    record ScheduleRow(@Nullable Instant handledUntil, Precondition unchanged) {}
+
+    private final StateReader state;
+
+    TaskQueries(StateReader state) {
+        this.state = state;
+    }
+
+    Optional<Task> find(String id) {
+        return list("SELECT * FROM tasks WHERE id = :id", Map.of("id", id)).stream()
+                .findFirst();
+    }
+
+    /** Oldest first. */
+    List<Task> unfinished() {
+        return list("SELECT * FROM tasks WHERE " + UNFINISHED + " ORDER BY id", Map.of());
+    }
+
+    List<Task> unfinished(String envId) {
+        return list("SELECT * FROM tasks WHERE env_id = :env AND " + UNFINISHED, Map.of("env", envId));
+    }
+
+    /** Newest first. */
+    List<Task> runs(String envId, String processType, int limit) {
+        return list("""
+                SELECT * FROM tasks WHERE env_id = :env AND kind = 'scheduled' AND process_type = :process
+                ORDER BY id DESC LIMIT :limit""", Map.of("env", envId, "process", processType, "limit", limit));
+    }
+
+    /**
+     * Returns the tasks of a kind that may be executing. One whose node was lost counts until the node reports its end or is
+     * fenced, or until its timeout has passed: an unreachable node may still be running it.
+     */
+    List<Task> executing(String envId, TaskKind kind, Instant now) {
+        return list(
+                """
+                SELECT t.* FROM tasks t JOIN instances_status s ON s.id = t.instance_id
+                  LEFT JOIN nodes n ON n.id = t.node_id
+                WHERE t.env_id = :env AND t.kind = :kind AND (t.status = 'running'
+                  OR t.reason_code = :lost AND s.status <> 'stopped' AND NOT coalesce(n.fenced, true)
+                    AND t.started_at + t.timeout_seconds * interval '1 second' > :now)
+                ORDER BY t.id""",
+                Map.of(
+                        "env",
+                        envId,
+                        "kind",
+                        kind.word(),
+                        "lost",
+                        TaskPlanner.NODE_LOST,
+                        "now",
+                        now.atOffset(ZoneOffset.UTC)));
+    }
+
+    /** Returns a run of a scheduled process that a new run would overlap. */
+    Optional<Task> activeRun(String envId, String processType, Instant now) {
+        // In this order, so that a run that starts between the two reads is seen.
+        List<Task> runs = new ArrayList<>(unfinished(envId));
+        runs.addAll(executing(envId, TaskKind.SCHEDULED, now));
+        return runs.stream()
+                .filter(task ->
+                        task.kind() == TaskKind.SCHEDULED && task.processType().equals(processType))
+                .findFirst();
+    }
+
+    ScheduleRow schedule(String envId, String processType) {
+        String key = envId + "/" + processType;
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM task_schedules WHERE env_id = :env AND process_type = :process")
+                .bind("env", envId)
+                .bind("process", processType)
+                .map((row, context) -> new ScheduleRow(
+                        AggregateRow.nullableInstant(row, "handled_until"),
+                        new Precondition.Row("task_schedules", key, row.getLong("last_event_id"))))
+                .findOne()
+                .orElse(new ScheduleRow(null, new Precondition.Row("task_schedules", key, 0))));
+    }
+
+    /** Finished tasks beyond the retained history, or of deleted environments, whose instances have stopped. */
+    List<Task> expired(int limit) {
+        return list("""
+                SELECT t.* FROM (
+                    SELECT *, row_number() OVER (
+                      PARTITION BY env_id, process_type, kind, status = 'skipped' ORDER BY finished_at DESC, id DESC) AS age
+                    FROM tasks WHERE finished_at IS NOT NULL) AS t
+                  JOIN envs e ON e.id = t.env_id
+                  LEFT JOIN instances_desired d ON d.id = t.instance_id
+                WHERE (t.age > :history OR e.deleted_at IS NOT NULL) AND coalesce(d.finished, true)
+                ORDER BY t.id LIMIT :limit""", Map.of("history", HISTORY, "limit", limit));
+    }
+
+    /** The environment's name at the time when the process was deployed, which selected the manifest's overrides. */
+    Optional<String> deployedEnvName(String envId, String processType) {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT env_name FROM groups WHERE env_id = :env AND process_type = :process")
+                .bind("env", envId)
+                .bind("process", processType)
+                .mapTo(String.class)
+                .findOne());
+    }
+
+    private List<Task> list(String sql, Map<String, ?> bindings) {
+        return state.read(handle -> handle.createQuery(sql)
+                .bindMap(bindings)
+                .map((row, context) -> Task.of(row))
+                .list());
+    }
+}

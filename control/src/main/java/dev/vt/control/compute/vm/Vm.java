@@ -1,0 +1,168 @@
+package dev.vt.control.compute.vm;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.Json;
+import dev.vt.scheduler.view.Resources;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A VM as the view shows it.
+ *
+ * @param runEpoch of its newest start; 0: it was never started
+ * @param place null: it was never started
+ * @param diskMade whether its node ever had it running
+ * @param generation the version of what is wanted of it: reports of its node do not move it
+ * @param operation what it is busy with
+ */
+public record Vm(
+        AggregateRow row,
+        VmDefinition definition,
+        VmDesired desired,
+        int stopGraceSeconds,
+        VmStatus status,
+        @Nullable String reasonCode,
+        @Nullable String detail,
+        @Nullable Integer exitCode,
+        Instant statusSince,
+        int runEpoch,
+        @Nullable VmPlace place,
+        boolean diskMade,
+        int generation,
+        @Nullable VmOperation operation) {
+    static Vm of(ResultSet row) throws SQLException {
+        String nodeId = row.getString("node_id");
+        String operation = row.getString("operation");
+        return new Vm(
+                AggregateRow.of(row),
+                new VmDefinition(
+                        row.getString("name"),
+                        VmEventCodec.image(Json.parse(row.getString("image"))),
+                        VmEventCodec.texts(Json.parse(row.getString("command"))),
+                        row.getString("wanted_driver"),
+                        new Resources(
+                                row.getLong("cpu_millis"), row.getLong("memory_bytes"), row.getLong("disk_bytes")),
+                        VmEventCodec.labels(Json.parse(row.getString("labels"))),
+                        row.getBoolean("protected"),
+                        row.getString("source_id"),
+                        row.getBoolean("template")),
+                VmDesired.of(row.getString("desired_state")),
+                row.getInt("stop_grace_seconds"),
+                VmStatus.of(row.getString("status")).orElseThrow(),
+                row.getString("reason_code"),
+                row.getString("detail"),
+                row.getObject("exit_code", Integer.class),
+                AggregateRow.instant(row, "status_since"),
+                row.getInt("run_epoch"),
+                nodeId == null
+                        ? null
+                        : new VmPlace(
+                                nodeId,
+                                row.getString("driver"),
+                                row.getString("overlay_ipv6"),
+                                row.getLong("overhead_bytes")),
+                row.getBoolean("disk_made"),
+                row.getInt("generation"),
+                operation == null ? null : VmEventCodec.operation(Json.parse(operation)));
+    }
+
+    public String id() {
+        return row.id();
+    }
+
+    public String name() {
+        return definition.name();
+    }
+
+    public AggregateKey key() {
+        return key(row.id());
+    }
+
+    static AggregateKey key(String id) {
+        return new AggregateKey("vm", id);
+    }
+
+    static NewEvent encode(String id, VmEvent event) {
+        return new NewEvent(key(id), VmEventCodec.type(event), Owner.NONE, VmEventCodec.payload(event));
+    }
+
+    VmState state() {
+        return switch (status) {
+            case DELETED -> new VmState.Gone();
+            case DELETING -> place == null ? new VmState.Gone() : new VmState.Deleting(definition, runEpoch, place);
+            case CREATING, STOPPED, SCHEDULING, STARTING, RUNNING, PAUSED, STOPPING, ERROR ->
+                new VmState.Live(definition, desired, stopGraceSeconds, status, reasonCode, runEpoch, place, operation);
+        };
+    }
+
+    /** What is appended if the command is accepted; the state is then what it returns, else the same. */
+    static VmState decide(Draft draft, String id, VmState before, VmCommand command) {
+        VmState[] after = {before};
+        draft.decided(VmDecider.decide(before, command), event -> {
+            after[0] = VmDecider.evolve(after[0], event);
+            return encode(id, event);
+        });
+        return after[0];
+    }
+
+    /** Names of VMs and of templates are unique each among their own. */
+    static String nameScope(boolean template) {
+        return template ? "vm_template_name" : "vm_name";
+    }
+
+    Precondition releaseName() {
+        return new Precondition.Release(nameScope(definition.isTemplate()), name(), key());
+    }
+
+    /** As a template: one is only read. */
+    ObjectNode templateJson() {
+        ObjectNode out = row.json();
+        out.put("name", name());
+        describe(out);
+        String word = status == VmStatus.STOPPED ? "available" : status.word();
+        out.put("status", word).put("reason_code", reasonCode);
+        return out.put("node_id", place == null ? null : place.nodeId()).put("source_id", definition.sourceId());
+    }
+
+    private void describe(ObjectNode out) {
+        ObjectNode image = out.putObject("image")
+                .put("ref", definition.image().ref())
+                .put("digest", definition.image().digest());
+        if (definition.image().firmware() != null) {
+            image.put("firmware", definition.image().firmware());
+            image.set("ssh_keys", VmEventCodec.texts(definition.image().sshKeys()));
+        }
+        out.set("command", VmEventCodec.texts(definition.command()));
+        out.set("resources", VmEventCodec.resources(definition.resources()));
+        out.set("labels", VmEventCodec.labels(definition.labels()));
+        out.put("protected", definition.isProtected());
+    }
+
+    ObjectNode json() {
+        ObjectNode out = row.json();
+        out.put("name", name());
+        describe(out);
+        out.put("desired_state", desired.word()).put("status", status.word());
+        out.put("reason_code", reasonCode).put("detail", detail).put("exit_code", exitCode);
+        out.put("status_since", statusSince.toString()).put("run_epoch", runEpoch);
+        out.put("node_id", place == null ? null : place.nodeId());
+        out.put("driver", place == null ? definition.driver() : place.driver());
+        out.put("overlay_ipv6", place == null ? null : place.overlayIpv6());
+        out.put("source_id", definition.sourceId());
+        if (operation == null) {
+            return out.putNull("operation");
+        }
+        out.putObject("operation")
+                .put("id", operation.id())
+                .put("kind", operation.kind().word());
+        return out;
+    }
+}

@@ -1,0 +1,409 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.control.compute.vm.VmState.Live;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.kernel.Decision;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.scheduler.view.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Pure: state and command in, events or a refusal out. */
+final class VmDecider {
+    static final int STOP_GRACE_SECONDS = 30;
+    /** Why a VM has no disk any more: it can only be deleted. */
+    static final String NODE_DELETED = "node_deleted";
+
+    /** Of {@code vm.placed}: the VM gets its place with a disk that is copied there; nothing runs. */
+    static final String COPY = "copy";
+
+    /** Of {@code vm.placed}: the VM is on another node now. */
+    static final String MIGRATE = "migrate";
+
+    /** A copy of the largest disk takes less, or never ends. */
+    static final int OPERATION_SECONDS = 3600;
+
+    private static final String START = "start";
+    private static final String REBOOT = "reboot";
+    /** What is done with a disk, and so not before there is one. */
+    private static final Set<String> ON_DISKS = Set.of("snapshot", "clone", "revert", "migrate");
+
+    private VmDecider() {}
+
+    static Decision<VmEvent> decide(VmState state, VmCommand command) {
+        if (command instanceof VmCommand.Free(String nodeId) && !(state instanceof VmState.Absent)) {
+            return Decision.accept(new VmEvent.DiskFreed(nodeId));
+        }
+        return switch (state) {
+            case VmState.Absent() ->
+                command instanceof VmCommand.Create(VmDefinition vm)
+                        ? Decision.accept(new VmEvent.Created(vm))
+                        : Decision.refuse(ErrorCode.NOT_FOUND, "there is no such VM");
+            case Live live -> decide(live, command);
+            case VmState.Deleting deleting -> ending(command, deleting.runEpoch());
+            case VmState.Gone() -> ending(command, 0);
+        };
+    }
+
+    private static Decision<VmEvent> ending(VmCommand command, int runEpoch) {
+        return switch (command) {
+            case VmCommand.Report(int epoch, VmStatus status, var reason, var detail, var code) ->
+                status == VmStatus.DELETED && runEpoch > 0 ? gone(reason) : Decision.unchanged();
+            case VmCommand.Lose() -> runEpoch > 0 ? gone(NODE_DELETED) : Decision.unchanged();
+            case VmCommand.Delete delete -> Decision.unchanged();
+            case VmCommand.Place place -> Decision.unchanged();
+            case VmCommand.Wait waiting -> Decision.unchanged();
+            case VmCommand.End end -> Decision.unchanged();
+            case VmCommand.Free free -> Decision.unchanged();
+            case VmCommand.Copy copy -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.Begin begin -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.DeleteSnapshot snapshot -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.Create create -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.Update update -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.Start start -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.Stop stop -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.Reboot reboot -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.Pause pause -> Decision.refuse(Refusals.deletedProblem());
+            case VmCommand.Resume resume -> Decision.refuse(Refusals.deletedProblem());
+        };
+    }
+
+    private static Decision<VmEvent> gone(@Nullable String reason) {
+        return Decision.accept(VmEvent.StatusChanged.own(VmStatus.DELETED, reason, null));
+    }
+
+    private static Decision<VmEvent> decide(Live live, VmCommand command) {
+        Decision<VmEvent> decision = ifFree(live, command);
+        VmOperation operation = live.operation();
+        return operation != null && !decision.equals(Decision.unchanged()) && disturbs(operation, command, decision)
+                ? busy(operation)
+                : decision;
+    }
+
+    /** Whether something cannot be done while an operation runs. */
+    private static boolean disturbs(VmOperation operation, VmCommand command, Decision<VmEvent> decision) {
+        return switch (command) {
+            case VmCommand.Place place -> false;
+            case VmCommand.Wait waiting -> false;
+            case VmCommand.Report report -> false;
+            case VmCommand.Lose lose -> false;
+            case VmCommand.End end -> false;
+            case VmCommand.Free free -> false;
+            case VmCommand.Update update ->
+                decision instanceof Decision.Accepted<VmEvent>(List<VmEvent> events)
+                        && events.getFirst() instanceof VmEvent.Updated changed
+                        && (changed.resources() != null || changed.command() != null);
+            case VmCommand.DeleteSnapshot(String snapshotId) -> snapshotId.equals(operation.snapshotId());
+            case VmCommand.Create create -> true;
+            case VmCommand.Copy copy -> true;
+            case VmCommand.Begin begin -> true;
+            case VmCommand.Start start -> true;
+            case VmCommand.Stop stop -> true;
+            case VmCommand.Reboot reboot -> true;
+            case VmCommand.Pause pause -> true;
+            case VmCommand.Resume resume -> true;
+            case VmCommand.Delete delete -> true;
+        };
+    }
+
+    private static Decision<VmEvent> busy(VmOperation operation) {
+        return Decision.refuse(Problem.of(
+                        ErrorCode.VM_BUSY,
+                        "the VM is busy with " + operation.id() + " ("
+                                + operation.kind().word() + ")")
+                .withHint("wait for it: vt wait operation " + operation.id() + ", or end it: vt operations cancel "
+                        + operation.id())
+                .withDetails(Map.of(
+                        "operation_id", operation.id(), "kind", operation.kind().word())));
+    }
+
+    private static Decision<VmEvent> ifFree(Live live, VmCommand command) {
+        return switch (command) {
+            case VmCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the VM exists");
+            case VmCommand.Update(VmEvent.Updated wanted) -> update(live, wanted);
+            case VmCommand.Copy(VmPlace place, VmOperation operation, boolean start) -> copy(place, operation, start);
+            case VmCommand.Begin(VmOperation operation, String note) -> begin(live, operation, note);
+            case VmCommand.End(VmEvent.OperationEnded how) -> end(live, how);
+            case VmCommand.Free free -> Decision.unchanged();
+            case VmCommand.DeleteSnapshot(String snapshotId) ->
+                Decision.accept(new VmEvent.SnapshotDeleted(snapshotId));
+            case VmCommand.Start() -> start(live);
+            case VmCommand.Stop(Integer grace) -> stop(live, grace == null ? STOP_GRACE_SECONDS : grace);
+            case VmCommand.Reboot() ->
+                switch (live.status()) {
+                    case RUNNING, PAUSED -> again(live);
+                    default -> refused(live, REBOOT);
+                };
+            case VmCommand.Pause() -> pause(live);
+            case VmCommand.Resume() -> resume(live);
+            case VmCommand.Delete(boolean forced) -> delete(live, forced);
+            case VmCommand.Place(VmPlace place) ->
+                live.status() == VmStatus.SCHEDULING
+                        ? Decision.accept(new VmEvent.Placed(place, live.runEpoch() + 1, START))
+                        : Decision.unchanged();
+            case VmCommand.Wait(String reason, String detail) ->
+                live.status() == VmStatus.SCHEDULING && !reason.equals(live.reasonCode())
+                        ? Decision.accept(VmEvent.StatusChanged.own(VmStatus.SCHEDULING, reason, detail))
+                        : Decision.unchanged();
+            case VmCommand.Report report -> report(live, report);
+            case VmCommand.Lose() -> live.place() == null || isLost(live) ? Decision.unchanged() : lose(live);
+        };
+    }
+
+    private static Decision<VmEvent> lose(Live live) {
+        List<VmEvent> events = new ArrayList<>();
+        if (live.operation() != null) {
+            events.add(VmEvent.OperationEnded.failed(live.operation().id(), NODE_DELETED, null));
+        }
+        events.add(
+                VmEvent.StatusChanged.own(VmStatus.ERROR, NODE_DELETED, "its node was deleted, and its disk with it"));
+        return Decision.accept(events);
+    }
+
+    /** Of a VM that was just made: it has its place from the beginning, and no run there. */
+    private static Decision<VmEvent> copy(VmPlace place, VmOperation operation, boolean start) {
+        List<VmEvent> events = new ArrayList<>(List.of(new VmEvent.Placed(place, 1, COPY)));
+        if (start) {
+            events.add(new VmEvent.DesiredStateSet(VmDesired.RUNNING, null));
+        }
+        events.add(new VmEvent.OperationStarted(operation, null, OPERATION_SECONDS));
+        return Decision.accept(events);
+    }
+
+    private static Decision<VmEvent> begin(Live live, VmOperation operation, @Nullable String note) {
+        if (operation.kind() == VmOperation.Kind.REVERT
+                && (live.status() == VmStatus.RUNNING || live.status() == VmStatus.PAUSED)) {
+            return Decision.refuse(ErrorCode.VM_MUST_STOP, "stop the VM first: its disk is replaced");
+        }
+        String word = operation.kind().word();
+        return allowed(live).contains(word)
+                ? Decision.accept(new VmEvent.OperationStarted(operation, note, OPERATION_SECONDS))
+                : refused(live, word);
+    }
+
+    /** A VM that was being made is there from now on, or never was. */
+    private static Decision<VmEvent> end(Live live, VmEvent.OperationEnded how) {
+        if (live.operation() == null || !live.operation().id().equals(how.operationId())) {
+            return Decision.unchanged();
+        }
+        List<VmEvent> events = new ArrayList<>(List.of(how));
+        VmPlace old = live.place();
+        if (live.operation().nodeId() != null && old != null && how.succeeded()) {
+            VmPlace place =
+                    new VmPlace(live.operation().nodeId(), old.driver(), old.overlayIpv6(), old.overheadBytes());
+            events.add(new VmEvent.Placed(place, live.runEpoch(), MIGRATE, old.nodeId()));
+        }
+        if (live.status() == VmStatus.CREATING) {
+            if (!how.succeeded()) {
+                events.add(new VmEvent.Deleted());
+                return Decision.accept(events);
+            }
+            events.add(VmEvent.StatusChanged.own(VmStatus.STOPPED, null, null));
+            if (live.desired() == VmDesired.RUNNING) {
+                events.add(new VmEvent.DesiredStateSet(VmDesired.RUNNING, null));
+            }
+        }
+        return Decision.accept(events);
+    }
+
+    private static boolean isLost(Live live) {
+        return live.status() == VmStatus.ERROR && NODE_DELETED.equals(live.reasonCode());
+    }
+
+    /** L1: says what would be allowed. */
+    private static Decision<VmEvent> refused(Live live, String command) {
+        List<String> allowed = allowed(live);
+        return Decision.refuse(Problem.of(
+                        ErrorCode.VM_STATE,
+                        "a VM that is " + live.status().word() + " cannot " + command + "; it can: "
+                                + String.join(", ", allowed))
+                .withDetails(Map.of("status", live.status().word(), "allowed", allowed)));
+    }
+
+    private static List<String> allowed(Live live) {
+        if (isLost(live)) {
+            return List.of("delete");
+        }
+        return live.status().commands().stream()
+                .filter(command -> live.vm().isTemplate()
+                        ? List.of("update", "delete").contains(command)
+                        : live.place() != null || !ON_DISKS.contains(command))
+                .toList();
+    }
+
+    private static Decision<VmEvent> start(Live live) {
+        if (live.vm().isTemplate()) {
+            return refused(live, START);
+        }
+        return switch (live.status()) {
+            case STOPPED -> Decision.accept(new VmEvent.DesiredStateSet(VmDesired.RUNNING, null));
+            case SCHEDULING, STARTING, RUNNING ->
+                live.desired() == VmDesired.RUNNING ? Decision.unchanged() : refused(live, START);
+            case ERROR -> isLost(live) ? refused(live, START) : again(live);
+            case CREATING, PAUSED, STOPPING, DELETING, DELETED -> refused(live, START);
+        };
+    }
+
+    /** Another run on the same node, with the memory that it has there. */
+    private static Decision<VmEvent> again(Live live) {
+        VmPlace place = Objects.requireNonNull(live.place());
+        List<VmEvent> events = new ArrayList<>();
+        if (live.desired() != VmDesired.RUNNING) {
+            events.add(new VmEvent.DesiredStateSet(VmDesired.RUNNING, null));
+        }
+        events.add(new VmEvent.Placed(place, live.runEpoch() + 1, REBOOT));
+        return Decision.accept(events);
+    }
+
+    private static Decision<VmEvent> stop(Live live, int grace) {
+        VmEvent stop = new VmEvent.DesiredStateSet(VmDesired.STOPPED, grace);
+        return switch (live.status()) {
+            case STOPPED -> Decision.unchanged();
+            // Asked again: perhaps with less patience.
+            case STOPPING -> live.stopGraceSeconds() == grace ? Decision.unchanged() : Decision.accept(stop);
+            case SCHEDULING, STARTING, RUNNING, PAUSED -> Decision.accept(stop);
+            case ERROR -> isLost(live) ? refused(live, "stop") : Decision.accept(stop);
+            case CREATING, DELETING, DELETED -> refused(live, "stop");
+        };
+    }
+
+    private static Decision<VmEvent> pause(Live live) {
+        return switch (live.status()) {
+            case RUNNING, PAUSED ->
+                live.desired() == VmDesired.PAUSED
+                        ? Decision.unchanged()
+                        : live.status() == VmStatus.RUNNING
+                                ? Decision.accept(new VmEvent.DesiredStateSet(VmDesired.PAUSED, null))
+                                : refused(live, "pause");
+            default -> refused(live, "pause");
+        };
+    }
+
+    private static Decision<VmEvent> resume(Live live) {
+        return switch (live.status()) {
+            case RUNNING, PAUSED ->
+                live.desired() == VmDesired.RUNNING
+                        ? Decision.unchanged()
+                        : Decision.accept(new VmEvent.DesiredStateSet(VmDesired.RUNNING, null));
+            default -> refused(live, "resume");
+        };
+    }
+
+    private static Decision<VmEvent> update(Live live, VmEvent.Updated wanted) {
+        VmDefinition old = live.vm();
+        VmEvent.Updated changed = new VmEvent.Updated(
+                Objects.equals(wanted.name(), old.name()) ? null : wanted.name(),
+                Objects.equals(wanted.command(), old.command()) ? null : wanted.command(),
+                Objects.equals(wanted.resources(), old.resources()) ? null : wanted.resources(),
+                Objects.equals(wanted.labels(), old.labels()) ? null : wanted.labels(),
+                Objects.equals(wanted.isProtected(), old.isProtected()) ? null : wanted.isProtected());
+        if (changed.equals(new VmEvent.Updated(null, null, null, null, null))) {
+            return Decision.unchanged();
+        }
+        Resources resources = changed.resources();
+        if ((resources != null || changed.command() != null) && live.status() != VmStatus.STOPPED) {
+            return Decision.refuse(Problem.of(
+                            ErrorCode.VM_MUST_STOP,
+                            "resources and command change while the VM is stopped; it is "
+                                    + live.status().word())
+                    .withHint("vt vms stop " + old.name())
+                    .withDetails(Map.of("status", live.status().word())));
+        }
+        if (resources != null && resources.diskBytes() < old.resources().diskBytes()) {
+            return Decision.refuse(ErrorCode.INVALID_ARGUMENT, "the disk of a VM only grows");
+        }
+        return Decision.accept(changed);
+    }
+
+    private static Decision<VmEvent> delete(Live live, boolean forced) {
+        if (live.vm().isProtected()) {
+            return Decision.refuse(
+                    Problem.of(ErrorCode.VM_PROTECTED, "VM " + live.vm().name() + " is protected")
+                            .withHint((live.vm().isTemplate() ? "vt templates update " : "vt vms update ")
+                                    + live.vm().name() + " --unprotect"));
+        }
+        boolean idle = live.status() == VmStatus.STOPPED || live.status() == VmStatus.ERROR;
+        if (!forced && !idle) {
+            return refused(live, "be deleted");
+        }
+        List<VmEvent> events = new ArrayList<>(List.of(new VmEvent.Deleted()));
+        if (live.place() == null || isLost(live)) {
+            events.add(VmEvent.StatusChanged.own(VmStatus.DELETED, null, null));
+        }
+        return Decision.accept(events);
+    }
+
+    /** Only what is said of the newest run counts, and it does not undo what was asked for since. */
+    private static Decision<VmEvent> report(Live live, VmCommand.Report report) {
+        boolean runs = switch (live.status()) {
+            case STARTING, RUNNING, PAUSED, STOPPING -> true;
+            case ERROR -> !isLost(live);
+            case CREATING, STOPPED, SCHEDULING, DELETING, DELETED -> false;
+        };
+        boolean late = live.desired() == VmDesired.STOPPED
+                && switch (report.status()) {
+                    case STARTING, RUNNING, PAUSED -> true;
+                    default -> false;
+                };
+        boolean news = live.status() != report.status() || !Objects.equals(live.reasonCode(), report.reasonCode());
+        boolean sayable = switch (report.status()) {
+            case STARTING, RUNNING, PAUSED, STOPPING, STOPPED, ERROR -> true;
+            case CREATING, SCHEDULING, DELETING, DELETED -> false;
+        };
+        return runs && !late && news && sayable && report.runEpoch() == live.runEpoch()
+                ? Decision.accept(new VmEvent.StatusChanged(
+                        report.status(), report.runEpoch(), report.reasonCode(), report.detail(), report.exitCode()))
+                : Decision.unchanged();
+    }
+
+    static VmState evolve(VmState state, VmEvent event) {
+        if (event instanceof VmEvent.Created(VmDefinition vm)) {
+            return new Live(vm, VmDesired.STOPPED, STOP_GRACE_SECONDS, VmStatus.STOPPED, null, 0, null, null);
+        }
+        if (event instanceof VmEvent.StatusChanged changed && changed.status() == VmStatus.DELETED) {
+            return new VmState.Gone();
+        }
+        if (!(state instanceof Live live)) {
+            return state;
+        }
+        return switch (event) {
+            case VmEvent.Created created -> throw new IllegalStateException("handled above");
+            case VmEvent.Updated changed -> live.define(live.vm().with(changed));
+            case VmEvent.OperationStarted started -> live.busyWith(started.operation());
+            case VmEvent.OperationEnded ended -> live.busyWith(null);
+            case VmEvent.SnapshotDeleted deleted -> live;
+            case VmEvent.DiskFreed freed -> live;
+            case VmEvent.DesiredStateSet(VmDesired desired, Integer grace) ->
+                live.want(desired, grace == null ? STOP_GRACE_SECONDS : grace, next(live.status(), desired));
+            case VmEvent.Placed(VmPlace place, int runEpoch, String reason, String left) ->
+                live.begin(
+                        place,
+                        runEpoch,
+                        switch (reason) {
+                            case COPY -> VmStatus.CREATING;
+                            case MIGRATE -> live.status();
+                            default -> VmStatus.STARTING;
+                        });
+            case VmEvent.StatusChanged changed -> live.is(changed.status(), changed.reasonCode());
+            case VmEvent.Deleted() ->
+                live.place() == null
+                        ? new VmState.Gone()
+                        : new VmState.Deleting(live.vm(), live.runEpoch(), live.place());
+        };
+    }
+
+    /** What is known at once of a VM of which something else is wanted; the rest is its node's to say. */
+    private static VmStatus next(VmStatus status, VmDesired desired) {
+        return switch (desired) {
+            case RUNNING -> status == VmStatus.STOPPED ? VmStatus.SCHEDULING : status;
+            case PAUSED -> status;
+            case STOPPED ->
+                status == VmStatus.STOPPED || status == VmStatus.SCHEDULING ? VmStatus.STOPPED : VmStatus.STOPPING;
+        };
+    }
+}

@@ -1,0 +1,55 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.scheduler.view.Resources;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a VM is.
+ *
+ * @param name unique in the cluster; others find it as {@code <name>.vm}
+ * @param command empty: the image's entrypoint and command
+ * @param driver the only one allowed; null: any that its node prefers
+ * @param resources the disk holds what the VM writes, and only grows
+ * @param isProtected it cannot be deleted
+ * @param sourceId the VM or template whose disk it began with; null: an empty one
+ * @param isTemplate it never runs: others are made of it
+ */
+public record VmDefinition(
+        String name,
+        VmImage image,
+        List<String> command,
+        @Nullable String driver,
+        Resources resources,
+        Map<String, String> labels,
+        boolean isProtected,
+        @Nullable String sourceId,
+        boolean isTemplate) {
+    static final long MIN_MEMORY = 64L << 20;
+    static final long MIN_DISK = 256L << 20;
+    static final long MAX_DISK = 64L << 40;
+
+    public VmDefinition {
+        command = List.copyOf(command);
+        labels = Map.copyOf(labels);
+    }
+
+    /** As one that begins with its disk. */
+    VmDefinition copied(String newName, String from, boolean template) {
+        return new VmDefinition(newName, image, command, driver, resources, labels, false, from, template);
+    }
+
+    VmDefinition with(VmEvent.Updated changed) {
+        return new VmDefinition(
+                changed.name() == null ? name : changed.name(),
+                image,
+                changed.command() == null ? command : changed.command(),
+                driver,
+                changed.resources() == null ? resources : changed.resources(),
+                changed.labels() == null ? labels : changed.labels(),
+                changed.isProtected() == null ? isProtected : changed.isProtected(),
+                sourceId,
+                isTemplate);
+    }
+}

@@ -1,0 +1,286 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Checks;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ListQuery;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.audit.Audit;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** HTTP for what is done with disks of VMs: snapshots, revert, clone, and the operations that these are. */
+final class VmDiskHandlers {
+    record Snapshot(@Nullable String note) {}
+
+    record Revert(@Nullable String snapshotId) {}
+
+    /** @param start also starts it, once it is made */
+    record Clone(
+            @Nullable String name,
+            @Nullable String snapshotId,
+            @Nullable Boolean start) {}
+
+    record Migrate(@Nullable String nodeId) {}
+
+    private static final String VM = "/v1/vms/{vm_id}";
+    private static final String SNAPSHOTS = VM + "/snapshots";
+    private static final String SNAPSHOT = SNAPSHOTS + "/{snapshot_id}";
+    private static final String OPERATIONS = "/v1/operations";
+    private static final String OPERATION = OPERATIONS + "/{operation_id}";
+
+    private final Mutations mutations;
+    private final StateReader state;
+    private final VmOperations operations;
+    private final VmChanges vms;
+    private final VmCopies copies;
+
+    VmDiskHandlers(Mutations mutations, StateReader state, Vms vms, VmOperations operations, VmCopies copies) {
+        this.mutations = mutations;
+        this.state = state;
+        this.operations = operations;
+        this.vms = new VmChanges(mutations, vms, false);
+        this.copies = copies;
+    }
+
+    List<Endpoint> endpoints() {
+        Access read = Access.operator("vms:read");
+        Access write = Access.operator("vms:write");
+        return List.of(
+                Endpoint.list("vm_snapshots.list", SNAPSHOTS, read, Set.of(), this::listSnapshots),
+                Endpoint.post("vm_snapshots.create", SNAPSHOTS, write, this::snapshot)
+                        .audited(),
+                Endpoint.get("vm_snapshots.get", SNAPSHOT, read, this::getSnapshot),
+                Endpoint.delete("vm_snapshots.delete", SNAPSHOT, write, this::deleteSnapshot)
+                        .audited(),
+                Endpoint.post("vms.revert", VM + "/revert", write, this::revert).audited(),
+                Endpoint.post("vms.clone", VM + "/clone", write, this::cloneVm).audited(),
+                Endpoint.post("vms.migrate", VM + "/migrate", write, this::migrate)
+                        .audited(),
+                Endpoint.list("operations.list", OPERATIONS, read, Set.of("vm_id", "status"), this::listOperations),
+                Endpoint.get("operations.get", OPERATION, read, this::getOperation),
+                Endpoint.post("operations.cancel", OPERATION + "/cancel", write, this::cancel)
+                        .audited());
+    }
+
+    private Reply listSnapshots(Call call) {
+        Vm vm = vms.find(call);
+        return state.read(handle -> ListQuery.of("vm_snapshots")
+                .equal("vm_id", vm.id())
+                .live()
+                .page(call, handle, (row, context) -> VmSnapshot.of(row).json()));
+    }
+
+    private VmSnapshot findSnapshot(Call call) {
+        VmSnapshot snapshot = operations
+                .snapshot(vms.find(call).id(), call.pathParameter("snapshot_id"))
+                .orElseThrow(Refusals::notFound);
+        if (snapshot.row().deleted()) {
+            throw Refusals.deleted();
+        }
+        return snapshot;
+    }
+
+    private Reply getSnapshot(Call call) {
+        return Reply.resource(findSnapshot(call).json());
+    }
+
+    private Reply snapshot(Call call) {
+        String note = call.body(Snapshot.class).note();
+        new Checks().text("/note", note, 256).done();
+        return mutations.run(
+                call,
+                draft -> {
+                    Vm vm = vms.find(call);
+                    String id = draft.newId("snap");
+                    String operation = draft.newId("op");
+                    draft.target(vm.key(), vm.row().resourceVersion())
+                            .id("vm", vm.id())
+                            .id("snapshot", id)
+                            .id("operation", operation)
+                            .resource(id)
+                            .started("operation", operation);
+                    Vm.decide(
+                            draft, vm.id(), vm.state(), new VmCommand.Begin(VmOperation.snapshot(operation, id), note));
+                    draft.change(Change.create("vm_snapshot", id, vm.name()));
+                    Audit.allowed(draft, call, "vm_snapshots.create", vm.id());
+                },
+                id -> operations.snapshot(call.pathParameter("vm_id"), id).map(VmSnapshot::json));
+    }
+
+    private Reply deleteSnapshot(Call call) {
+        return mutations.run(
+                call,
+                draft -> {
+                    Vm vm = vms.find(call);
+                    VmSnapshot snapshot = findSnapshot(call);
+                    String id = snapshot.row().id();
+                    draft.expect(vm.key(), vm.row().resourceVersion())
+                            .id("vm", vm.id())
+                            .id("snapshot", id);
+                    Vm.decide(draft, vm.id(), vm.state(), new VmCommand.DeleteSnapshot(id));
+                    draft.change(Change.delete("vm_snapshot", id, vm.name()));
+                    Audit.allowed(draft, call, "vm_snapshots.delete", vm.id());
+                },
+                id -> Optional.empty());
+    }
+
+    /** @param wanted null: the newest */
+    private String made(Vm vm, @Nullable String wanted) {
+        Optional<VmSnapshot> found = wanted == null
+                ? operations.newestSnapshot(vm.id())
+                : operations.snapshot(vm.id(), wanted).filter(VmSnapshot::isMade);
+        return found.map(snapshot -> snapshot.row().id())
+                .orElseThrow(() -> new ProblemException(
+                        Problem.of(ErrorCode.NOT_FOUND, "VM " + vm.name() + " has no such snapshot, or not yet")
+                                .withHint("vt vms snapshots " + vm.name())));
+    }
+
+    private Reply revert(Call call) {
+        String wanted = call.body(Revert.class).snapshotId();
+        return mutations.run(
+                call,
+                draft -> {
+                    Vm vm = vms.find(call);
+                    String snapshot = made(vm, wanted);
+                    String operation = draft.newId("op");
+                    draft.target(vm.key(), vm.row().resourceVersion())
+                            .id("vm", vm.id())
+                            .id("snapshot", snapshot)
+                            .id("operation", operation)
+                            .resource(vm.id())
+                            .started("operation", operation);
+                    Vm.decide(
+                            draft,
+                            vm.id(),
+                            vm.state(),
+                            new VmCommand.Begin(VmOperation.revert(operation, snapshot), null));
+                    draft.change(Change.update("vm", vm.id(), vm.name(), "reverts"));
+                    Audit.allowed(draft, call, "vms.revert", vm.id());
+                },
+                vms::read);
+    }
+
+    private Reply cloneVm(Call call) {
+        Clone body = call.body(Clone.class);
+        new Checks().name("/name", body.name()).done();
+        return mutations.run(
+                call,
+                draft -> {
+                    Vm vm = vms.find(call);
+                    String id = draft.newId("vm");
+                    String operation = draft.newId("op");
+                    String snapshot = body.snapshotId() == null ? null : made(vm, body.snapshotId());
+                    draft.target(vm.key(), vm.row().resourceVersion())
+                            .id("vm", id)
+                            .id("operation", operation)
+                            .resource(id)
+                            .started("operation", operation);
+                    VmOperation wanted = VmOperation.clone(operation, snapshot, id);
+                    VmState after = Vm.decide(draft, vm.id(), vm.state(), new VmCommand.Begin(wanted, null));
+                    if (!after.equals(vm.state())) {
+                        VmDefinition made = vm.definition().copied(Objects.requireNonNull(body.name()), vm.id(), false);
+                        copies.add(
+                                draft,
+                                id,
+                                made,
+                                vm,
+                                VmOperation.create(operation, vm.id()),
+                                Boolean.TRUE.equals(body.start()));
+                        draft.change(Change.create("vm", id, made.name()));
+                        Audit.allowed(draft, call, "vms.clone", id);
+                    }
+                },
+                vms::read);
+    }
+
+    private Reply migrate(Call call) {
+        Migrate body = call.body(Migrate.class);
+        new Checks().id("/node_id", body.nodeId(), "node").done();
+        String nodeId = Objects.requireNonNull(body.nodeId());
+        return mutations.run(
+                call,
+                draft -> {
+                    Vm vm = vms.find(call);
+                    String operation = draft.newId("op");
+                    draft.target(vm.key(), vm.row().resourceVersion())
+                            .id("vm", vm.id())
+                            .resource(vm.id());
+                    VmPlace place = vm.place();
+                    if (place != null && place.nodeId().equals(nodeId)) {
+                        return;
+                    }
+                    VmState after = Vm.decide(
+                            draft,
+                            vm.id(),
+                            vm.state(),
+                            new VmCommand.Begin(VmOperation.migrate(operation, nodeId), null));
+                    if (place == null || after.equals(vm.state())) {
+                        return;
+                    }
+                    draft.id("operation", operation).started("operation", operation);
+                    requireMovable(draft, vm, nodeId);
+                    // Throws if it does not fit there.
+                    boolean runs = vm.status() == VmStatus.RUNNING;
+                    long memory = runs ? vm.definition().resources().memoryBytes() : 0;
+                    copies.place(vm.id(), vm.definition(), nodeId, place.driver(), memory);
+                    draft.change(Change.update("vm", vm.id(), vm.name(), "moves"));
+                    Audit.allowed(draft, call, "vms.migrate", vm.id());
+                },
+                vms::read);
+    }
+
+    private void requireMovable(Draft draft, Vm vm, String nodeId) {
+        if (operations.newestSnapshot(vm.id()).isPresent()) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the VM has snapshots, which cannot move with it")
+                    .withHint("delete them: vt vms snapshots " + vm.name()));
+        } else if (operations.isComing(vm.id(), nodeId).isPresent()) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has not yet freed the disk that the VM had there")
+                    .withHint("try again in a moment"));
+        }
+    }
+
+    private Reply listOperations(Call call) {
+        return state.read(handle -> ListQuery.of("operations")
+                .filter(call, "vm_id")
+                .filter(call, "status")
+                .page(call, handle, (row, context) -> VmOperations.View.of(row).json()));
+    }
+
+    private VmOperations.View find(Call call) {
+        return operations.find(call.pathParameter("operation_id")).orElseThrow(Refusals::notFound);
+    }
+
+    private Reply getOperation(Call call) {
+        return Reply.resource(find(call).json());
+    }
+
+    /** What it would have made is not there; one that has ended stays as it ended. */
+    private Reply cancel(Call call) {
+        return mutations.run(
+                call,
+                draft -> {
+                    VmOperations.View operation = find(call);
+                    String id = operation.row().id();
+                    draft.id("operation", id).resource(id);
+                    if (operation.status().equals(VmOperationProjection.RUNNING)) {
+                        operations.end(draft, VmEvent.OperationEnded.failed(id, "cancelled", null));
+                        draft.change(Change.update("operation", id, operation.kind(), "cancelled"));
+                        Audit.allowed(draft, call, "operations.cancel", operation.vmId());
+                    }
+                },
+                id -> operations.find(id).map(VmOperations.View::json));
+    }
+}

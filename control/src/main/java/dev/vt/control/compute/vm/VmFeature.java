@@ -1,0 +1,79 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.control.apps.release.ReleaseImage;
+import dev.vt.control.compute.placement.VmPlacements;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.transport.machineapi.NodeLinks;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Registers the noun. Comes before placement, which counts what VMs take of their nodes. */
+public final class VmFeature implements Feature {
+    private final VmHandlers handlers;
+    private final VmDiskHandlers disks;
+    private final TemplateHandlers templates;
+    private final VmScheduler scheduler;
+    private final VmOperationDeadlines deadlines;
+    private final VmMigrations migrations;
+
+    /** @param images what a reference means, for an operator */
+    public VmFeature(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            Vms vms,
+            VmOperations operations,
+            VmPlacements placements,
+            NodeLinks links,
+            Function<String, ReleaseImage> images,
+            Clock clock) {
+        VmCopies copies = new VmCopies(placements);
+        this.handlers = new VmHandlers(mutations, state, vms, copies, images);
+        this.disks = new VmDiskHandlers(mutations, state, vms, operations, copies);
+        this.templates = new TemplateHandlers(mutations, state, vms, operations, copies);
+        this.migrations = new VmMigrations(operations, links);
+        this.deadlines = new VmOperationDeadlines(operations, system, clock);
+        this.scheduler = new VmScheduler(vms, placements, system);
+    }
+
+    @Override
+    public String name() {
+        return "vm";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return Stream.of(handlers.endpoints(), disks.endpoints(), templates.endpoints())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public List<String> openApiFragments() {
+        return List.of("vm", "vm_disk", "template");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new VmProjection(), new VmOperationProjection());
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(VmFeature.class, "vm.events.json");
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(scheduler, deadlines, migrations);
+    }
+}

@@ -1,0 +1,54 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.kernel.Problem;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Ends operations whose node never said how they went, so that no VM is busy for ever. Runs on its reconciler thread only. */
+final class VmOperationDeadlines implements Reconciler {
+    private static final Duration PERIOD = Duration.ofMinutes(1);
+
+    private final VmOperations operations;
+    private final SystemMutations mutations;
+    private final Clock clock;
+
+    VmOperationDeadlines(VmOperations operations, SystemMutations mutations, Clock clock) {
+        this.operations = operations;
+        this.mutations = mutations;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "vm-operations";
+    }
+
+    @Override
+    public Duration period() {
+        return PERIOD;
+    }
+
+    @Override
+    public ReconcileReport reconcile() {
+        List<String> overdue = operations.overdue(clock.instant());
+        int changed = 0;
+        List<String> problems = new ArrayList<>();
+        for (String id : overdue) {
+            switch (mutations.asSystem(
+                    "vms",
+                    draft -> operations.end(
+                            draft, VmEvent.OperationEnded.failed(id, "timeout", "its node never said how it went")))) {
+                case SystemMutations.Outcome.Applied applied -> changed++;
+                case SystemMutations.Outcome.Unchanged unchanged -> {}
+                case SystemMutations.Outcome.Refused(Problem problem) ->
+                    problems.add(id + ": " + problem.code().code());
+            }
+        }
+        return new ReconcileReport(overdue.size(), changed, problems);
+    }
+}

@@ -1,0 +1,197 @@
+package dev.vt.control.compute.vm;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.PlannedVm;
+import dev.vt.api.node.WorkloadSpec;
+import dev.vt.images.ImageReference;
+import dev.vt.kernel.Digests;
+import dev.vt.kernel.Json;
+import dev.vt.overlay.address.Ipv6Prefix;
+import dev.vt.overlay.address.Subnet;
+import dev.vt.overlay.name.Zone;
+import dev.vt.scheduler.view.Resources;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** What a node should have of VMs: all whose disk is there, until it says that the disk is gone. Pure but for the reading. */
+public final class VmPlans {
+    /** Names that others have for VMs end with this, before the zone (network.md §6). */
+    public static final String DOMAIN = "vm";
+
+    private static final String GATEWAY = "fe80::1";
+    private static final int MTU = 1420;
+
+    private VmPlans() {}
+
+    /**
+     * By id; within the caller's transaction.
+     *
+     * @param joined interfaces beside {@code eth0}, by VM id
+     */
+    public static List<PlannedVm> of(Handle handle, String nodeId, Map<String, List<WorkloadSpec.Joined>> joined) {
+        List<Vm> vms = Vms.on(handle, nodeId);
+        Map<Vm, Boolean> passing = VmOperations.passing(handle, nodeId);
+        if (vms.isEmpty() && passing.isEmpty()) {
+            return List.of();
+        }
+        String arch = handle.createQuery("SELECT inventory::json ->> 'arch' FROM nodes WHERE id = :node")
+                .bind("node", nodeId)
+                .mapTo(String.class)
+                .findOne()
+                .orElse("");
+        Map<String, List<String>> snapshots = VmOperations.kept(handle, nodeId);
+        return Stream.concat(
+                        vms.stream()
+                                .map(vm -> planned(
+                                        vm,
+                                        arch,
+                                        snapshots.getOrDefault(vm.id(), List.of()),
+                                        joined.getOrDefault(vm.id(), List.of()))),
+                        passing.entrySet().stream()
+                                .map(each -> passing(
+                                        each.getKey(),
+                                        each.getValue(),
+                                        arch,
+                                        joined.getOrDefault(each.getKey().id(), List.of()))))
+                .sorted(Comparator.comparing(PlannedVm::vmId))
+                .toList();
+    }
+
+    /** Of a VM that is on another node: one that is coming sends its disk first; else what is here is freed. */
+    private static PlannedVm passing(Vm vm, boolean incoming, String arch, List<WorkloadSpec.Joined> joined) {
+        VmOperation operation = vm.operation();
+        PlannedVm.Operation receives = incoming && operation != null
+                ? new PlannedVm.Operation(operation.id(), PlannedVm.Operation.Kind.RECEIVE, null, null, null)
+                : null;
+        return new PlannedVm(
+                vm.id(),
+                vm.runEpoch(),
+                vm.row().resourceVersion(),
+                receives == null ? PlannedVm.DesiredState.DELETED : PlannedVm.DesiredState.STOPPED,
+                false,
+                vm.stopGraceSeconds(),
+                List.of(),
+                receives,
+                receives != null && vm.status() == VmStatus.RUNNING ? spec(vm, arch, joined) : null);
+    }
+
+    private static PlannedVm planned(Vm vm, String arch, List<String> snapshots, List<WorkloadSpec.Joined> joined) {
+        PlannedVm.DesiredState desired = desired(vm);
+        return new PlannedVm(
+                vm.id(),
+                vm.runEpoch(),
+                vm.generation(),
+                desired,
+                vm.diskMade(),
+                vm.stopGraceSeconds(),
+                snapshots,
+                operation(vm.operation()),
+                desired == PlannedVm.DesiredState.DELETED || vm.definition().isTemplate()
+                        ? null
+                        : spec(vm, arch, joined));
+    }
+
+    private static PlannedVm.@Nullable Operation operation(@Nullable VmOperation operation) {
+        return operation == null || !operation.isWorkOfThisVm()
+                ? null
+                : new PlannedVm.Operation(
+                        operation.id(),
+                        switch (operation.kind()) {
+                            case SNAPSHOT -> PlannedVm.Operation.Kind.SNAPSHOT;
+                            case REVERT -> PlannedVm.Operation.Kind.REVERT;
+                            case CLONE -> PlannedVm.Operation.Kind.CLONE;
+                            case CREATE -> PlannedVm.Operation.Kind.CREATE;
+                            case MIGRATE -> PlannedVm.Operation.Kind.SEND;
+                        },
+                        operation.snapshotId(),
+                        operation.sourceId(),
+                        operation.targetId());
+    }
+
+    private static PlannedVm.DesiredState desired(Vm vm) {
+        return switch (vm.status()) {
+            case DELETING, DELETED -> PlannedVm.DesiredState.DELETED;
+            // It waits for its next start; what runs of the last one shall not.
+            case CREATING, STOPPED, SCHEDULING -> PlannedVm.DesiredState.STOPPED;
+            case STARTING, RUNNING, PAUSED, STOPPING, ERROR ->
+                switch (vm.desired()) {
+                    case RUNNING -> PlannedVm.DesiredState.RUNNING;
+                    case PAUSED -> PlannedVm.DesiredState.PAUSED;
+                    case STOPPED -> PlannedVm.DesiredState.STOPPED;
+                };
+        };
+    }
+
+    private static WorkloadSpec spec(Vm vm, String arch, List<WorkloadSpec.Joined> joined) {
+        ObjectNode document = (ObjectNode) Json.toTree(spec(vm, arch, joined, ""));
+        document.remove("spec_hash");
+        return spec(vm, arch, joined, Digests.ofJson(document));
+    }
+
+    private static WorkloadSpec spec(Vm vm, String arch, List<WorkloadSpec.Joined> joined, String hash) {
+        VmDefinition definition = vm.definition();
+        VmPlace place = Objects.requireNonNull(vm.place());
+        String resolver = Subnet.of(Ipv6Prefix.parse(place.overlayIpv6())).resolver();
+        return new WorkloadSpec(
+                "v1",
+                "",
+                "",
+                "",
+                definition.name(),
+                vm.id(),
+                "",
+                null,
+                "",
+                "",
+                hash,
+                image(definition.image(), arch),
+                new WorkloadSpec.Process(definition.command(), null, Map.of(), null, List.of()),
+                resources(definition.resources()),
+                new WorkloadSpec.Network(
+                        place.overlayIpv6(),
+                        GATEWAY,
+                        MTU,
+                        List.of(resolver),
+                        List.of(DOMAIN + "." + Zone.NAME),
+                        List.of(),
+                        joined),
+                null,
+                null,
+                List.of(),
+                // What ends by itself stays off; what could not start is tried again for a while.
+                new WorkloadSpec.Lifecycle("TERM", VmDecider.STOP_GRACE_SECONDS, "never", 0, 2),
+                new WorkloadSpec.Boot(
+                        place.driver(),
+                        null,
+                        "snapshot",
+                        definition.image().firmware(),
+                        definition.image().sshKeys()));
+    }
+
+    private static WorkloadSpec.Image image(VmImage image, String arch) {
+        ImageReference reference = ImageReference.parse(image.ref());
+        String digest = image.digestFor(arch);
+        return new WorkloadSpec.Image(
+                image.ref(),
+                reference.host() + "/" + reference.path(),
+                digest.equals(image.digest()) ? null : image.digest(),
+                digest,
+                "linux",
+                arch);
+    }
+
+    private static WorkloadSpec.Resources resources(Resources resources) {
+        int cpu = Math.toIntExact(resources.cpuMillis());
+        return new WorkloadSpec.Resources(
+                cpu,
+                resources.memoryBytes(),
+                resources.diskBytes(),
+                Math.max(1, Math.ceilDiv(cpu, 1000)),
+                Math.clamp(cpu / 10, 1, 10_000));
+    }
+}

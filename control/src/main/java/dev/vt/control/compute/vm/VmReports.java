@@ -1,0 +1,157 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.api.proto.JobStatus;
+import dev.vt.api.proto.VmStatus;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.transport.machineapi.Sources;
+import dev.vt.control.transport.machineapi.Sources.StatusIntake.Taken;
+import dev.vt.eventlog.Actor;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.Decision;
+import dev.vt.kernel.Problem;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What nodes say of VMs. Thread-safe. */
+public final class VmReports implements Sources.VmIntake {
+    private static final Logger log = LoggerFactory.getLogger(VmReports.class);
+    private static final int MAX_DETAIL = 512;
+
+    private final Vms vms;
+    private final VmOperations operations;
+    private final SystemMutations mutations;
+    private final BooleanSupplier leads;
+
+    /** @param leads whether this server appends by itself */
+    public VmReports(Vms vms, VmOperations operations, SystemMutations mutations, BooleanSupplier leads) {
+        this.vms = vms;
+        this.operations = operations;
+        this.mutations = mutations;
+        this.leads = leads;
+    }
+
+    /** As of instances: a server that does not lead leaves it to the leader, and takes it there when told again. */
+    @Override
+    public Taken report(String nodeId, VmStatus said, boolean again) {
+        Optional<VmCommand.Report> report = dev.vt.control.compute.vm.VmStatus.of(said.getStatus())
+                .map(status -> new VmCommand.Report(
+                        said.getRunEpoch(),
+                        status,
+                        text(said.getReasonCode()),
+                        text(said.getDetail()),
+                        said.hasExitCode() ? said.getExitCode() : null));
+        if (report.isEmpty()) {
+            // Sending it again would not help.
+            log.warn("unknown vm status from a node node={} vm={}", nodeId, said.getVmId());
+            return Taken.YES;
+        }
+        boolean leader = leads.getAsBoolean();
+        if (!leader && !again) {
+            return isKnown(nodeId, said.getVmId(), report.get()) ? Taken.YES : Taken.LATER;
+        }
+        return switch (append(nodeId, said.getVmId(), report.get())) {
+            case SystemMutations.Outcome.Applied applied -> {
+                log.info("vm reported vm={} node={} status={}", said.getVmId(), nodeId, said.getStatus());
+                yield Taken.YES;
+            }
+            case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
+            case SystemMutations.Outcome.Refused(Problem problem) -> {
+                log.warn(
+                        "vm report not appended vm={} node={} code={}",
+                        said.getVmId(),
+                        nodeId,
+                        problem.code().code());
+                yield leader ? Taken.FAILED : Taken.LATER;
+            }
+        };
+    }
+
+    /** How an operation went; only of the node that had it to do. */
+    public Taken operation(String nodeId, JobStatus said, boolean again) {
+        if (!leads.getAsBoolean() && !again) {
+            return Taken.LATER;
+        }
+        boolean succeeded = said.getStatus().equals("succeeded");
+        String reason = text(said.getReasonCode());
+        VmEvent.OperationEnded how = new VmEvent.OperationEnded(
+                said.getJobId(),
+                succeeded ? null : reason == null ? "driver_error" : reason.substring(0, Math.min(64, reason.length())),
+                text(said.getDetail()),
+                Math.max(0, said.getSizeBytes()),
+                said.getConsistency().matches("application|crash") ? said.getConsistency() : null);
+        return switch (mutations.run(new Actor("node", nodeId), draft -> {
+            if (operations.busyWith(how.operationId()).stream().anyMatch(vm -> mayEnd(vm, nodeId, succeeded))) {
+                operations.end(draft, how);
+            }
+        })) {
+            case SystemMutations.Outcome.Applied applied -> {
+                log.info(
+                        "vm operation ended operation={} node={} reason={}",
+                        how.operationId(),
+                        nodeId,
+                        how.reasonCode());
+                yield Taken.YES;
+            }
+            case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
+            case SystemMutations.Outcome.Refused(Problem problem) -> {
+                log.warn(
+                        "end of a vm operation not appended operation={} node={} code={}",
+                        how.operationId(),
+                        nodeId,
+                        problem.code().code());
+                yield leads.getAsBoolean() ? Taken.FAILED : Taken.LATER;
+            }
+        };
+    }
+
+    private boolean isKnown(String nodeId, String vmId, VmCommand.Report report) {
+        return !hasLeft(vmId, nodeId)
+                && vms.find(vmId)
+                        .filter(vm -> isOn(vm, nodeId))
+                        .filter(vm -> VmDecider.decide(vm.state(), report).equals(Decision.unchanged()))
+                        .isPresent();
+    }
+
+    private SystemMutations.Outcome append(String nodeId, String vmId, VmCommand.Report report) {
+        return mutations.run(new Actor("node", nodeId), draft -> {
+            if (report.status() == dev.vt.control.compute.vm.VmStatus.DELETED && hasLeft(vmId, nodeId)) {
+                vms.find(vmId).ifPresent(vm -> {
+                    draft.expect(vm.key(), vm.row().resourceVersion());
+                    Vm.decide(draft, vm.id(), vm.state(), new VmCommand.Free(nodeId));
+                });
+                return;
+            }
+            // Another node's VM, or none: nothing to learn from it.
+            Optional<Vm> known = vms.find(vmId).filter(vm -> isOn(vm, nodeId));
+            known.ifPresent(vm -> {
+                draft.expect(vm.key(), vm.row().resourceVersion());
+                boolean news = draft.decided(VmDecider.decide(vm.state(), report), event -> Vm.encode(vm.id(), event));
+                if (news && report.status() == dev.vt.control.compute.vm.VmStatus.DELETED) {
+                    draft.require(new Precondition.ReleaseAll(vm.key()));
+                }
+            });
+        });
+    }
+
+    /** Whether the node shall free a disk of a VM that is not there. */
+    private boolean hasLeft(String vmId, String nodeId) {
+        return operations.isComing(vmId, nodeId).filter(coming -> !coming).isPresent();
+    }
+
+    /** A clone is its source's node's work; a VM has moved when the other node says so. */
+    private static boolean mayEnd(Vm vm, String nodeId, boolean succeeded) {
+        String goesTo = vm.operation() == null ? null : vm.operation().nodeId();
+        return goesTo == null ? isOn(vm, nodeId) : goesTo.equals(nodeId) || !succeeded && isOn(vm, nodeId);
+    }
+
+    private static boolean isOn(Vm vm, String nodeId) {
+        return vm.place() != null && vm.place().nodeId().equals(nodeId);
+    }
+
+    private static @Nullable String text(String said) {
+        return said.isEmpty() ? null : said.length() > MAX_DETAIL ? said.substring(0, MAX_DETAIL) : said;
+    }
+}

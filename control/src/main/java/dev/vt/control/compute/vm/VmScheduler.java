@@ -1,0 +1,134 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.control.compute.placement.VmPlacements;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.scheduler.placement.Placement;
+import dev.vt.scheduler.view.Resources;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives VMs that shall start a node, memory and, at their first start, an address; each in a batch of its own, which the log refuses if
+ * somebody was faster (S3). Runs on its reconciler thread only.
+ */
+final class VmScheduler implements Reconciler {
+    private static final Logger log = LoggerFactory.getLogger(VmScheduler.class);
+    private static final Duration PERIOD = Duration.ofSeconds(30);
+    /** While one waits: not everything that makes room is an event. */
+    private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
+
+    private final Vms vms;
+    private final VmPlacements placements;
+    private final SystemMutations mutations;
+    private volatile Duration untilNext = PERIOD;
+
+    VmScheduler(Vms vms, VmPlacements placements, SystemMutations mutations) {
+        this.vms = vms;
+        this.placements = placements;
+        this.mutations = mutations;
+    }
+
+    @Override
+    public String name() {
+        return "vm-scheduler";
+    }
+
+    @Override
+    public Duration period() {
+        return untilNext;
+    }
+
+    @Override
+    public boolean wakesOn(String eventType) {
+        return eventType.equals(VmEventCodec.DESIRED_STATE_SET)
+                || eventType.equals(VmEventCodec.STATUS_CHANGED)
+                || eventType.equals("instance.status_changed")
+                || eventType.startsWith("node.")
+                || eventType.startsWith("config.");
+    }
+
+    @Override
+    public ReconcileReport reconcile() {
+        List<Vm> waiting = vms.waiting();
+        if (waiting.isEmpty()) {
+            untilNext = PERIOD;
+            return ReconcileReport.NOTHING;
+        }
+        Map<String, Placement> found =
+                placements.place(waiting.stream().map(VmScheduler::wanted).toList());
+        int changed = 0;
+        List<String> problems = new ArrayList<>();
+        for (Vm vm : waiting) {
+            Placement placement = Objects.requireNonNull(found.get(vm.id()));
+            switch (append(vm, placement)) {
+                case SystemMutations.Outcome.Applied applied -> {
+                    changed++;
+                    log.info("vm scheduled vm={} placement={}", vm.id(), placement);
+                }
+                case SystemMutations.Outcome.Unchanged unchanged -> {}
+                case SystemMutations.Outcome.Refused(Problem problem) ->
+                    problems.add(vm.id() + ": " + problem.code().code());
+            }
+        }
+        untilNext = problems.isEmpty() ? WHILE_WAITING : Duration.ofSeconds(1);
+        return new ReconcileReport(waiting.size(), changed, problems);
+    }
+
+    private static VmPlacements.Wanted wanted(Vm vm) {
+        VmPlace place = vm.place();
+        Resources all = vm.definition().resources();
+        return new VmPlacements.Wanted(
+                vm.id(),
+                // A disk that is there takes no more room.
+                place == null ? all : new Resources(all.cpuMillis(), all.memoryBytes(), 0),
+                place == null ? vm.definition().driver() : place.driver(),
+                vm.definition().image().architectures(),
+                vm.definition().image().capabilities(),
+                place == null ? null : place.nodeId());
+    }
+
+    private SystemMutations.Outcome append(Vm vm, Placement placement) {
+        int[] attempts = {0};
+        return mutations.asSystem("scheduler", draft -> {
+            if (attempts[0]++ > 0) {
+                draft.refuse(Problem.of(ErrorCode.CONCURRENT_UPDATE, "the VM changed while it was placed"));
+                return;
+            }
+            draft.expect(vm.key(), vm.row().resourceVersion());
+            switch (placement) {
+                case Placement.Blocked(String reason, String detail) ->
+                    decide(draft, vm, new VmCommand.Wait(reason, detail));
+                case Placement.Placed placed -> {
+                    VmPlace home = vm.place();
+                    String address = home == null ? placed.address() : home.overlayIpv6();
+                    draft.require(new Precondition.Capacity(
+                                    placed.nodeId(), placed.reserved().memoryBytes()))
+                            .require(
+                                    new Precondition.Claim("overlay_address", address, vm.key()),
+                                    ErrorCode.ADDRESS_IN_USE,
+                                    "the address was taken meanwhile");
+                    decide(
+                            draft,
+                            vm,
+                            new VmCommand.Place(
+                                    new VmPlace(placed.nodeId(), placed.driver(), address, placed.overheadBytes())));
+                }
+            }
+        });
+    }
+
+    private static void decide(Draft draft, Vm vm, VmCommand command) {
+        draft.decided(VmDecider.decide(vm.state(), command), event -> Vm.encode(vm.id(), event));
+    }
+}

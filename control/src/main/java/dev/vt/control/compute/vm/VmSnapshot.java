@@ -1,0 +1,44 @@
+package dev.vt.control.compute.vm;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.resource.AggregateRow;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A VM's disk as it was, on the VM's node; gone with the VM.
+ *
+ * @param status {@code running}: it is being made; {@code succeeded}
+ * @param consistency {@code application}: its file system was in order; {@code crash}: as after a loss of power; null while it is made
+ */
+record VmSnapshot(
+        AggregateRow row,
+        String vmId,
+        @Nullable String note,
+        String status,
+        long sizeBytes,
+        @Nullable String consistency) {
+    static VmSnapshot of(ResultSet row) throws SQLException {
+        return new VmSnapshot(
+                AggregateRow.of(row),
+                row.getString("vm_id"),
+                row.getString("note"),
+                row.getString("status"),
+                row.getLong("size_bytes"),
+                row.getString("consistency"));
+    }
+
+    boolean isMade() {
+        return status.equals(VmOperationProjection.SUCCEEDED) && !row.deleted();
+    }
+
+    ObjectNode json() {
+        return row.json()
+                .put("vm_id", vmId)
+                .put("note", note)
+                .put("status", status)
+                .put("size_bytes", sizeBytes)
+                .put("consistency", consistency);
+    }
+}

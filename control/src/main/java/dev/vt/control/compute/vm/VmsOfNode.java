@@ -1,0 +1,50 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import java.util.List;
+
+/** The VMs of a node that is to be deleted (cluster.md D5): what is placed meanwhile changes the node's reservation. Thread-safe. */
+public final class VmsOfNode implements NodeTenants {
+    /** What fits into one batch with what else is in it. */
+    private static final int MOST = 40;
+
+    private final StateReader state;
+
+    public VmsOfNode(StateReader state) {
+        this.state = state;
+    }
+
+    @Override
+    public List<String> on(Draft draft, String nodeId) {
+        return there(nodeId).stream().map(Vm::id).toList();
+    }
+
+    /** What was lost before does not come back. */
+    private List<Vm> there(String nodeId) {
+        return state.read(handle -> Vms.on(handle, nodeId)).stream()
+                .filter(vm -> !VmDecider.NODE_DELETED.equals(vm.reasonCode()))
+                .toList();
+    }
+
+    @Override
+    public void lose(Draft draft, String nodeId) {
+        List<Vm> lost = there(nodeId);
+        if (lost.size() > MOST) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MOST + " VMs")
+                    .withHint("delete those that nobody needs: vt vms delete"));
+            return;
+        }
+        for (Vm vm : lost) {
+            draft.expect(vm.key(), vm.row().resourceVersion());
+            draft.decided(VmDecider.decide(vm.state(), new VmCommand.Lose()), event -> Vm.encode(vm.id(), event));
+            if (vm.status() == VmStatus.DELETING) {
+                draft.require(new Precondition.ReleaseAll(vm.key()));
+            }
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package dev.vt.control.compute.vmnetwork;
+
+import dev.vt.api.node.NodeNetwork.Segment;
+import dev.vt.api.node.NodeNetwork.Station;
+import dev.vt.api.node.WorkloadSpec.Joined;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.kernel.Digests;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/** What other nouns may know of networks. Thread-safe. */
+public final class VmNetworks {
+    private final StateReader state;
+
+    VmNetworks(StateReader state) {
+        this.state = state;
+    }
+
+    /** Interfaces beside {@code eth0}, by VM id; within the caller's read. */
+    public static Map<String, List<Joined>> interfaces(Handle handle) {
+        Map<String, List<Joined>> out = new TreeMap<>();
+        for (Network network : live(handle)) {
+            NetworkDefinition definition = network.definition();
+            for (NetworkMember member : network.members()) {
+                out.computeIfAbsent(member.vmId(), vm -> new ArrayList<>())
+                        .add(new Joined(
+                                network.row().id(),
+                                mac(network, member),
+                                definition.mtu(),
+                                member.ipv6() + "/" + definition.cidr6().length(),
+                                definition.cidr4() == null
+                                        ? null
+                                        : member.ipv4() + "/"
+                                                + definition.cidr4().length()));
+            }
+        }
+        return out;
+    }
+
+    /**
+     * The networks that VMs of a node are in, with their other members, by id; within the caller's read.
+     *
+     * @param nodes addresses of nodes on the overlay, by id
+     */
+    public static List<Segment> segments(Handle handle, String nodeId, Map<String, String> nodes) {
+        List<Network> networks = live(handle).stream()
+                .filter(network -> !network.members().isEmpty())
+                .toList();
+        if (networks.isEmpty()) {
+            return List.of();
+        }
+        Map<String, String> homes = new TreeMap<>();
+        handle.createQuery("SELECT id, node_id FROM vms WHERE node_id IS NOT NULL AND deleted_at IS NULL")
+                .map((row, context) -> homes.put(row.getString(1), row.getString(2)))
+                .list();
+        // One that comes here while it runs finds its networks.
+        Set<String> coming = handle.createQuery(
+                        "SELECT vm_id FROM vm_disks_elsewhere WHERE node_id = :node AND incoming")
+                .bind("node", nodeId)
+                .mapTo(String.class)
+                .set();
+        return networks.stream()
+                .filter(network -> network.members().stream()
+                        .anyMatch(member -> nodeId.equals(homes.get(member.vmId())) || coming.contains(member.vmId())))
+                .map(network -> segment(network, nodeId, homes, nodes))
+                .toList();
+    }
+
+    private static Segment segment(
+            Network network, String nodeId, Map<String, String> homes, Map<String, String> nodes) {
+        NetworkDefinition definition = network.definition();
+        if (definition.span() == NetworkDefinition.Span.NODE) {
+            return Segment.ofOneNode(network.row().id(), definition.mtu());
+        }
+        return new Segment(
+                network.row().id(),
+                definition.vni(),
+                definition.mtu(),
+                network.members().stream()
+                        .filter(member -> !nodeId.equals(homes.get(member.vmId())))
+                        .flatMap(member -> Optional.ofNullable(homes.get(member.vmId()))
+                                .map(nodes::get)
+                                .map(address -> station(network, member, address))
+                                .stream())
+                        .toList());
+    }
+
+    private static Station station(Network network, NetworkMember member, String nodeAddress) {
+        return new Station(
+                mac(network, member),
+                nodeAddress,
+                Stream.concat(Stream.of(member.ipv6()), Stream.ofNullable(member.ipv4()))
+                        .toList());
+    }
+
+    /** Local and unicast; every server and node says the same. */
+    private static String mac(Network network, NetworkMember member) {
+        byte[] hash = Digests.sha256((network.row().id() + "/" + member.vmId()).getBytes(StandardCharsets.UTF_8));
+        return "02:" + HexFormat.ofDelimiter(":").formatHex(hash, 0, 5);
+    }
+
+    private static List<Network> live(Handle handle) {
+        return handle.createQuery("SELECT * FROM networks WHERE deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> Network.of(row))
+                .list();
+    }
+
+    /** Also one that was deleted. */
+    static Optional<Network> find(Handle handle, String id) {
+        return handle.createQuery("SELECT * FROM networks WHERE id = :id")
+                .bind("id", id)
+                .map((row, context) -> Network.of(row))
+                .findOne();
+    }
+
+    static List<Network> withVm(Handle handle, String vmId) {
+        return live(handle).stream()
+                .filter(network -> network.members().stream()
+                        .anyMatch(member -> member.vmId().equals(vmId)))
+                .toList();
+    }
+
+    Optional<Network> find(String id) {
+        return state.read(handle -> find(handle, id));
+    }
+
+    /** How many a VM is in. */
+    int countOf(String vmId) {
+        return state.read(handle -> withVm(handle, vmId)).size();
+    }
+
+    /** The next number on the wire; none is ever given twice. */
+    int nextVni() {
+        return state.read(handle -> handle.createQuery("SELECT COALESCE(MAX(vni), 0) + 1 FROM networks")
+                .mapTo(Integer.class)
+                .one());
+    }
+}

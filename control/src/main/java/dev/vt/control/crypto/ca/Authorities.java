@@ -1,0 +1,216 @@
+package dev.vt.control.crypto.ca;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.Sealing;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
+import dev.vt.eventlog.Precondition;
+import dev.vt.eventlog.SideOperation;
+import dev.vt.eventlog.SideRecord;
+import dev.vt.kernel.Json;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the cluster's authority as a side record: its key sealed by the master key, its certificate in clear. While it changes (SC-7)
+ * the record also says how far that is and who is trusted beside it, and the key of the next authority waits in a second record.
+ */
+public final class Authorities {
+    /** Of the cluster's aggregate; what is trusted changes with it. */
+    public static final String CHANGED = "cluster.authority_changed";
+
+    private static final String KIND = "wrapped_key";
+    private static final String KEY = "ca";
+    private static final String NEXT = "ca-next";
+
+    public static final SealedRecords RECORDS = new SealedRecords(
+            KIND,
+            KEY,
+            "wrapped",
+            (key, record) -> Set.of(KEY, NEXT).contains(key)
+                    ? Optional.of(context(record.path("certificate").asText()))
+                    : Optional.empty());
+
+    private Authorities() {}
+
+    /**
+     * What may be known of the authority.
+     *
+     * @param trusted the one that issues first
+     * @param since when this step was taken; null: there was no change yet
+     */
+    public record Standing(
+            AuthorityStep step,
+            List<X509Certificate> trusted,
+            @Nullable Instant since) {
+        public Standing {
+            trusted = List.copyOf(trusted);
+        }
+
+        /** SHA-256 of each, in hexadecimal digits. */
+        public List<String> fingerprints() {
+            return trusted.stream().map(CertificateAuthority::fingerprint).toList();
+        }
+
+        static Standing of(JsonNode record) {
+            List<X509Certificate> trusted = new ArrayList<>();
+            trusted.add(
+                    CertificateAuthority.certificate(record.path("certificate").asText()));
+            if (record.has("other")) {
+                trusted.add(
+                        CertificateAuthority.certificate(record.path("other").asText()));
+            }
+            return new Standing(
+                    AuthorityStep.of(record.path("step").asText()),
+                    trusted,
+                    record.has("since") ? Instant.parse(record.path("since").asText()) : null);
+        }
+    }
+
+    /** Empty before the first leader has made it, as far as this server's views go. */
+    public static Optional<Standing> standing(StateReader state) {
+        return state.side(KIND, KEY).map(record -> Standing.of(Json.parse(record.content())));
+    }
+
+    /** Whether the first leader has made it, as far as this server's views go. */
+    public static boolean exists(StateReader state) {
+        return state.side(KIND, KEY).isPresent();
+    }
+
+    /** SHA-256 of the certificate of the one that issues, in hexadecimal digits; empty before there is one. */
+    public static String fingerprint(StateReader state) {
+        return standing(state)
+                .map(standing -> standing.fingerprints().getFirst())
+                .orElse("");
+    }
+
+    /**
+     * The cluster's authority; the first leader makes it. Of two servers that try at once one wins, and both get the same.
+     *
+     * @param life of what it signs, asked each time
+     * @throws CertificateAuthorityException if there is none and this server may not append, or if it does not open
+     */
+    static AuthoritySet openOrCreate(
+            StateReader state, SystemMutations mutations, KeyWrapper keys, Supplier<Duration> life, Clock clock) {
+        if (!exists(state)) {
+            CertificateAuthority made = CertificateAuthority.create(life, clock);
+            SystemMutations.Outcome outcome = mutations.asSystem("ca", draft -> {
+                if (!exists(state)) {
+                    draft.require(new Precondition.Side(KIND, KEY, 0))
+                            .side(new SideOperation.Put(KIND, KEY, Json.bytes(seal(made, keys)), null));
+                }
+            });
+            if (outcome instanceof SystemMutations.Outcome.Refused(var problem)) {
+                throw new CertificateAuthorityException(
+                        "cannot keep a new certificate authority: "
+                                + problem.code().code(),
+                        null);
+            }
+        }
+        return open(state, keys, life, clock);
+    }
+
+    /** @throws CertificateAuthorityException if there is none, or if it does not open */
+    static AuthoritySet open(StateReader state, KeyWrapper keys, Supplier<Duration> life, Clock clock) {
+        JsonNode record = state.side(KIND, KEY)
+                .map(found -> Json.parse(found.content()))
+                .orElseThrow(() -> new CertificateAuthorityException("the certificate authority is not there", null));
+        return new AuthoritySet(
+                open(record, keys, life, clock), Standing.of(record).trusted());
+    }
+
+    /**
+     * Begins a change: from now on {@code next} is trusted, too.
+     *
+     * @param cluster whose authority it is
+     */
+    public static void begin(
+            Draft draft, StateReader state, AggregateKey cluster, CertificateAuthority next, KeyWrapper keys) {
+        SideRecord before = current(draft, state);
+        ObjectNode record = (ObjectNode) Json.parse(before.content());
+        record.put("other", next.pem());
+        draft.side(new SideOperation.Put(KIND, NEXT, Json.bytes(seal(next, keys)), null));
+        put(draft, cluster, record, AuthorityStep.TRUSTING);
+    }
+
+    /** Takes the next step of the change that is under way. */
+    public static void advance(Draft draft, StateReader state, AggregateKey cluster) {
+        SideRecord before = current(draft, state);
+        ObjectNode record = (ObjectNode) Json.parse(before.content());
+        switch (AuthorityStep.of(record.path("step").asText())) {
+            case SETTLED -> throw new IllegalStateException("the authority does not change");
+            case TRUSTING -> {
+                SideRecord waiting = state.side(KIND, NEXT).orElseThrow();
+                ObjectNode next = (ObjectNode) Json.parse(waiting.content());
+                next.set("other", record.get("certificate"));
+                draft.race(new Precondition.Side(KIND, NEXT, waiting.version()))
+                        .side(new SideOperation.Delete(KIND, NEXT));
+                put(draft, cluster, next, AuthorityStep.ISSUING);
+            }
+            case ISSUING -> {
+                record.remove("other");
+                put(draft, cluster, record, AuthorityStep.SETTLED);
+            }
+        }
+    }
+
+    private static SideRecord current(Draft draft, StateReader state) {
+        SideRecord record = state.side(KIND, KEY).orElseThrow();
+        draft.race(new Precondition.Side(KIND, KEY, record.version()));
+        return record;
+    }
+
+    private static void put(Draft draft, AggregateKey cluster, ObjectNode record, AuthorityStep step) {
+        record.put("step", step.wire()).put("since", draft.now().toString());
+        draft.side(new SideOperation.Put(KIND, KEY, Json.bytes(record), null));
+        ObjectNode payload = Json.object().put("step", step.wire());
+        Standing.of(record).fingerprints().forEach(payload.putArray("fingerprints")::add);
+        draft.append(new NewEvent(cluster, CHANGED, Owner.NONE, payload));
+    }
+
+    private static ObjectNode seal(CertificateAuthority authority, KeyWrapper keys) {
+        byte[] key = authority.encodedKey();
+        try {
+            return Json.object()
+                    .put("certificate", authority.pem())
+                    .put("master_key_id", keys.primaryKeyId())
+                    .put("wrapped", Base64.getEncoder().encodeToString(keys.wrap(key, context(authority.pem()))));
+        } finally {
+            Arrays.fill(key, (byte) 0);
+        }
+    }
+
+    private static CertificateAuthority open(JsonNode record, KeyWrapper keys, Supplier<Duration> life, Clock clock) {
+        String pem = record.path("certificate").asText();
+        byte[] key = keys.unwrap(
+                record.path("master_key_id").asText(),
+                Base64.getDecoder().decode(record.path("wrapped").asText()),
+                context(pem));
+        try {
+            return CertificateAuthority.restore(key, pem, life, clock);
+        } finally {
+            Arrays.fill(key, (byte) 0);
+        }
+    }
+
+    private static byte[] context(String pem) {
+        return Sealing.context("vt", "wrapped_key", KEY, pem);
+    }
+}

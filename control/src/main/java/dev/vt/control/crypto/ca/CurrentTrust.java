@@ -1,0 +1,101 @@
+package dev.vt.control.crypto.ca;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * The authorities in force at each handshake, so that another one needs no restart (SC-7); as {@link CurrentKeys} for keys.
+ * Thread-safe if its parts are.
+ */
+final class CurrentTrust extends X509ExtendedTrustManager {
+    /** Whom to ask now. */
+    @FunctionalInterface
+    interface Source {
+        X509ExtendedTrustManager current() throws CertificateException;
+    }
+
+    /** What is asked of a peer whose chain is good. */
+    @FunctionalInterface
+    interface Condition {
+        Condition NONE = chain -> {};
+
+        void check(X509Certificate[] chain) throws CertificateException;
+    }
+
+    private final Source source;
+    private final Condition ofClients;
+    private final Condition ofServers;
+
+    CurrentTrust(Source source, Condition ofClients, Condition ofServers) {
+        this.source = source;
+        this.ofClients = ofClients;
+        this.ofServers = ofServers;
+    }
+
+    /** Trusts whoever one of these signed. */
+    static X509ExtendedTrustManager in(Collection<X509Certificate> authorities) {
+        try {
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(null, new char[0]);
+            int number = 0;
+            for (X509Certificate authority : authorities) {
+                store.setCertificateEntry("authority-" + number++, authority);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(store);
+            return (X509ExtendedTrustManager) trust.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException e) {
+            throw new CertificateAuthorityException("cannot set up whom this server trusts", e);
+        }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        source.current().checkClientTrusted(chain, type);
+        ofClients.check(chain);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        source.current().checkClientTrusted(chain, type, socket);
+        ofClients.check(chain);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        source.current().checkClientTrusted(chain, type, engine);
+        ofClients.check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        source.current().checkServerTrusted(chain, type);
+        ofServers.check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        source.current().checkServerTrusted(chain, type, socket);
+        ofServers.check(chain);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        source.current().checkServerTrusted(chain, type, engine);
+        ofServers.check(chain);
+    }
+
+    /** None are named to clients: some TLS stacks name for ever those of their start, and clients then hold back newer certificates. */
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0];
+    }
+}

@@ -1,0 +1,152 @@
+package dev.vt.control.crypto.ca;
+
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/** How a server of this cluster speaks TLS; the key is made at start and kept in memory only. Thread-safe. */
+public final class ServerTls {
+    private record Shown(X509Certificate certificate, X509ExtendedKeyManager keys) {}
+
+    private final List<String> names;
+    private final List<String> addresses;
+    private volatile X509ExtendedTrustManager trusted;
+    private volatile Shown shown;
+
+    private ServerTls(CertificateAuthority authority, Collection<String> names, Collection<String> addresses) {
+        this.names = List.copyOf(names);
+        this.addresses = List.copyOf(addresses);
+        this.trusted = CurrentTrust.in(List.of(authority.certificate()));
+        this.shown = show(authority.serverIdentity(this.names, this.addresses));
+    }
+
+    /**
+     * Issues a certificate for {@code localhost}, the given hosts, and the addresses that the server listens on; of a wildcard
+     * address, all addresses of this host.
+     *
+     * @param hosts other names and addresses by which it is reached
+     */
+    public static ServerTls issue(
+            CertificateAuthority authority, Collection<InetSocketAddress> listen, Collection<String> hosts) {
+        Set<String> names = new TreeSet<>(Set.of("localhost"));
+        Set<String> addresses = new TreeSet<>(Set.of("127.0.0.1", "::1"));
+        for (InetSocketAddress address : listen) {
+            InetAddress ip = address.getAddress();
+            if (ip == null || ip.isAnyLocalAddress()) {
+                addresses.addAll(ofThisHost());
+            } else {
+                addresses.add(plain(ip));
+            }
+            String host = address.getHostString();
+            if (!host.contains(":") && !host.matches("[0-9.]+")) {
+                names.add(host);
+            }
+        }
+        for (String host : hosts) {
+            (host.contains(":") || host.matches("[0-9.]+") ? addresses : names).add(host);
+        }
+        return new ServerTls(authority, names, addresses);
+    }
+
+    /** What the next handshake shows. */
+    public X509Certificate certificate() {
+        return shown.certificate();
+    }
+
+    /** Another key and certificate for the same names, shown from the next handshake on (SC-6). */
+    void renew(CertificateAuthority authority) {
+        shown = show(authority.serverIdentity(names, addresses));
+    }
+
+    /** From the next handshake on, these authorities' certificates are taken (SC-7). */
+    void trust(Collection<X509Certificate> authorities) {
+        trusted = CurrentTrust.in(authorities);
+    }
+
+    private CurrentTrust trust() {
+        return new CurrentTrust(() -> trusted, CurrentTrust.Condition.NONE, CurrentTrust.Condition.NONE);
+    }
+
+    private static Shown show(CertificateAuthority.Identity identity) {
+        try {
+            return new Shown(identity.chain().getFirst(), OwnKey.manager(identity.key(), identity.chain()));
+        } catch (GeneralSecurityException e) {
+            throw new CertificateAuthorityException("cannot set up this server's key", e);
+        }
+    }
+
+    private CurrentKeys keys() {
+        return new CurrentKeys(() -> shown.keys());
+    }
+
+    private static Set<String> ofThisHost() {
+        try {
+            Set<String> out = new TreeSet<>();
+            NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .forEach(ip -> out.add(plain(ip)));
+            return out;
+        } catch (SocketException e) {
+            throw new CertificateAuthorityException("cannot list this host's addresses", e);
+        }
+    }
+
+    /** Without a zone. */
+    private static String plain(InetAddress ip) {
+        String text = ip.getHostAddress();
+        int zone = text.indexOf('%');
+        return zone < 0 ? text : text.substring(0, zone);
+    }
+
+    /** For gRPC: TLS 1.3; a client certificate is verified if there is one (SC-5). */
+    public SslContext grpc() {
+        try {
+            return GrpcSslContexts.configure(SslContextBuilder.forServer(keys()))
+                    .trustManager(trust())
+                    .clientAuth(ClientAuth.OPTIONAL)
+                    .protocols("TLSv1.3")
+                    .build();
+        } catch (SSLException e) {
+            throw new CertificateAuthorityException("cannot set up TLS for gRPC", e);
+        }
+    }
+
+    /** Towards the HTTP API of other servers of this cluster. */
+    public SSLContext towardsServers() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLSv1.3");
+            context.init(null, new TrustManager[] {trust()}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new CertificateAuthorityException("cannot set up TLS towards other servers", e);
+        }
+    }
+
+    /** For the HTTP API; clients have no certificate there. */
+    public SSLContext https() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLSv1.3");
+            context.init(new KeyManager[] {keys()}, null, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new CertificateAuthorityException("cannot set up TLS for HTTP", e);
+        }
+    }
+}

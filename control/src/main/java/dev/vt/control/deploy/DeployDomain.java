@@ -1,0 +1,48 @@
+package dev.vt.control.deploy;
+
+import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.deploy.launch.LaunchFeature;
+import dev.vt.control.deploy.rollout.DeployFeature;
+import dev.vt.control.deploy.rollout.Deploys;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.network.NetworkDomain;
+import dev.vt.control.storage.StorageDomain;
+import java.util.List;
+
+/** Wires the deploy domain. */
+public final class DeployDomain {
+    private DeployDomain() {}
+
+    public static List<Feature> features(
+            ClusterDomain cluster,
+            AppsDomain apps,
+            ComputeDomain compute,
+            StorageDomain storage,
+            NetworkDomain network) {
+        ServerContext context = cluster.context;
+        return List.of(
+                new LaunchFeature(
+                        apps.apps,
+                        apps.envs,
+                        apps.images,
+                        () -> cluster.committedConfig().edge()),
+                new DeployFeature(
+                        context.mutations(),
+                        context.state(),
+                        apps.envs,
+                        apps.releases,
+                        new Deploys(context.state()),
+                        apps.desired,
+                        apps.scales,
+                        network.routes,
+                        apps.secrets,
+                        storage.volumes,
+                        compute.placement.feasibility(),
+                        compute.tasks,
+                        apps.images,
+                        context.system()));
+    }
+}

@@ -1,8 +1,0 @@
-package dev.vt.control.deploy;
-
-/** What a deploy is, by its events. */
-sealed interface DeployState {
-    record Absent() implements DeployState {}
-
-    record Started(DeployStatus status) implements DeployState {}
-}

@@ -1,0 +1,75 @@
+package dev.vt.control.deploy.rollout;
+
+import dev.vt.control.apps.desired.DesiredReleases;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.release.ImageLookup;
+import dev.vt.control.apps.release.Releases;
+import dev.vt.control.apps.scale.Scales;
+import dev.vt.control.apps.secret.Secrets;
+import dev.vt.control.compute.placement.DeployFeasibility;
+import dev.vt.control.compute.task.Tasks;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.network.route.Routes;
+import dev.vt.control.storage.volume.Volumes;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.util.List;
+
+/** Registers the noun. */
+public final class DeployFeature implements Feature {
+    private final DeployHandlers handlers;
+    private final AutoRollback autoRollback;
+    private final ReleaseGate releaseGate;
+
+    public DeployFeature(
+            Mutations mutations,
+            StateReader state,
+            Envs envs,
+            Releases releases,
+            Deploys deploys,
+            DesiredReleases desired,
+            Scales scales,
+            Routes routes,
+            Secrets secrets,
+            Volumes volumes,
+            DeployFeasibility feasibility,
+            Tasks tasks,
+            ImageLookup images,
+            SystemMutations system) {
+        DeployWriter writer = new DeployWriter(deploys, desired, scales, routes, secrets, volumes, feasibility, tasks);
+        Rollbacks rollbacks = new Rollbacks(deploys, writer, envs, releases);
+        this.handlers = new DeployHandlers(mutations, state, envs, releases, deploys, writer, rollbacks, images);
+        this.autoRollback = new AutoRollback(deploys, envs, releases, rollbacks, system);
+        this.releaseGate = new ReleaseGate(deploys, writer, envs, releases, tasks, system);
+    }
+
+    @Override
+    public String name() {
+        return "deploy";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(DeployFeature.class, "deploy.events.json");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new DeployProjection());
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(autoRollback, releaseGate);
+    }
+}

@@ -1,0 +1,303 @@
+package dev.vt.control.deploy.rollout;
+
+import dev.vt.control.apps.desired.DesiredRelease;
+import dev.vt.control.apps.desired.DesiredReleases;
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.release.Release;
+import dev.vt.control.apps.release.ReleaseImage;
+import dev.vt.control.apps.scale.Scales;
+import dev.vt.control.apps.secret.SecretVersion;
+import dev.vt.control.apps.secret.Secrets;
+import dev.vt.control.compute.placement.DeployFeasibility;
+import dev.vt.control.compute.task.Tasks;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.network.route.Routes;
+import dev.vt.control.storage.volume.Volumes;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.EffectiveManifest;
+import dev.vt.manifest.Manifest;
+import dev.vt.manifest.ProcessSpec;
+import dev.vt.manifest.ReleaseCommand;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what a plan needs, and puts a deploy into a draft: in one batch, or in two if it has a release command. Thread-safe. */
+final class DeployWriter {
+    /** Label keys tenants may place by (scheduler.md §3). */
+    private static final Set<String> TENANT_LABELS = Set.of("zone", "region", "arch");
+
+    /**
+     * @param only process types; empty: all
+     * @param admin whether the caller is an admin of the org
+     */
+    record Request(String kind, Set<String> only, @Nullable String planHash, boolean allowDestructive, boolean admin) {}
+
+    private final Deploys deploys;
+    private final DesiredReleases desired;
+    private final Scales scales;
+    private final Routes routes;
+    private final Secrets secrets;
+    private final Volumes volumes;
+    private final DeployFeasibility feasibility;
+    private final Tasks tasks;
+
+    DeployWriter(
+            Deploys deploys,
+            DesiredReleases desired,
+            Scales scales,
+            Routes routes,
+            Secrets secrets,
+            Volumes volumes,
+            DeployFeasibility feasibility,
+            Tasks tasks) {
+        this.deploys = deploys;
+        this.desired = desired;
+        this.scales = scales;
+        this.routes = routes;
+        this.secrets = secrets;
+        this.volumes = volumes;
+        this.feasibility = feasibility;
+        this.tasks = tasks;
+    }
+
+    DeployPlan plan(Env env, Release release, Set<String> only) {
+        return plan(env, release, only, false);
+    }
+
+    /** @param back whether it is a rollback */
+    private DeployPlan plan(Env env, Release release, Set<String> only, boolean back) {
+        return plan(env, release.id(), "v" + release.number(), release.image(), release.manifest(), only, back);
+    }
+
+    /** @throws ProblemException what the manifest asks for and this server or this tenant cannot have */
+    DeployPlan plan(
+            Env env,
+            @Nullable String releaseId,
+            String label,
+            ReleaseImage image,
+            Manifest manifest,
+            Set<String> only) {
+        return plan(env, releaseId, label, image, manifest, only, false);
+    }
+
+    private DeployPlan plan(
+            Env env,
+            @Nullable String releaseId,
+            String label,
+            ReleaseImage image,
+            Manifest manifest,
+            Set<String> only,
+            boolean back) {
+        EffectiveManifest effective = manifest.effective(env.name());
+        checkProcesses(effective, only);
+        checkSupported(effective);
+        DeployPlan plan = DeployPlanner.plan(
+                new DeployPlanner.Target(releaseId, label, image.digest(), effective),
+                new DeployPlanner.Present(
+                        env.id(),
+                        desired.of(env.id()),
+                        desired.processes(env),
+                        scales.of(env.id()),
+                        routes.managed(env.id()),
+                        volumes.present(env.id())),
+                only,
+                back);
+        Map<String, Integer> replicas = replicas(env, effective, plan);
+        feasibility.require(
+                plan.sets().stream()
+                        .filter(name -> replicas.getOrDefault(name, 0) > 0)
+                        .flatMap(name -> effective.process(name).stream())
+                        .toList(),
+                architectures(image));
+        return plan;
+    }
+
+    private static void checkProcesses(EffectiveManifest effective, Set<String> only) {
+        Set<String> unknown = new TreeSet<>(only);
+        unknown.removeAll(effective.processes().keySet());
+        if (!unknown.isEmpty()) {
+            throw new ProblemException(Problem.of(
+                            ErrorCode.UNKNOWN_PROCESS_TYPE,
+                            "the release has no process type " + String.join(", ", unknown))
+                    .withDetails(Map.of(
+                            "process_types", List.copyOf(effective.processes().keySet()))));
+        }
+    }
+
+    private static void checkSupported(EffectiveManifest effective) {
+        for (ProcessSpec process : effective.processes().values()) {
+            List<String> terms = new ArrayList<>(process.placement().require());
+            process.placement().prefer().forEach(preference -> terms.add(preference.term()));
+            for (String term : terms) {
+                String key = term.replaceFirst("^!", "").replaceFirst("!?=.*$", "");
+                if (!TENANT_LABELS.contains(key)) {
+                    throw new ProblemException(Problem.of(
+                                    ErrorCode.LABEL_NOT_ALLOWED,
+                                    "process " + process.name() + " may not be placed by label " + key)
+                            .withDetails(Map.of("allowed", List.copyOf(new TreeSet<>(TENANT_LABELS)))));
+                }
+            }
+        }
+    }
+
+    /** The attempt of a deploy or rollback. */
+    void start(Draft draft, Env env, Release release, Request request) {
+        DeployPlan plan = plan(env, release, request.only(), request.kind().equals("rollback"));
+        Optional<Deploy> newest = deploys.newest(env.id());
+        DeployDecider.Facts facts = new DeployDecider.Facts(
+                env.name(),
+                gate(env),
+                env.guarded(),
+                request.admin(),
+                newest.map(deploy -> deploy.status() == DeployStatus.FAILED || deploy.gated())
+                        .orElse(false));
+        String id = draft.newId("dep");
+        draft.target(env.key(), env.row().resourceVersion()).id("env", env.id()).id("release", release.id());
+        DeployGate gate = ReleaseCommands.isPlanned(plan)
+                ? new DeployGate(draft.newId("task"), !request.only().isEmpty(), DeployGate.removals(plan))
+                : null;
+        Optional<Deploy> waiting = newest.filter(Deploy::gated);
+        if (gate != null
+                && waiting.filter(same -> same.planHash().equals(plan.hash())).isPresent()) {
+            // A repeated request joins the deploy that already runs this command.
+            draft.id("deploy", waiting.get().id()).resource(waiting.get().id());
+            return;
+        }
+        boolean started = draft.decided(
+                DeployDecider.decide(
+                        new DeployState.Absent(),
+                        new DeployCommand.Start(
+                                request.kind(),
+                                release.id(),
+                                plan,
+                                request.planHash(),
+                                request.allowDestructive(),
+                                gate),
+                        facts),
+                event -> new NewEvent(
+                                Deploy.key(id),
+                                DeployEventCodec.type(event),
+                                env.owner(),
+                                DeployEventCodec.payload(event))
+                        .correlatedWith(id));
+        if (!started) {
+            newest.ifPresent(deploy -> draft.id("deploy", deploy.id()).resource(deploy.id()));
+            return;
+        }
+        draft.expect(Deploy.key(id), 0)
+                .require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is gone")
+                .id("deploy", id)
+                .resource(id)
+                .started("deploy", id);
+        supersedeGated(draft, env, id);
+        if (gate == null) {
+            apply(draft, env, release, plan, id);
+        } else {
+            // What is refused already now should not cost a migration first.
+            draft.rehearse(trial -> apply(trial, env, release, plan, id));
+            ReleaseCommand command = release.manifest().effective(env.name()).releaseCommand();
+            tasks.createRelease(draft, gate.taskId(), env, release.id(), id, Objects.requireNonNull(command));
+            draft.id("task", gate.taskId());
+        }
+        plan.changes().stream()
+                .filter(change -> !change.op().equals("same"))
+                .map(change -> change.kind().equals("release") ? named(change, release) : change)
+                .forEach(draft::change);
+    }
+
+    /** Applies a deploy whose release command has succeeded. It is planned again, because the environment may have changed. */
+    void resume(Draft draft, Env env, Release release, Deploy deploy) {
+        DeployGate gate = Objects.requireNonNull(deploy.gate());
+        DeployPlan plan = plan(env, release, gate.partial() ? Set.copyOf(deploy.processTypes()) : Set.of());
+        List<String> unconfirmed = new ArrayList<>(DeployGate.removals(plan));
+        unconfirmed.removeAll(gate.removals());
+        if (!unconfirmed.isEmpty()) {
+            draft.refuse(Problem.of(ErrorCode.PLAN_STALE, "it would now remove " + String.join(", ", unconfirmed)));
+            return;
+        }
+        draft.expect(env.key(), env.row().resourceVersion())
+                .expect(deploy.key(), deploy.row().resourceVersion());
+        apply(draft, env, release, plan, deploy.id());
+    }
+
+    private void apply(Draft draft, Env env, Release release, DeployPlan plan, String id) {
+        plan.sets()
+                .forEach(process -> draft.append(new DesiredRelease(process, release.id(), id, plan.effectiveHash())
+                        .event(env.key(), env.owner())));
+        plan.removes()
+                .forEach(process -> draft.append(
+                        new DesiredRelease(process, null, id, plan.effectiveHash()).event(env.key(), env.owner())));
+        if (!plan.clamps().isEmpty()) {
+            draft.append(scales.clamped(env, plan.clamps()).correlatedWith(id));
+        }
+        EffectiveManifest effective = release.manifest().effective(env.name());
+        volumes.apply(
+                draft,
+                env,
+                plan.volumes(),
+                new Volumes.Deployed(effective, architectures(release.image()), replicas(env, effective, plan), id));
+        routes.apply(draft, env, plan.routes(), id);
+        supersede(draft, env, plan, id);
+    }
+
+    private static List<String> architectures(ReleaseImage image) {
+        return image.platforms().stream()
+                .filter(platform -> platform.os().equals("linux"))
+                .map(ReleaseImage.PlatformDigest::arch)
+                .toList();
+    }
+
+    private Map<String, Integer> replicas(Env env, EffectiveManifest effective, DeployPlan plan) {
+        Map<String, Integer> stored = new TreeMap<>(scales.of(env.id()));
+        stored.putAll(plan.clamps());
+        Map<String, Integer> out = new TreeMap<>();
+        effective
+                .processes()
+                .forEach((name, process) -> out.put(
+                        name, stored.getOrDefault(name, process.scaling().min())));
+        return out;
+    }
+
+    private static Change named(Change change, Release release) {
+        return new Change(
+                change.op(), change.kind(), release.id(), change.name(), change.summary(), change.destructive());
+    }
+
+    /** A newer deploy ends those whose process types it covers all; others go on for the rest. */
+    private void supersede(Draft draft, Env env, DeployPlan plan, String id) {
+        Set<String> covered = new TreeSet<>(plan.sets());
+        covered.addAll(plan.removes());
+        deploys.open(env.id()).stream()
+                .filter(old -> old.applied() && covered.containsAll(old.processTypes()))
+                .forEach(old ->
+                        deploys.changeStatus(draft, old, DeployStatus.SUPERSEDED, null, "superseded by deploy " + id));
+    }
+
+    /** Any newer deploy ends those that wait for a release command. A command that has started is not interrupted. */
+    private void supersedeGated(Draft draft, Env env, String id) {
+        String message = "superseded by deploy " + id;
+        deploys.open(env.id()).stream().filter(Deploy::gated).forEach(old -> {
+            deploys.changeStatus(draft, old, DeployStatus.SUPERSEDED, null, message);
+            tasks.cancelIfPending(draft, Objects.requireNonNull(old.gate()).taskId(), "was " + message);
+        });
+    }
+
+    private DeployDecider.Gate gate(Env env) {
+        return secrets.current(env.id())
+                .map(SecretVersion::keys)
+                .map(keys -> keys.isEmpty() ? DeployDecider.Gate.CONFIRMED_NONE : DeployDecider.Gate.OPEN)
+                .orElse(DeployDecider.Gate.CLOSED);
+    }
+}

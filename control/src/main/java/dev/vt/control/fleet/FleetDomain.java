@@ -1,0 +1,119 @@
+package dev.vt.control.fleet;
+
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.ConfigEdits;
+import dev.vt.control.fleet.carotation.AuthorityFeature;
+import dev.vt.control.fleet.carotation.AuthorityFollowers;
+import dev.vt.control.fleet.edge.EdgeFeature;
+import dev.vt.control.fleet.edge.EdgePresence;
+import dev.vt.control.fleet.edge.Edges;
+import dev.vt.control.fleet.enrollment.Enroller;
+import dev.vt.control.fleet.enrollment.EnrollmentFeature;
+import dev.vt.control.fleet.enrollment.Renewer;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.fleet.node.KernelRollback;
+import dev.vt.control.fleet.node.NodeConditions;
+import dev.vt.control.fleet.node.NodeFeature;
+import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.fleet.node.Nodes;
+import dev.vt.control.fleet.node.StartGauges;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.framework.resource.StateReader;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Wires the fleet domain. */
+public final class FleetDomain {
+    public final Nodes nodes;
+    public final Edges edges;
+    public final Heartbeats heartbeats;
+    public final EdgePresence presence;
+    public final AuthorityFollowers followers;
+
+    private final ClusterDomain cluster;
+    private final ClusterDomain.Peers peers;
+    private final ServerContext context;
+
+    public FleetDomain(ClusterDomain cluster, ClusterDomain.Peers peers) {
+        this.cluster = cluster;
+        this.peers = peers;
+        this.context = cluster.context;
+        this.nodes = new Nodes(context.state(), context.system());
+        this.edges = new Edges(context.state(), context.system());
+        this.heartbeats = new Heartbeats(context.clock(), this::detection);
+        this.presence = new EdgePresence(context.clock());
+        this.followers = new AuthorityFollowers(
+                context.state(),
+                nodes,
+                edges,
+                heartbeats,
+                presence,
+                cluster.authorities::inForce,
+                peers.comparison()::followers,
+                cluster.serverId);
+    }
+
+    /**
+     * @param connected tests whether a node has a stream to this server
+     * @param tenants the instances, volumes and VMs that can occupy a node
+     */
+    public List<Feature> features(Predicate<String> connected, List<NodeTenants> tenants) {
+        StateReader state = context.state();
+        Mutations mutations = context.mutations();
+        Clock clock = context.clock();
+        return List.of(
+                new NodeFeature(
+                        mutations,
+                        state,
+                        nodes,
+                        heartbeats,
+                        new NodeConditions(clock, heartbeats, this::detection),
+                        connected,
+                        peers.comparison()::isHeardElsewhere,
+                        tenants,
+                        this::detection,
+                        () -> cluster.config.get().network(),
+                        clock),
+                new EdgeFeature(mutations, state, edges, presence, clock),
+                new AuthorityFeature(
+                        mutations,
+                        context.system(),
+                        state,
+                        cluster.clusters,
+                        followers,
+                        cluster.keys,
+                        () -> cluster.config.get().certificates(),
+                        clock),
+                new EnrollmentFeature(mutations, state, peers.isRaft(), clock, context.random()),
+                new KernelRollback(new ConfigEdits(state, cluster.clusters), heartbeats, context.system()));
+    }
+
+    public Enroller enroller() {
+        return new Enroller(
+                context.state(), context.system(), cluster.clusters, nodes, edges, cluster.authorities, cluster.keys);
+    }
+
+    public Renewer renewer() {
+        return new Renewer(
+                context.state(),
+                cluster.clusters,
+                nodes,
+                edges,
+                cluster.authorities,
+                () -> cluster.config.get().certificates().overlap(),
+                cluster.metrics,
+                context.clock());
+    }
+
+    public List<Runnable> gauges() {
+        return List.of(new StartGauges(cluster.metrics, nodes, heartbeats));
+    }
+
+    private ClusterConfig.Detection detection() {
+        return cluster.config.get().detection();
+    }
+}

@@ -1,0 +1,120 @@
+package dev.vt.control.fleet.carotation;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.cluster.membership.StateComparison.Followers;
+import dev.vt.control.fleet.edge.Edge;
+import dev.vt.control.fleet.edge.EdgePresence;
+import dev.vt.control.fleet.edge.Edges;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.NodeState;
+import dev.vt.control.fleet.node.Nodes;
+import dev.vt.control.framework.resource.StateReader;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Who goes by the authorities in force: trusts them all, and shows a certificate of the one that issues. Of nodes and edges by their
+ * heartbeats, here and, as other servers tell, there. Soft state (S4). Thread-safe.
+ */
+public final class AuthorityFollowers {
+    private final Servers servers;
+    private final Nodes nodes;
+    private final Edges edges;
+    private final Heartbeats heartbeats;
+    private final EdgePresence presence;
+    private final Supplier<List<String>> inForce;
+    private final Function<String, Followers> others;
+    private final String self;
+
+    /**
+     * @param inForce fingerprints of the authorities by which this server goes
+     * @param others what another server said last, by its id
+     */
+    public AuthorityFollowers(
+            StateReader state,
+            Nodes nodes,
+            Edges edges,
+            Heartbeats heartbeats,
+            EdgePresence presence,
+            Supplier<List<String>> inForce,
+            Function<String, Followers> others,
+            String self) {
+        this.servers = new Servers(state);
+        this.nodes = nodes;
+        this.edges = edges;
+        this.heartbeats = heartbeats;
+        this.presence = presence;
+        this.inForce = inForce;
+        this.others = others;
+        this.self = self;
+    }
+
+    /** Of this server, for the others. */
+    public Followers here() {
+        List<String> authorities = inForce.get();
+        Set<String> members = new HashSet<>();
+        nodes.all().stream()
+                .map(Node::id)
+                .filter(id -> isNodeHere(id, authorities))
+                .forEach(members::add);
+        edges.all().stream()
+                .map(Edge::id)
+                .filter(id -> isEdgeHere(id, authorities))
+                .forEach(members::add);
+        return new Followers(authorities, members);
+    }
+
+    /** @param authorities fingerprints, the one that issues first */
+    List<AwaitedMember> awaited(List<String> authorities) {
+        Set<String> there = new HashSet<>();
+        List<AwaitedMember> out = new ArrayList<>();
+        for (Servers.Server server : servers.live()) {
+            Followers said =
+                    server.id().equals(self) ? new Followers(inForce.get(), Set.of()) : others.apply(server.id());
+            if (said.authorities().equals(authorities)) {
+                there.addAll(said.members());
+            } else {
+                out.add(new AwaitedMember("server", server.id(), server.name()));
+            }
+        }
+        for (Node node : nodes.all()) {
+            // One that never came has what it was given when it enrolled.
+            boolean counts =
+                    node.state() != NodeState.Admission.REVOKED && node.state() != NodeState.Admission.ENROLLED;
+            if (counts && !there.contains(node.id()) && !isNodeHere(node.id(), authorities)) {
+                out.add(new AwaitedMember("node", node.id(), node.name()));
+            }
+        }
+        for (Edge edge : edges.all()) {
+            if (!edge.isRevoked() && !there.contains(edge.id()) && !isEdgeHere(edge.id(), authorities)) {
+                out.add(new AwaitedMember("edge", edge.id(), edge.name()));
+            }
+        }
+        return out;
+    }
+
+    private boolean isNodeHere(String id, List<String> authorities) {
+        return heartbeats
+                .last(id)
+                .filter(last -> follows(last.observed(), authorities))
+                .isPresent();
+    }
+
+    private boolean isEdgeHere(String id, List<String> authorities) {
+        return presence.last(id)
+                .filter(last -> follows(last.observed(), authorities))
+                .isPresent();
+    }
+
+    private static boolean follows(JsonNode observed, List<String> authorities) {
+        return !authorities.isEmpty()
+                && MemberAuthorities.trusted(observed).equals(authorities)
+                && MemberAuthorities.issuer(observed).equals(authorities.getFirst());
+    }
+}

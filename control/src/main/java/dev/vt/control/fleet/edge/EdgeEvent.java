@@ -1,0 +1,25 @@
+package dev.vt.control.fleet.edge;
+
+import dev.vt.control.crypto.ca.RenewedCertificate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What happened to an edge (state.md §3). */
+sealed interface EdgeEvent {
+    /** @param awaited whether it counts only once it has come; absent from the log of older programs */
+    record Enrolled(String name, List<String> addresses, String certFingerprint, boolean awaited) implements EdgeEvent {
+        public Enrolled {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    record StateChanged(EdgeState.Admission state, @Nullable String reasonCode) implements EdgeEvent {}
+
+    /** @param status {@code bound} or {@code failed} */
+    record RouteStatusChanged(
+            String routeId, String status, @Nullable String reasonCode) implements EdgeEvent {}
+
+    record CertificateRenewed(RenewedCertificate certificate) implements EdgeEvent {}
+
+    record ConfigRejected(String reasonCode) implements EdgeEvent {}
+}

@@ -1,0 +1,52 @@
+package dev.vt.control.fleet.edge;
+
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SystemMutations;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** Gives up machines that enrolled as edges and never came (SC-4), by the log's time of their enrolment. */
+final class EdgeMonitor implements Reconciler {
+    private static final Duration STUCK_AFTER = Duration.ofMinutes(10);
+    private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
+
+    private final Edges edges;
+    private final Clock clock;
+
+    EdgeMonitor(Edges edges, Clock clock) {
+        this.edges = edges;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "edge-monitor";
+    }
+
+    @Override
+    public Duration period() {
+        return Duration.ofMinutes(1);
+    }
+
+    /** Whether it has a certificate, and has not used it for so long that it is worth a look. */
+    static boolean isStuck(Edge edge, Instant now) {
+        return waited(edge, STUCK_AFTER, now);
+    }
+
+    private static boolean waited(Edge edge, Duration limit, Instant now) {
+        return edge.isAwaited() && !now.isBefore(edge.row().createdAt().plus(limit));
+    }
+
+    @Override
+    public ReconcileReport reconcile() {
+        Instant now = clock.instant();
+        List<SystemMutations.Outcome> outcomes = edges.all().stream()
+                .filter(edge -> waited(edge, ABANDONED_AFTER, now))
+                .map(edge -> edges.giveUp(edge.id()))
+                .toList();
+        return ReconcileReport.of(outcomes.size(), outcomes);
+    }
+}

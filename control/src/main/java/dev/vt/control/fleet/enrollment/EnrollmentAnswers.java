@@ -1,0 +1,83 @@
+package dev.vt.control.fleet.enrollment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.crypto.ca.CertificateAuthority;
+import dev.vt.control.crypto.ca.InvalidRequestException;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.SideOperation;
+import dev.vt.kernel.Json;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.PublicKey;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What machines were answered, kept beside the token's consumption: one that died, or whose answer was lost, asks again with the same
+ * token and the same key, and gets it again (V1). Whoever has only the token gets nothing. Thread-safe.
+ */
+final class EnrollmentAnswers {
+    private static final String KIND = "enrollment_answer";
+    /** As long as a node or an edge is awaited that has enrolled (SC-4). */
+    private static final Duration KEPT = Duration.ofHours(1);
+
+    record Answer(
+            String id,
+            X509Certificate certificate,
+            @Nullable String overlayIpv6) {}
+
+    private final StateReader state;
+
+    EnrollmentAnswers(StateReader state) {
+        this.state = state;
+    }
+
+    void keep(Draft draft, EnrollmentToken token, Answer answer) {
+        try {
+            ObjectNode content = Json.object()
+                    .put("id", answer.id())
+                    .put("certificate", answer.certificate().getEncoded())
+                    .put("overlay_ipv6", answer.overlayIpv6());
+            draft.side(new SideOperation.Put(
+                    KIND, token.row().id(), Json.bytes(content), draft.now().plus(KEPT)));
+        } catch (CertificateEncodingException e) {
+            throw new IllegalStateException("a certificate that was just made cannot be encoded", e);
+        }
+    }
+
+    /** @param certificateRequest of whoever asks; signed by the key, so it proves that they have it */
+    Optional<Answer> find(EnrollmentToken token, byte[] certificateRequest) {
+        return state.side(KIND, token.row().id())
+                .map(record -> read(Json.parse(record.content())))
+                .filter(answer -> isFor(answer.certificate().getPublicKey(), certificateRequest));
+    }
+
+    private static boolean isFor(PublicKey key, byte[] certificateRequest) {
+        try {
+            return CertificateAuthority.requestedKey(certificateRequest).equals(key);
+        } catch (InvalidRequestException e) {
+            // Whoever has a token that was used learns nothing of what is wrong with the rest.
+            return false;
+        }
+    }
+
+    private static Answer read(JsonNode content) {
+        try {
+            return new Answer(
+                    content.required("id").textValue(),
+                    (X509Certificate) CertificateFactory.getInstance("X.509")
+                            .generateCertificate(new ByteArrayInputStream(
+                                    content.required("certificate").binaryValue())),
+                    content.path("overlay_ipv6").textValue());
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("a kept answer cannot be read", e);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package dev.vt.control.fleet.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.ConfigEdits;
+import dev.vt.control.cluster.config.ConfigEdits.Edit;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.kernel.Problem;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sets the cluster's kernel bundle back when nodes say that too many guests do not boot with it (RT18, ADR 160). Runs on its reconciler thread only. */
+public final class KernelRollback implements Feature, Reconciler {
+    private static final Logger log = LoggerFactory.getLogger(KernelRollback.class);
+
+    private final ConfigEdits config;
+    private final Heartbeats heartbeats;
+    private final SystemMutations system;
+
+    public KernelRollback(ConfigEdits config, Heartbeats heartbeats, SystemMutations system) {
+        this.config = config;
+        this.heartbeats = heartbeats;
+        this.system = system;
+    }
+
+    @Override
+    public String name() {
+        return "kernel-rollback";
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(this);
+    }
+
+    @Override
+    public Duration period() {
+        return Duration.ofSeconds(5);
+    }
+
+    @Override
+    public ReconcileReport reconcile() {
+        List<JsonNode> said = heartbeats.heardNow().stream()
+                .flatMap(node -> heartbeats.last(node).stream())
+                .map(last -> last.observed().path("kernel"))
+                .toList();
+        return switch (system.asSystem("kernel", draft -> config.edit(draft, now -> plan(now.kernel(), said)))) {
+            case SystemMutations.Outcome.Applied(long eventId) -> {
+                log.error("guests did not boot, kernel bundle set back event={}", eventId);
+                yield new ReconcileReport(said.size(), 1, List.of());
+            }
+            case SystemMutations.Outcome.Unchanged() -> new ReconcileReport(said.size(), 0, List.of());
+            case SystemMutations.Outcome.Refused(Problem problem) ->
+                new ReconcileReport(said.size(), 0, List.of(problem.code().code()));
+        };
+    }
+
+    /** Pure. The fallback stays what it is, so that nothing goes back and forth. */
+    static Optional<Edit> plan(ClusterConfig.Kernel kernel, List<JsonNode> said) {
+        List<JsonNode> ofDefault = said.stream()
+                .filter(node -> node.path("wanted").asText().equals(kernel.bundle()))
+                .toList();
+        long boots = sum(ofDefault, "boots");
+        long failed = sum(ofDefault, "failed_boots");
+        if (kernel.bundle().equals(kernel.fallback())
+                || boots < kernel.rollbackBoots()
+                || failed * 100 < boots * kernel.rollbackPercent()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Edit(
+                "kernel",
+                "bundle",
+                kernel.fallback(),
+                failed + " of " + boots + " boots of " + kernel.bundle() + " failed"));
+    }
+
+    private static long sum(List<JsonNode> said, String name) {
+        return said.stream()
+                .mapToLong(node -> Math.max(0, node.path(name).asInt()))
+                .sum();
+    }
+}

@@ -1,0 +1,87 @@
+package dev.vt.control.fleet.node;
+
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.overlay.wireguard.PublicKey;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Asks nodes whose WireGuard key is old for another, one at a time, and makes the keys valid that nodes say they have made (O12).
+ * Nodes say it with each heartbeat, so nothing is lost between them and a new leader.
+ */
+final class KeyRotator implements Reconciler {
+    /** Long enough for plans to reach every node that can be reached (O9). */
+    static final Duration NOTICE = Duration.ofSeconds(5);
+
+    private final Nodes nodes;
+    private final Heartbeats heartbeats;
+    private final Supplier<ClusterConfig.Network> config;
+    private final Clock clock;
+
+    KeyRotator(Nodes nodes, Heartbeats heartbeats, Supplier<ClusterConfig.Network> config, Clock clock) {
+        this.nodes = nodes;
+        this.heartbeats = heartbeats;
+        this.config = config;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "overlay-keys";
+    }
+
+    @Override
+    public Duration period() {
+        return Duration.ofSeconds(1);
+    }
+
+    @Override
+    public ReconcileReport reconcile() {
+        Instant now = clock.instant();
+        List<Node> members = nodes.all().stream()
+                .filter(node -> node.overlayKey().publicKey() != null && node.state() != NodeState.Admission.REVOKED)
+                .toList();
+        List<SystemMutations.Outcome> outcomes = new ArrayList<>();
+        for (Node node : members) {
+            if (node.overlayKey().isWanted()) {
+                made(node).ifPresent(key -> outcomes.add(nodes.activateKey(node.id(), key, now.plus(NOTICE))));
+            }
+        }
+        if (members.stream().noneMatch(node -> node.overlayKey().isChanging(now))) {
+            members.stream()
+                    .filter(node -> node.health() == NodeState.Health.ONLINE && isOld(node, now))
+                    .findFirst()
+                    .ifPresent(node -> outcomes.add(nodes.requestKey(node.id(), now)));
+        }
+        return ReconcileReport.of(members.size(), outcomes);
+    }
+
+    private boolean isOld(Node node, Instant now) {
+        return node.overlayKey().since().plus(config.get().keyRotation()).isBefore(now);
+    }
+
+    /** The public half of the key that the node has made; what is none is not heard. */
+    private Optional<String> made(Node node) {
+        return heartbeats
+                .last(node.id())
+                .map(last -> last.observed().path("overlay").path("next_key").asText())
+                .filter(key -> !key.equals(node.overlayKey().publicKey()))
+                .filter(KeyRotator::isKey);
+    }
+
+    private static boolean isKey(String text) {
+        try {
+            return PublicKey.parse(text).toString().equals(text);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

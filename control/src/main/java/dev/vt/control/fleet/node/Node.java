@@ -1,0 +1,133 @@
+package dev.vt.control.fleet.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.Inventory;
+import dev.vt.control.crypto.ca.KnownCertificate;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.kernel.Json;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node as the view shows it.
+ *
+ * @param drainForced the drain under way stops what cannot move, too
+ * @param fenced proven to run nothing, and not heard since (cluster.md H3)
+ * @param inventory as the agent measured it
+ */
+public record Node(
+        AggregateRow row,
+        String name,
+        NodeState.Admission state,
+        NodeState.Health health,
+        @Nullable String reasonCode,
+        @Nullable String detail,
+        boolean drainForced,
+        boolean fenced,
+        Map<String, String> labels,
+        String overlayIpv6,
+        KnownCertificate certificate,
+        OverlayKey overlayKey,
+        List<String> underlay,
+        ObjectNode inventoryJson,
+        NodeCapacity allocatable,
+        String agentVersion) {
+    public Node {
+        labels = Map.copyOf(labels);
+        underlay = List.copyOf(underlay);
+    }
+
+    static Node of(ResultSet row) throws SQLException {
+        return new Node(
+                AggregateRow.of(row),
+                row.getString("name"),
+                NodeState.Admission.of(row.getString("state")),
+                NodeState.Health.of(row.getString("health")),
+                row.getString("reason_code"),
+                row.getString("detail"),
+                row.getBoolean("drain_forced"),
+                row.getBoolean("fenced"),
+                labels(Json.parse(row.getString("labels"))),
+                row.getString("overlay_ipv6"),
+                KnownCertificate.of(row),
+                new OverlayKey(
+                        row.getString("wireguard_public_key"),
+                        row.getInt("overlay_key_generation"),
+                        row.getInt("overlay_key_wanted"),
+                        row.getString("previous_wireguard_key"),
+                        AggregateRow.nullableInstant(row, "overlay_key_switch_at"),
+                        AggregateRow.instant(row, "overlay_key_since")),
+                texts(Json.parse(row.getString("underlay"))),
+                (ObjectNode) Json.parse(row.getString("inventory")),
+                new NodeCapacity(row.getLong("cpu_millis"), row.getLong("memory_bytes"), row.getLong("disk_bytes")),
+                row.getString("agent_version"));
+    }
+
+    private static Map<String, String> labels(JsonNode object) {
+        Map<String, String> out = new TreeMap<>();
+        object.properties()
+                .forEach(label -> out.put(label.getKey(), label.getValue().asText()));
+        return out;
+    }
+
+    private static List<String> texts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
+    }
+
+    public String id() {
+        return row.id();
+    }
+
+    public AggregateKey key() {
+        return key(row.id());
+    }
+
+    /** What the machine has; drivers in order of preference. */
+    public Inventory inventory() {
+        return Json.convert(inventoryJson, Inventory.class);
+    }
+
+    /** The /80 of its instances (network.md A2). */
+    public String addressBlock() {
+        return OverlayAddresses.block(overlayIpv6);
+    }
+
+    static AggregateKey key(String id) {
+        return new AggregateKey("node", id);
+    }
+
+    public boolean deleted() {
+        return row.deleted();
+    }
+
+    NodeState status() {
+        return row.deleted()
+                ? new NodeState.Gone()
+                : new NodeState.Member(state, health, inventoryJson, agentVersion, labels, fenced, overlayKey);
+    }
+
+    ObjectNode json() {
+        ObjectNode out = row.json();
+        out.put("name", name).put("state", state.wire()).put("health", health.wire());
+        out.put("reason_code", reasonCode).put("detail", detail);
+        out.put("drain_forced", drainForced).put("fenced", fenced);
+        ObjectNode labelsNode = out.putObject("labels");
+        new TreeMap<>(labels).forEach(labelsNode::put);
+        out.put("overlay_ipv6", overlayIpv6).put("address_block", addressBlock());
+        out.put("cert_fingerprint", certificate.fingerprint());
+        Instant notAfter = certificate.notAfter();
+        out.put("cert_not_after", notAfter == null ? null : notAfter.toString());
+        out.put("wireguard_public_key", overlayKey.publicKey()).put("overlay_key_generation", overlayKey.generation());
+        underlay.forEach(out.putArray("underlay")::add);
+        out.set("inventory", inventoryJson);
+        out.set("allocatable", allocatable.json());
+        return out.put("agent_version", agentVersion);
+    }
+}

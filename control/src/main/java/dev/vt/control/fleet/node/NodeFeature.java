@@ -1,0 +1,67 @@
+package dev.vt.control.fleet.node;
+
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Registers the noun. */
+public final class NodeFeature implements Feature {
+    private final NodeHandlers handlers;
+    private final NodeMonitor monitor;
+    private final KeyRotator keys;
+
+    /**
+     * @param connected whether a node has a stream to this server ({@code plane.NodeLinks::isConnected})
+     * @param elsewhere whether another server hears it
+     */
+    public NodeFeature(
+            Mutations mutations,
+            StateReader state,
+            Nodes nodes,
+            Heartbeats heartbeats,
+            NodeConditions conditions,
+            Predicate<String> connected,
+            Predicate<String> elsewhere,
+            List<NodeTenants> tenants,
+            Supplier<ClusterConfig.Detection> config,
+            Supplier<ClusterConfig.Network> network,
+            Clock clock) {
+        this.handlers = new NodeHandlers(mutations, state, nodes, heartbeats, conditions, connected, tenants);
+        this.monitor = new NodeMonitor(nodes, heartbeats, conditions, connected, elsewhere, config, clock);
+        this.keys = new KeyRotator(nodes, heartbeats, network, clock);
+    }
+
+    @Override
+    public String name() {
+        return "node";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new NodeProjection());
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(NodeFeature.class, "node.events.json");
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(monitor, keys);
+    }
+}

@@ -1,0 +1,231 @@
+package dev.vt.control.fleet.node;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.fleet.node.NodeState.Admission;
+import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Checks;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ListQuery;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.audit.Audit;
+import dev.vt.eventlog.Precondition;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** HTTP: parse, dispatch, view. */
+final class NodeHandlers {
+    /** Body of a change of state. */
+    record Act(@Nullable String reason, @Nullable Boolean force) {}
+
+    /** Body of an update: JSON Merge Patch, so null removes a label. */
+    record Update(@Nullable Map<String, @Nullable String> labels) {}
+
+    private static final String PATH = "/v1/nodes";
+    private static final String ITEM = PATH + "/{node_id}";
+
+    private final Mutations mutations;
+    private final StateReader state;
+    private final Nodes nodes;
+    private final Heartbeats heartbeats;
+    private final NodeConditions conditions;
+    private final Predicate<String> connected;
+    private final List<NodeTenants> tenants;
+
+    NodeHandlers(
+            Mutations mutations,
+            StateReader state,
+            Nodes nodes,
+            Heartbeats heartbeats,
+            NodeConditions conditions,
+            Predicate<String> connected,
+            List<NodeTenants> tenants) {
+        this.mutations = mutations;
+        this.state = state;
+        this.nodes = nodes;
+        this.heartbeats = heartbeats;
+        this.conditions = conditions;
+        this.connected = connected;
+        this.tenants = List.copyOf(tenants);
+    }
+
+    List<Endpoint> endpoints() {
+        Access read = Access.operator("cluster:read");
+        Access admin = Access.operator("nodes:admin");
+        return List.of(
+                Endpoint.list("nodes.list", PATH, read, Set.of("name", "status"), this::list),
+                Endpoint.get("nodes.get", ITEM, read, this::get),
+                Endpoint.patch("nodes.update", ITEM, admin, this::update).audited(),
+                Endpoint.delete("nodes.delete", ITEM, admin, this::delete)
+                        .audited()
+                        .withStepUp()
+                        .withParameters(Set.of("force")),
+                Endpoint.post("nodes.activate", ITEM + "/activate", admin, call -> admit(call, Admission.ACTIVE))
+                        .audited(),
+                Endpoint.post("nodes.drain", ITEM + "/drain", admin, call -> admit(call, Admission.DRAINING))
+                        .audited(),
+                Endpoint.post("nodes.disable", ITEM + "/disable", admin, call -> admit(call, Admission.DISABLED))
+                        .audited(),
+                Endpoint.post("nodes.revoke", ITEM + "/revoke", admin, call -> admit(call, Admission.REVOKED))
+                        .audited()
+                        .withStepUp(),
+                Endpoint.post("nodes.fence", ITEM + "/fence", admin, this::fence)
+                        .audited(),
+                Endpoint.post("nodes.rotate_key", ITEM + "/rotate-key", admin, this::rotateKey)
+                        .audited());
+    }
+
+    private Reply list(Call call) {
+        return state.read(handle -> ListQuery.of("nodes")
+                .filter(call, "name")
+                .filter(call, "status", "state")
+                .live()
+                .page(call, handle, (row, context) -> show(Node.of(row))));
+    }
+
+    private Reply get(Call call) {
+        Node node = find(call);
+        if (node.deleted()) {
+            throw Refusals.deleted();
+        }
+        return Reply.resource(show(node));
+    }
+
+    /** D5. Its name and its keys are free for another machine; its certificate is worth nothing from the same moment on. */
+    private Reply delete(Call call) {
+        boolean forced = call.flag("force");
+        return mutations.run(
+                call,
+                draft -> {
+                    Node node = find(call);
+                    draft.target(node.key(), node.row().resourceVersion()).id("node", node.id());
+                    List<String> users = node.deleted()
+                            ? List.of()
+                            : tenants.stream()
+                                    .flatMap(each -> each.on(draft, node.id()).stream())
+                                    .toList();
+                    NodeCommand command = new NodeCommand.Delete(users, forced);
+                    boolean accepted = draft.decided(NodeDecider.decide(node.status(), command), event -> {
+                        if (event instanceof NodeEvent.Deleted(boolean lost) && lost) {
+                            tenants.forEach(each -> each.lose(draft, node.id()));
+                        }
+                        return Nodes.encode(node.id(), event);
+                    });
+                    if (accepted) {
+                        draft.require(new Precondition.ReleaseAll(node.key()));
+                        Audit.allowed(draft, call, "nodes.delete", node.id());
+                        draft.change(Change.delete("node", node.id(), node.name()));
+                    }
+                },
+                id -> Optional.empty());
+    }
+
+    private Reply admit(Call call, Admission wanted) {
+        Act body = call.body(Act.class);
+        new Checks().text("/reason", body.reason(), 500).done();
+        boolean forced = wanted == Admission.DRAINING && Boolean.TRUE.equals(body.force());
+        return change(
+                call,
+                call.endpoint().operation(),
+                node -> new NodeCommand.Admit(wanted, body.reason(), forced),
+                node -> node.state().wire() + " -> " + wanted.wire());
+    }
+
+    private Reply fence(Call call) {
+        call.body(Act.class);
+        String who = call.caller().actor().id();
+        return change(call, "nodes.fence", node -> new NodeCommand.Fence(who), node -> "fenced");
+    }
+
+    private Reply rotateKey(Call call) {
+        return mutations.run(
+                call,
+                draft -> {
+                    Node node = find(call);
+                    draft.target(node.key(), node.row().resourceVersion())
+                            .id("node", node.id())
+                            .resource(node.id());
+                    if (decided(draft, node, new NodeCommand.RotateKey(draft.now()))) {
+                        Audit.allowed(draft, call, "nodes.rotate_key", node.id());
+                        draft.change(Change.update("node", node.id(), node.name(), "makes another overlay key"));
+                    }
+                },
+                id -> nodes.find(id).map(this::show));
+    }
+
+    private Reply update(Call call) {
+        Map<String, @Nullable String> labels =
+                Objects.requireNonNullElse(call.body(Update.class).labels(), Map.of());
+        return change(
+                call,
+                "nodes.update",
+                node -> new NodeCommand.SetLabels(merged(node.labels(), labels)),
+                node -> "labels set");
+    }
+
+    private static Map<String, String> merged(Map<String, String> now, Map<String, @Nullable String> patch) {
+        Map<String, String> out = new TreeMap<>(now);
+        patch.forEach((key, value) -> {
+            if (value == null) {
+                out.remove(key);
+            } else {
+                out.put(key, value);
+            }
+        });
+        Checks checks = new Checks();
+        NodeLabels.check(checks, "/labels", out);
+        checks.done();
+        return out;
+    }
+
+    private Reply change(
+            Call call, String action, Function<Node, NodeCommand> command, Function<Node, String> summary) {
+        return mutations.run(
+                call,
+                draft -> {
+                    Node node = find(call);
+                    draft.target(node.key(), node.row().resourceVersion())
+                            .id("node", node.id())
+                            .resource(node.id());
+                    if (decided(draft, node, command.apply(node))) {
+                        Audit.allowed(draft, call, action, node.id());
+                        draft.change(Change.update("node", node.id(), node.name(), summary.apply(node)));
+                    }
+                },
+                id -> nodes.find(id).map(this::show));
+    }
+
+    private static boolean decided(Draft draft, Node node, NodeCommand command) {
+        return draft.decided(NodeDecider.decide(node.status(), command), event -> Nodes.encode(node.id(), event));
+    }
+
+    private Node find(Call call) {
+        return nodes.find(call.pathParameter("node_id")).orElseThrow(Refusals::notFound);
+    }
+
+    /** The row and, with its time, what the node said last (S4). */
+    private ObjectNode show(Node node) {
+        ObjectNode out = node.json();
+        out.put("connected", connected.test(node.id()));
+        out.put("flapping", conditions.flapping(node.id()));
+        out.put("clock_skew", conditions.clockSkew(node.id()));
+        heartbeats.last(node.id()).ifPresent(last -> {
+            out.put("observed_at", last.at().toString());
+            out.put("plan_cursor", last.cursorEventId());
+            out.set("observed", last.observed());
+        });
+        return out;
+    }
+}

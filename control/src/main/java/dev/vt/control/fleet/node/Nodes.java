@@ -1,0 +1,177 @@
+package dev.vt.control.fleet.node;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.Inventory;
+import dev.vt.control.crypto.ca.KnownCertificate;
+import dev.vt.control.crypto.ca.RenewedCertificate;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.Actor;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+
+/** What other nouns may know of nodes, and how they change them. Thread-safe. */
+public final class Nodes {
+    private final StateReader state;
+    private final SystemMutations mutations;
+
+    public Nodes(StateReader state, SystemMutations mutations) {
+        this.state = state;
+        this.mutations = mutations;
+    }
+
+    public Optional<Node> find(String id) {
+        return state.read(handle -> handle.createQuery("SELECT * FROM nodes WHERE id = :id")
+                .bind("id", id)
+                .map((row, context) -> Node.of(row))
+                .findOne());
+    }
+
+    public List<Node> all() {
+        return state.read(Nodes::all);
+    }
+
+    /** By which VMs can be run now, on whatever node. */
+    public Set<String> drivers() {
+        return all().stream()
+                .filter(node -> node.state() == NodeState.Admission.ACTIVE)
+                .flatMap(node -> node.inventory().drivers().stream())
+                .map(Inventory.Driver::name)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The CPU architectures of active nodes. */
+    public Set<String> architectures() {
+        return all().stream()
+                .filter(node -> node.state() == NodeState.Admission.ACTIVE)
+                .map(node -> node.inventory().arch())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** As {@link #all()}, within a transaction of the caller's. */
+    public static List<Node> all(Handle handle) {
+        return handle.createQuery("SELECT * FROM nodes WHERE deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> Node.of(row))
+                .list();
+    }
+
+    /** Who of those in the cluster has this WireGuard key. */
+    public Optional<Node> findByWireguardKey(String publicKey) {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM nodes WHERE wireguard_public_key = :key AND deleted_at IS NULL")
+                .bind("key", publicKey)
+                .map((row, context) -> Node.of(row))
+                .findFirst());
+    }
+
+    /** The next ordinal that no node ever had, deleted ones included; the claim of its address decides a race. */
+    public int nextOrdinal() {
+        List<String> taken = state.read(handle -> handle.createQuery("SELECT overlay_ipv6 FROM nodes")
+                .mapTo(String.class)
+                .list());
+        return taken.stream().mapToInt(OverlayAddresses::ordinal).max().orElse(0) + 1;
+    }
+
+    /** Puts a new node into the draft; the caller consumes the token in the same draft. */
+    public void enroll(Draft draft, String nodeId, NodeEvent.Enrolled enrolled) {
+        draft.expect(Node.key(nodeId), 0)
+                .require(
+                        new Precondition.Claim("node_name", enrolled.name(), Node.key(nodeId)),
+                        ErrorCode.NAME_TAKEN,
+                        "there is another node named " + enrolled.name())
+                .require(
+                        new Precondition.Claim("overlay_address", enrolled.overlayIpv6(), Node.key(nodeId)),
+                        ErrorCode.ADDRESS_IN_USE,
+                        "the address was taken meanwhile");
+        String key = enrolled.wireguardPublicKey();
+        if (key != null) {
+            draft.require(
+                    new Precondition.Claim("wireguard_key", key, Node.key(nodeId)),
+                    ErrorCode.KEY_ENROLLED,
+                    "the WireGuard key belongs to another node");
+        }
+        draft.decided(
+                NodeDecider.decide(new NodeState.Absent(), new NodeCommand.Enroll(enrolled)),
+                event -> encode(nodeId, event));
+    }
+
+    /** The agent's first stream: {@code enrolled} becomes {@code active}. */
+    public SystemMutations.Outcome confirm(String nodeId) {
+        return mutations.asSystem("node-monitor", draft -> decide(draft, nodeId, new NodeCommand.Confirm()));
+    }
+
+    /** What the agent says it has and is; appended only if it is news. */
+    public SystemMutations.Outcome describe(String nodeId, ObjectNode inventory, String agentVersion) {
+        return mutations.run(
+                new Actor("node", nodeId),
+                draft -> decide(draft, nodeId, new NodeCommand.Describe(inventory, agentVersion)));
+    }
+
+    /**
+     * Another certificate for a node that has proven to be it.
+     *
+     * @param renewal given the certificate that this very batch replaces; may add to the draft
+     */
+    public SystemMutations.Outcome renew(
+            String nodeId, BiFunction<Draft, KnownCertificate, RenewedCertificate> renewal) {
+        return mutations.run(new Actor("node", nodeId), draft -> {
+            Node node = find(nodeId).orElseThrow(Refusals::notFound);
+            draft.expect(node.key(), node.row().resourceVersion());
+            NodeCommand command =
+                    new NodeCommand.Renew(new NodeEvent.CertificateRenewed(renewal.apply(draft, node.certificate())));
+            draft.decided(NodeDecider.decide(node.status(), command), event -> encode(nodeId, event));
+        });
+    }
+
+    /** What the monitor saw. */
+    SystemMutations.Outcome observe(String nodeId, NodeCommand observation) {
+        return mutations.asSystem("node-monitor", draft -> decide(draft, nodeId, observation));
+    }
+
+    /** Asks for another WireGuard key (network.md O12). */
+    SystemMutations.Outcome requestKey(String nodeId, Instant now) {
+        return mutations.asSystem("overlay-keys", draft -> decide(draft, nodeId, new NodeCommand.RotateKey(now)));
+    }
+
+    /** The node has made the key that it was asked for. */
+    SystemMutations.Outcome activateKey(String nodeId, String publicKey, Instant activateAt) {
+        return mutations.asSystem("overlay-keys", draft -> {
+            Node node = find(nodeId).orElseThrow(Refusals::notFound);
+            draft.expect(node.key(), node.row().resourceVersion());
+            NodeCommand command = new NodeCommand.ActivateKey(publicKey, activateAt);
+            if (draft.decided(NodeDecider.decide(node.status(), command), event -> encode(nodeId, event))) {
+                draft.require(
+                        new Precondition.Claim("wireguard_key", publicKey, node.key()),
+                        ErrorCode.KEY_ENROLLED,
+                        "the WireGuard key belongs to another node");
+                String previous = node.overlayKey().publicKey();
+                if (previous != null) {
+                    draft.require(new Precondition.Release("wireguard_key", previous, node.key()));
+                }
+            }
+        });
+    }
+
+    private void decide(Draft draft, String nodeId, NodeCommand command) {
+        Optional<Node> node = find(nodeId);
+        node.ifPresent(known -> draft.expect(known.key(), known.row().resourceVersion()));
+        draft.decided(
+                NodeDecider.decide(node.map(Node::status).orElse(new NodeState.Absent()), command),
+                event -> encode(nodeId, event));
+    }
+
+    static NewEvent encode(String nodeId, NodeEvent event) {
+        return new NewEvent(Node.key(nodeId), NodeEventCodec.type(event), Owner.NONE, NodeEventCodec.payload(event));
+    }
+}

@@ -1,0 +1,155 @@
+package dev.vt.control.iam;
+
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.framework.http.Gate;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.audit.AuditFeature;
+import dev.vt.control.iam.audit.DenyAudits;
+import dev.vt.control.iam.audit.ReadAudits;
+import dev.vt.control.iam.auth.CredentialChanges;
+import dev.vt.control.iam.auth.Gatekeeper;
+import dev.vt.control.iam.auth.KnownCallers;
+import dev.vt.control.iam.auth.Owners;
+import dev.vt.control.iam.auth.PasswordHash;
+import dev.vt.control.iam.auth.RateLimiter;
+import dev.vt.control.iam.auth.RoleChanges;
+import dev.vt.control.iam.auth.TokenAuthenticator;
+import dev.vt.control.iam.bootstrap.BootstrapCode;
+import dev.vt.control.iam.bootstrap.BootstrapFeature;
+import dev.vt.control.iam.bootstrap.Recovery;
+import dev.vt.control.iam.bootstrap.RecoveryAudit;
+import dev.vt.control.iam.devicelogin.DeviceFeature;
+import dev.vt.control.iam.member.MemberFeature;
+import dev.vt.control.iam.member.Members;
+import dev.vt.control.iam.org.OrgFeature;
+import dev.vt.control.iam.org.Orgs;
+import dev.vt.control.iam.principal.PrincipalFeature;
+import dev.vt.control.iam.quota.QuotaFeature;
+import dev.vt.control.iam.session.AuthWrites;
+import dev.vt.control.iam.session.Authenticators;
+import dev.vt.control.iam.session.Passwords;
+import dev.vt.control.iam.session.SessionFeature;
+import dev.vt.control.iam.session.Sessions;
+import dev.vt.control.iam.session.SignIns;
+import dev.vt.control.iam.token.TokenFeature;
+import dev.vt.control.iam.token.Tokens;
+import dev.vt.control.iam.user.Invitations;
+import dev.vt.control.iam.user.UserFeature;
+import dev.vt.control.iam.user.Users;
+import dev.vt.eventlog.EventReader;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Wires the identity and access domain. */
+public final class IamDomain {
+    /**
+     * The settings of the domain.
+     *
+     * @param dataDir holds the bootstrap and recovery codes
+     * @param tls whether the API is served over TLS, so that cookies can be marked secure
+     */
+    public record Options(
+            Path dataDir,
+            String serverId,
+            KeyWrapper keys,
+            PasswordHash.Cost passwordCost,
+            Supplier<RateLimiter.Limits> limits,
+            boolean tls) {}
+
+    public final Users users;
+    public final Orgs orgs;
+    public final BootstrapCode bootstrapCode;
+    public final DenyAudits denials;
+    public final ReadAudits readAudits;
+    public final TokenAuthenticator authenticator;
+
+    private final ServerContext context;
+    private final Options options;
+    private final Members members;
+    private final AuthWrites authWrites;
+    private final Sessions sessions;
+    private final RateLimiter limiter;
+
+    public IamDomain(ServerContext context, Options options) {
+        this.context = context;
+        this.options = options;
+        this.users = new Users(context.state());
+        this.members = new Members(context.state());
+        this.orgs = new Orgs(context.state(), members);
+        this.bootstrapCode = new BootstrapCode(options.dataDir(), context.clock(), context.random());
+        this.denials = new DenyAudits(context.system(), context.clock());
+        this.readAudits = new ReadAudits(context.system());
+        this.authenticator = new TokenAuthenticator(context.state(), context.clock());
+        this.authWrites = new AuthWrites(context.system(), context.leadership());
+        this.sessions = new Sessions(context.state(), authWrites, context.clock(), context.random());
+        this.limiter = new RateLimiter(context.clock());
+    }
+
+    /** Creates the gate that authenticates and authorizes every API call. */
+    public Gate gate(CredentialChanges changes) {
+        return new Gatekeeper(
+                new KnownCallers(authenticator, changes, context.clock()),
+                new Owners(context.state()),
+                limiter,
+                options.limits(),
+                denials,
+                sessions,
+                context.clock(),
+                options.tls());
+    }
+
+    /** @param events the log, from which the audit trail is exported */
+    public List<Feature> features(EventReader events) {
+        StateReader state = context.state();
+        Mutations mutations = context.mutations();
+        Clock clock = context.clock();
+        SecureRandom random = context.random();
+        Tokens tokens = new Tokens(state, random);
+        RoleChanges roles = (draft, userId) -> tokens.endSessions(draft, userId, "", "role changed");
+        Invitations invitations = new Invitations(state, clock, random);
+        Passwords passwords = new Passwords(state, options.passwordCost(), random);
+        Authenticators authenticators = new Authenticators(state, options.keys(), random);
+        SignIns signIns = new SignIns(users, passwords, authenticators, sessions, tokens, authWrites, denials, clock);
+        Recovery recovery = new Recovery(
+                mutations,
+                users,
+                tokens,
+                passwords,
+                authenticators,
+                denials,
+                new RecoveryAudit(state, context.system(), options.dataDir(), clock, options.serverId()),
+                context.ids());
+        return List.of(
+                new UserFeature(mutations, state, users, invitations, roles),
+                new OrgFeature(mutations, state, orgs, users),
+                new MemberFeature(mutations, state, members, users, roles),
+                new TokenFeature(mutations, state, tokens, users, orgs),
+                new PrincipalFeature(
+                        mutations, state, passwords, authWrites, denials, limiter, options.limits(), clock, random),
+                new BootstrapFeature(new BootstrapFeature.Wiring(
+                        mutations, users, orgs, tokens, bootstrapCode, recovery, context.ids(), passwords)),
+                new DeviceFeature(new DeviceFeature.Wiring(
+                        state,
+                        options.keys(),
+                        tokens,
+                        users,
+                        signIns,
+                        authWrites,
+                        authenticator,
+                        limiter,
+                        options.limits(),
+                        options.tls(),
+                        clock,
+                        random)),
+                new SessionFeature(
+                        signIns, sessions, passwords, authenticators, invitations, users, tokens, authWrites, denials),
+                new QuotaFeature(mutations, state, orgs),
+                new AuditFeature(state, events, readAudits, denials));
+    }
+}

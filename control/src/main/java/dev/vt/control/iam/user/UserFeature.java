@@ -1,0 +1,40 @@
+package dev.vt.control.iam.user;
+
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.auth.RoleChanges;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.util.List;
+
+/** Registers the noun. */
+public final class UserFeature implements Feature {
+    private final UserHandlers handlers;
+
+    public UserFeature(
+            Mutations mutations, StateReader state, Users users, Invitations invitations, RoleChanges roles) {
+        this.handlers = new UserHandlers(mutations, state, users, invitations, roles);
+    }
+
+    @Override
+    public String name() {
+        return "user";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(UserFeature.class, "user.events.json");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new UserProjection());
+    }
+}

@@ -1,5 +1,0 @@
-/** What {@code vt launch} asks before it writes a manifest: a free hostname, and the ports of an image. It stores nothing. */
-@NullMarked
-package dev.vt.control.launch;
-
-import org.jspecify.annotations.NullMarked;

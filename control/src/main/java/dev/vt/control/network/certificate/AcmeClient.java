@@ -1,0 +1,252 @@
+package dev.vt.control.network.certificate;
+
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
+import dev.vt.control.network.certificate.CertificateEvent.ChallengePublished;
+import dev.vt.control.network.certificate.CertificateEvent.Reason;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.Account;
+import org.shredzone.acme4j.AccountBuilder;
+import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Login;
+import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.PollableResource;
+import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.Session;
+import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.shredzone.acme4j.connector.NetworkSettings;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
+import org.shredzone.acme4j.exception.AcmeNetworkException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.shredzone.acme4j.exception.AcmeServerException;
+import org.shredzone.acme4j.provider.GenericAcmeProvider;
+
+/** Orders certificates from an ACME directory (RFC 8555) with HTTP-01 challenges. Thread-safe; every wait is bounded. */
+final class AcmeClient implements AutoCloseable {
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration FIRST_POLL = Duration.ofMillis(250);
+    private static final Duration MAX_POLL = Duration.ofSeconds(4);
+    private static final Set<Status> IN_PROGRESS = Set.of(Status.PENDING, Status.PROCESSING);
+
+    /** Makes the answer to a challenge available, and returns when the CA may ask for it. */
+    @FunctionalInterface
+    interface Responder {
+        void publish(ChallengePublished challenge) throws IssuanceException, InterruptedException;
+    }
+
+    private final ClusterConfig.Acme config;
+    private final KeyPair accountKey;
+    private final HttpClient http;
+    private @Nullable Login login;
+
+    AcmeClient(ClusterConfig.Acme config, KeyPair accountKey) {
+        this.config = config;
+        this.accountKey = accountKey;
+        this.http = HttpClient.newBuilder()
+                .connectTimeout(REQUEST_TIMEOUT)
+                .followRedirects(HttpClient.Redirect.NORMAL)
+                .sslContext(trusting(config.trustedCa()))
+                .build();
+    }
+
+    /** A certificate for the hostname, with a new key. */
+    Identity order(String hostname, Responder responder) throws IssuanceException, InterruptedException {
+        try {
+            Order order = login().newOrder().domain(hostname).create();
+            for (Authorization authorization : order.getAuthorizations()) {
+                if (authorization.getStatus() != Status.VALID) {
+                    validate(authorization, responder);
+                }
+            }
+            KeyPair key = CertificateKeys.generate();
+            order.fetch();
+            if (settled(order) == Status.READY) {
+                order.execute(key);
+                order.fetch();
+            }
+            if (settled(order) != Status.VALID) {
+                throw new IssuanceException(
+                        Reason.CA_REJECTED, "the CA did not complete the order: " + explained(order.getError()));
+            }
+            List<X509Certificate> chain = order.getCertificate().getCertificateChain();
+            if (chain.isEmpty() || !CertificateKeys.matches(key.getPrivate(), chain.getFirst())) {
+                throw new IssuanceException(Reason.CA_REJECTED, "the CA returned a certificate for another key");
+            }
+            return new Identity(key.getPrivate(), chain);
+        } catch (AcmeLazyLoadingException e) {
+            throw failure(Objects.requireNonNullElse(e.getCause(), e));
+        } catch (AcmeException | RuntimeException e) {
+            // acme4j reports malformed responses with unchecked exceptions. Without a recorded failure there would be
+            // no backoff.
+            throw failure(e);
+        }
+    }
+
+    private void validate(Authorization authorization, Responder responder)
+            throws AcmeException, IssuanceException, InterruptedException {
+        Http01Challenge challenge = authorization
+                .findChallenge(Http01Challenge.class)
+                .orElseThrow(() ->
+                        new IssuanceException(Reason.CA_REJECTED, "the CA offers no HTTP-01 challenge for this name"));
+        if (challenge.getToken().length() > 256) {
+            throw new IssuanceException(
+                    Reason.CA_REJECTED, "the CA sent a challenge token of more than 256 characters");
+        }
+        responder.publish(new ChallengePublished(challenge.getToken(), challenge.getAuthorization()));
+        if (challenge.getStatus() == Status.PENDING) {
+            challenge.trigger();
+        }
+        if (settled(challenge) != Status.VALID) {
+            throw new IssuanceException(
+                    Reason.VALIDATION_FAILED, "the CA could not validate the name: " + explained(challenge.getError()));
+        }
+    }
+
+    /** Registers the account, or finds the one that has this key, and brings its contact up to date. */
+    private synchronized Login login() throws AcmeException {
+        if (login == null) {
+            Session session = new Session(URI.create(config.directory()), new GenericAcmeProvider() {
+                @Override
+                public HttpClient createHttpClient(NetworkSettings settings) {
+                    return http;
+                }
+            });
+            session.networkSettings().setTimeout(REQUEST_TIMEOUT);
+            AccountBuilder builder = new AccountBuilder().useKeyPair(accountKey).agreeToTermsOfService();
+            if (!config.email().isEmpty()) {
+                builder.addEmail(config.email());
+            }
+            Login found = builder.createLogin(session);
+            updateContact(found.getAccount());
+            login = found;
+        }
+        return login;
+    }
+
+    private void updateContact(Account account) throws AcmeException {
+        if (!config.email().isEmpty()
+                && !account.getContacts().equals(List.of(URI.create("mailto:" + config.email())))) {
+            Account.EditableAccount edit = account.modify();
+            edit.getContacts().clear();
+            edit.addEmail(config.email()).commit();
+        }
+    }
+
+    /** Polls until the resource is no longer in progress; acme4j's own loop would pause three seconds each time. */
+    private static Status settled(PollableResource resource)
+            throws AcmeException, IssuanceException, InterruptedException {
+        Instant deadline = Instant.now().plus(POLL_TIMEOUT);
+        Duration pause = FIRST_POLL;
+        while (IN_PROGRESS.contains(resource.getStatus())) {
+            Thread.sleep(pause);
+            Optional<Instant> retryAfter = resource.fetch();
+            Instant now = Instant.now();
+            pause = retryAfter
+                    .map(at -> Duration.between(now, at))
+                    .filter(Duration::isPositive)
+                    .orElse(pause.compareTo(MAX_POLL) < 0 ? pause.multipliedBy(2) : MAX_POLL);
+            if (IN_PROGRESS.contains(resource.getStatus()) && now.plus(pause).isAfter(deadline)) {
+                throw new IssuanceException(
+                        Reason.CA_REJECTED,
+                        "the CA did not finish within " + POLL_TIMEOUT.toSeconds() + " s",
+                        retryAfter.orElse(null),
+                        null);
+            }
+        }
+        return resource.getStatus();
+    }
+
+    private IssuanceException failure(Throwable cause) {
+        String directory = "the ACME directory " + config.directory();
+        return switch (cause) {
+            case AcmeRateLimitedException limited ->
+                new IssuanceException(
+                        Reason.RATE_LIMITED,
+                        "the CA's rate limit is reached: " + limited.getMessage(),
+                        limited.getRetryAfter().orElse(null),
+                        cause);
+            case AcmeServerException refused ->
+                new IssuanceException(
+                        refused.getType().toString().matches(".*:(serverInternal|badNonce)")
+                                ? Reason.CA_UNREACHABLE
+                                : Reason.CA_REJECTED,
+                        "the CA refused the request: " + refused.getMessage(),
+                        null,
+                        cause);
+            case AcmeNetworkException network
+            when network.getCause() instanceof SSLHandshakeException handshake ->
+                new IssuanceException(
+                        Reason.CA_UNREACHABLE,
+                        "the certificate of " + directory
+                                + " is not trusted; an operator sets its CA in acme.trusted_ca ("
+                                + handshake.getMessage() + ")",
+                        null,
+                        cause);
+            case AcmeNetworkException network ->
+                new IssuanceException(
+                        Reason.CA_UNREACHABLE,
+                        "cannot reach " + directory + " (" + network.getCause() + ")",
+                        null,
+                        cause);
+            default ->
+                new IssuanceException(
+                        Reason.CA_UNREACHABLE,
+                        "unexpected response from " + directory + ": " + cause.getMessage(),
+                        null,
+                        cause);
+        };
+    }
+
+    private static String explained(Optional<Problem> problem) {
+        return problem.map(Problem::toString).orElse("no reason given");
+    }
+
+    /** Trusts the given CAs, or the system's if there are none. */
+    private static SSLContext trusting(String pem) {
+        try {
+            if (pem.isEmpty()) {
+                return SSLContext.getDefault();
+            }
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (var ca : CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))) {
+                store.setCertificateEntry("ca-" + store.size(), ca);
+            }
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("acme.trusted_ca was validated when it was set", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

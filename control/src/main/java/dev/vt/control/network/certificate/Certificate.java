@@ -1,0 +1,102 @@
+package dev.vt.control.network.certificate;
+
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.network.route.Route;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.Json;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * A certificate as the view stores it.
+ *
+ * @param revision the last event that changed what edges must have of it
+ * @param firstRevision the event from which it has had a certificate without a gap; 0 while it has none
+ */
+record Certificate(AggregateRow row, String hostname, CertificateState state, long revision, long firstRevision) {
+    static Certificate of(ResultSet row) throws SQLException {
+        return new Certificate(
+                AggregateRow.of(row),
+                row.getString("hostname"),
+                CertificateEventCodec.read(Json.parse(row.getString("state")), CertificateState.class),
+                row.getLong("revision"),
+                row.getLong("first_revision"));
+    }
+
+    /** Oldest first. */
+    static List<Certificate> all(Handle handle) {
+        return handle.createQuery("SELECT * FROM certificates WHERE deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> of(row))
+                .list();
+    }
+
+    static Optional<Certificate> find(Handle handle, String id) {
+        return handle.createQuery("SELECT * FROM certificates WHERE id = :id AND deleted_at IS NULL")
+                .bind("id", id)
+                .map((row, context) -> of(row))
+                .findOne();
+    }
+
+    static Optional<Certificate> find(Handle handle, String envId, String hostname) {
+        return handle.createQuery(
+                        "SELECT * FROM certificates WHERE hostname = :hostname AND env_id = :env AND deleted_at IS NULL")
+                .bind("env", envId)
+                .bind("hostname", hostname)
+                .map((row, context) -> of(row))
+                .findOne();
+    }
+
+    String id() {
+        return row.id();
+    }
+
+    String envId() {
+        return Objects.requireNonNull(row.envId());
+    }
+
+    AggregateKey key() {
+        return new AggregateKey("certificate", row.id());
+    }
+
+    /** Adds an event to a draft, on condition that the certificate has not changed since it was read. */
+    void append(Draft draft, CertificateEvent event) {
+        draft.expect(key(), row.resourceVersion()).append(encode(event));
+    }
+
+    NewEvent encode(CertificateEvent event) {
+        return new NewEvent(
+                key(),
+                CertificateEventCodec.type(event),
+                new Owner(row.orgId(), row.projectId(), row.appId(), row.envId()),
+                CertificateEventCodec.json(event));
+    }
+
+    /** Adds the certificate of a route's hostname to a draft. The result can take further events in the same draft. */
+    static Certificate create(Draft draft, Route route) {
+        AggregateRow of = route.row();
+        String hostname = Objects.requireNonNull(route.definition().hostname());
+        AggregateRow row = new AggregateRow(
+                draft.newId("cert"),
+                of.orgId(),
+                of.projectId(),
+                of.appId(),
+                of.envId(),
+                0,
+                draft.now(),
+                draft.now(),
+                null,
+                0);
+        Certificate created = new Certificate(row, hostname, CertificateState.NEW, 0, 0);
+        draft.race(new Precondition.Claim("certificate", of.envId() + "/" + hostname, created.key()));
+        created.append(draft, new CertificateEvent.Created(hostname));
+        return created;
+    }
+}

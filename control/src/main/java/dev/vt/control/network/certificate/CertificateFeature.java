@@ -1,0 +1,119 @@
+package dev.vt.control.network.certificate;
+
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.cluster.config.ConfigWatch;
+import dev.vt.control.crypto.ca.AuthoritySet;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.fleet.edge.EdgePresence;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.network.route.RouteCertificates;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.Handle;
+
+/** Registers certificates of HTTP routes. */
+public final class CertificateFeature implements Feature, RouteCertificates {
+    /** @param development whether the server runs with {@code --dev} */
+    public record Wiring(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            Envs envs,
+            EdgePresence presence,
+            KeyWrapper keys,
+            Supplier<AuthoritySet> authorities,
+            boolean development,
+            ServerNames serverNames,
+            Clock clock) {}
+
+    private final Wiring wiring;
+    private final CertificateVault vault;
+
+    public CertificateFeature(Wiring wiring) {
+        this.wiring = wiring;
+        this.vault = new CertificateVault(wiring.keys());
+    }
+
+    @Override
+    public String name() {
+        return "certificate";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return new CertificateHandlers(
+                        wiring.mutations(),
+                        wiring.state(),
+                        wiring.envs(),
+                        vault,
+                        this::policy,
+                        wiring.authorities(),
+                        wiring.clock())
+                .endpoints();
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(
+                new CertificateReconciler(
+                        wiring.state(), wiring.system(), vault, this::policy, wiring.authorities(), wiring.clock()),
+                new AcmeReconciler(
+                        wiring.state(), wiring.system(), vault, this::policy, wiring.presence(), wiring.clock()),
+                new DnsMonitor(wiring.state(), wiring.system(), this::policy, wiring.clock()));
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new CertificateProjection());
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(CertificateFeature.class, "certificate.events.json");
+    }
+
+    @Override
+    public List<SealedRecords> sealedRecords() {
+        return List.of(CertificateVault.RECORDS);
+    }
+
+    @Override
+    public Optional<Unavailable> unavailable(Handle handle, String envId, String hostname) {
+        Certificate certificate = Certificate.find(handle, envId, hostname).orElse(null);
+        if (certificate == null) {
+            return Optional.of(new Unavailable(false, "the certificate is being issued"));
+        }
+        List<EdgeDelivery.Recipient> edges = EdgeDelivery.recipients(handle, certificate);
+        return CertificateStatus.of(
+                        certificate,
+                        policy(handle).issuer(hostname),
+                        edges,
+                        wiring.clock().instant())
+                .unavailable()
+                .or(() -> edges.stream().anyMatch(edge -> edge.has(certificate.firstRevision()))
+                        ? Optional.empty()
+                        : Optional.of(new Unavailable(false, "the certificate has not reached an edge yet")));
+    }
+
+    private Issuer.Policy policy() {
+        return wiring.state().read(this::policy);
+    }
+
+    private Issuer.Policy policy(Handle handle) {
+        return new Issuer.Policy(
+                ConfigWatch.asOf(handle).acme(),
+                wiring.development(),
+                wiring.authorities().get().fingerprints().getFirst(),
+                wiring.serverNames().all(handle));
+    }
+}

@@ -1,0 +1,215 @@
+package dev.vt.control.network.certificate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.env.Protection;
+import dev.vt.control.crypto.ca.AuthoritySet;
+import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
+import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Checks;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ListQuery;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.audit.Audit;
+import dev.vt.control.network.certificate.CertificateEvent.Source;
+import dev.vt.control.network.route.Route;
+import dev.vt.control.network.route.Routes;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Json;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.Hostnames;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** HTTP: parse, dispatch, view. A certificate is addressed by its environment and hostname. */
+final class CertificateHandlers {
+    private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/certificates";
+    private static final String ITEM = PATH + "/{hostname}";
+    private static final int MAX_UPLOAD_BYTES = 64 << 10;
+
+    /** Both in PEM form. */
+    record Upload(@Nullable String certificate, @Nullable String privateKey) {
+        @Override
+        public String toString() {
+            return "Upload[redacted]";
+        }
+    }
+
+    private final Mutations mutations;
+    private final StateReader state;
+    private final Envs envs;
+    private final CertificateVault vault;
+    private final Supplier<Issuer.Policy> policies;
+    private final Supplier<AuthoritySet> authorities;
+    private final Clock clock;
+
+    CertificateHandlers(
+            Mutations mutations,
+            StateReader state,
+            Envs envs,
+            CertificateVault vault,
+            Supplier<Issuer.Policy> policies,
+            Supplier<AuthoritySet> authorities,
+            Clock clock) {
+        this.mutations = mutations;
+        this.state = state;
+        this.envs = envs;
+        this.vault = vault;
+        this.policies = policies;
+        this.authorities = authorities;
+        this.clock = clock;
+    }
+
+    List<Endpoint> endpoints() {
+        Access read = Access.org("routes:read");
+        Access write = Access.org("routes:write");
+        return List.of(
+                Endpoint.list("certificates.list", PATH, read, Set.of("hostname"), this::list),
+                Endpoint.get("certificates.get", ITEM, read, this::get),
+                Endpoint.put("certificates.upload", ITEM, write, this::upload)
+                        .audited()
+                        .withMaxBody(MAX_UPLOAD_BYTES),
+                Endpoint.post("certificates.renew", ITEM + "/renew", write, call -> renew(call, false))
+                        .audited(),
+                Endpoint.post("certificates.manage", ITEM + "/manage", write, call -> renew(call, true))
+                        .audited(),
+                Endpoint.get(
+                        "certificates.ca",
+                        "/v1/ca",
+                        Access.anyToken(),
+                        call -> Reply.ok(Json.object()
+                                .put("certificates", authorities.get().pem()))));
+    }
+
+    private Reply list(Call call) {
+        Env env = env(call);
+        Issuer.Policy policy = policies.get();
+        return state.read(handle -> ListQuery.of("certificates")
+                .in(call.org())
+                .equal("env_id", env.id())
+                .filter(call, "hostname")
+                .live()
+                .page(call, handle, (row, context) -> json(handle, Certificate.of(row), policy)));
+    }
+
+    private Reply get(Call call) {
+        Env env = env(call);
+        String hostname = hostname(call);
+        return Reply.resource(state.read(handle -> Certificate.find(handle, env.id(), hostname))
+                .flatMap(found -> read(found.id()))
+                .orElseThrow(() -> noRoute(hostname)));
+    }
+
+    private Reply upload(Call call) {
+        Env env = env(call);
+        Protection.requireAdmin(call, env, "uploading a certificate");
+        Upload body = call.body(Upload.class);
+        new Checks()
+                .required("/certificate", body.certificate())
+                .required("/private_key", body.privateKey())
+                .done();
+        return mutations.run(
+                call,
+                draft -> {
+                    Certificate certificate = target(draft, call, env);
+                    Identity identity = UploadedCertificate.check(
+                            certificate.hostname(),
+                            Objects.requireNonNull(body.certificate()),
+                            Objects.requireNonNull(body.privateKey()),
+                            draft.now());
+                    if (certificate.state().managed() || !vault.holds(state, certificate, identity)) {
+                        vault.store(draft, certificate, identity, Source.UPLOADED, "");
+                        changed(draft, call, certificate, "uploaded");
+                    }
+                },
+                this::read);
+    }
+
+    /** @param manage whether the request is to end the use of an uploaded certificate */
+    private Reply renew(Call call, boolean manage) {
+        Env env = env(call);
+        if (manage) {
+            Protection.requireAdmin(call, env, "replacing an uploaded certificate");
+        }
+        return mutations.run(
+                call,
+                draft -> {
+                    Certificate certificate = target(draft, call, env);
+                    if (draft.decided(
+                            CertificateDecider.renew(
+                                    certificate, policies.get().issuer(certificate.hostname()), manage, draft.now()),
+                            certificate::encode)) {
+                        changed(draft, call, certificate, manage ? "managed automatically" : "renewal requested");
+                    }
+                },
+                this::read);
+    }
+
+    /** The certificate of the request's hostname; created here if the reconciler has not seen the route yet. */
+    private Certificate target(Draft draft, Call call, Env env) {
+        String hostname = hostname(call);
+        Route route = state.read(handle -> Routes.http(handle, env.id(), hostname)).stream()
+                .findFirst()
+                .orElseThrow(() -> noRoute(hostname));
+        Certificate certificate = state.read(handle -> Certificate.find(handle, env.id(), hostname))
+                .orElse(null);
+        if (certificate == null) {
+            certificate = Certificate.create(draft, route);
+            Audit.allowed(draft, call, call.endpoint().operation(), certificate.id());
+        }
+        draft.target(certificate.key(), certificate.row().resourceVersion())
+                .id("env", env.id())
+                .id("certificate", certificate.id())
+                .resource(certificate.id());
+        return certificate;
+    }
+
+    private static void changed(Draft draft, Call call, Certificate certificate, String summary) {
+        draft.change(Change.update("certificate", certificate.id(), certificate.hostname(), summary));
+        if (certificate.row().resourceVersion() > 0) {
+            Audit.allowed(draft, call, call.endpoint().operation(), certificate.id());
+        }
+    }
+
+    private Optional<ObjectNode> read(String id) {
+        Issuer.Policy policy = policies.get();
+        return state.read(handle -> Certificate.find(handle, id).map(found -> json(handle, found, policy)));
+    }
+
+    private ObjectNode json(Handle handle, Certificate certificate, Issuer.Policy policy) {
+        CertificateStatus status = CertificateStatus.of(
+                certificate,
+                policy.issuer(certificate.hostname()),
+                EdgeDelivery.recipients(handle, certificate),
+                clock.instant());
+        return certificate.row().json().setAll(CertificateEventCodec.json(status));
+    }
+
+    private Env env(Call call) {
+        return envs.require(call.org(), call.pathParameter("env_id"));
+    }
+
+    private static String hostname(Call call) {
+        return Hostnames.normalize(call.pathParameter("hostname")).orElseThrow(Refusals::notFound);
+    }
+
+    private static ProblemException noRoute(String hostname) {
+        return new ProblemException(
+                Problem.of(ErrorCode.NOT_FOUND, "the environment serves no HTTP route for " + hostname)
+                        .withHint("vt endpoints list"));
+    }
+}

@@ -1,0 +1,152 @@
+package dev.vt.control.network.certificate;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.vt.control.network.certificate.CertificateEvent.AttemptFailed;
+import dev.vt.control.network.certificate.CertificateEvent.DnsChecked;
+import dev.vt.control.network.certificate.CertificateEvent.Issued;
+import dev.vt.control.network.certificate.CertificateEvent.Source;
+import dev.vt.control.network.certificate.EdgeDelivery.Recipient;
+import dev.vt.control.network.route.RouteCertificates;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A certificate as users see it; computed when it is read.
+ *
+ * @param detail why it is not simply valid, and what to do; null if there is nothing to explain
+ * @param nextAttemptAt of the renewal or retry; null if there is none, or it is in progress
+ * @param edges how many active edges serve HTTP
+ * @param edgesCurrent how many of them serve the current certificate
+ */
+record CertificateStatus(
+        String hostname,
+        State state,
+        boolean managed,
+        @Nullable Source source,
+        @Nullable String issuer,
+        @Nullable String serial,
+        @Nullable String fingerprint,
+        @Nullable Instant notBefore,
+        @Nullable Instant notAfter,
+        @Nullable Instant nextAttemptAt,
+        @Nullable String reasonCode,
+        @Nullable String detail,
+        DnsAdvice dns,
+        int edges,
+        int edgesCurrent) {
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
+
+    enum State {
+        PENDING,
+        VALID,
+        RENEWING,
+        /** The certificate is still valid, but could not be replaced. */
+        RENEWAL_FAILED,
+        FAILED,
+        EXPIRED;
+
+        @JsonValue
+        String wire() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private record Verdict(
+            State state,
+            @Nullable String reasonCode,
+            @Nullable String detail) {}
+
+    /** Pure. */
+    static CertificateStatus of(Certificate certificate, Issuer issuer, List<Recipient> recipients, Instant now) {
+        CertificateState state = certificate.state();
+        Issued current = state.current();
+        DnsChecked dns = state.dns();
+        Verdict verdict = state.managed() ? managed(certificate, issuer, recipients, now) : uploaded(certificate, now);
+        return new CertificateStatus(
+                certificate.hostname(),
+                current != null && !state.validAt(now) ? State.EXPIRED : verdict.state(),
+                state.managed(),
+                current == null ? expectedSource(issuer) : current.source(),
+                current == null ? null : current.issuer(),
+                current == null ? null : current.serial(),
+                current == null ? null : current.fingerprint(),
+                current == null ? null : current.notBefore(),
+                current == null ? null : current.notAfter(),
+                CertificatePlanner.nextAttempt(state, issuer)
+                        .filter(now::isBefore)
+                        .orElse(null),
+                verdict.reasonCode(),
+                verdict.detail(),
+                DnsAdvice.of(
+                        certificate.hostname(),
+                        dns == null ? null : dns.addresses(),
+                        EdgeDelivery.addresses(recipients)),
+                recipients.size(),
+                current == null
+                        ? 0
+                        : (int) recipients.stream()
+                                .filter(each -> each.has(certificate.revision()))
+                                .count());
+    }
+
+    private static Verdict managed(Certificate certificate, Issuer issuer, List<Recipient> recipients, Instant now) {
+        boolean valid = certificate.state().validAt(now);
+        State failed = valid ? State.RENEWAL_FAILED : State.FAILED;
+        State working = valid ? State.RENEWING : State.PENDING;
+        if (issuer instanceof Issuer.None(String reasonCode, String detail)) {
+            return new Verdict(failed, reasonCode, detail);
+        }
+        AttemptFailed last = certificate.state().attempts().last();
+        if (!CertificatePlanner.isDue(certificate.state(), issuer, now)) {
+            return last == null
+                    ? new Verdict(State.VALID, null, null)
+                    : new Verdict(failed, last.reason().wire(), last.detail());
+        }
+        if (issuer instanceof Issuer.Acme && recipients.stream().noneMatch(Recipient::bound)) {
+            return new Verdict(working, "no_edge", "waiting for an edge that serves the route; see vt endpoints list");
+        }
+        return new Verdict(working, null, last == null ? null : "trying again after: " + last.detail());
+    }
+
+    private static Verdict uploaded(Certificate certificate, Instant now) {
+        if (certificate.state().validAt(now.plus(EXPIRY_WARNING))) {
+            return new Verdict(State.VALID, null, null);
+        }
+        return new Verdict(
+                State.VALID,
+                "upload_needed",
+                "the uploaded certificate "
+                        + (certificate.state().validAt(now) ? "expires within 14 days" : "has expired")
+                        + " and is not renewed automatically; upload a new one, or run vt certs manage "
+                        + certificate.hostname());
+    }
+
+    private static @Nullable Source expectedSource(Issuer issuer) {
+        return switch (issuer) {
+            case Issuer.Acme _ -> Source.ACME;
+            case Issuer.ClusterCa _ -> Source.CLUSTER_CA;
+            case Issuer.None _ -> null;
+        };
+    }
+
+    /** For the endpoints of the hostname; empty if the certificate is valid. */
+    Optional<RouteCertificates.Unavailable> unavailable() {
+        String advice = dns.allowsValidation() ? "" : "; " + dns.detail();
+        return switch (state) {
+            case VALID, RENEWING, RENEWAL_FAILED -> Optional.empty();
+            case PENDING ->
+                Optional.of(new RouteCertificates.Unavailable(
+                        false, Objects.requireNonNullElse(detail, "the certificate is being issued") + advice));
+            case FAILED, EXPIRED ->
+                Optional.of(new RouteCertificates.Unavailable(
+                        true,
+                        Objects.requireNonNullElse(detail, "the certificate has expired and is being renewed")
+                                + advice));
+        };
+    }
+}

@@ -1,0 +1,147 @@
+package dev.vt.control.network.certificate;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.vt.api.edge.EdgeCertificates;
+import dev.vt.control.crypto.ca.CertificateAuthority;
+import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.Sealing;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.Precondition;
+import dev.vt.eventlog.SideOperation;
+import dev.vt.kernel.Json;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.PrivateKey;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+
+/** Stores private keys as side records under the master key. Thread-safe. */
+final class CertificateVault {
+    private static final String KIND = "certificate_key";
+    private static final String ACCOUNT = "acme-account";
+
+    static final SealedRecords RECORDS = new SealedRecords(
+            KIND,
+            "",
+            "wrapped",
+            (key, record) -> Optional.of(context(key, record.path("public_part").asText())));
+
+    /** @param publicPart the chain as PEM, or the account's public key in base64; authenticated with the private key */
+    @JsonNaming(SnakeCaseStrategy.class)
+    private record Sealed(String publicPart, String masterKeyId, String wrapped) {}
+
+    private final KeyWrapper keys;
+
+    CertificateVault(KeyWrapper keys) {
+        this.keys = keys;
+    }
+
+    /** Adds the event and the key of a new certificate to a draft. */
+    void store(Draft draft, Certificate certificate, Identity identity, CertificateEvent.Source source, String origin) {
+        certificate.append(
+                draft,
+                CertificateEvent.Issued.of(source, origin, identity.chain().getFirst()));
+        draft.side(seal(certificate.id(), chainPem(identity), identity.key()));
+    }
+
+    /** Whether exactly this chain is stored. */
+    boolean holds(StateReader state, Certificate certificate, Identity identity) {
+        return state.side(KIND, certificate.id())
+                .filter(record ->
+                        Json.read(record.content(), Sealed.class).publicPart().equals(chainPem(identity)))
+                .isPresent();
+    }
+
+    private static String chainPem(Identity identity) {
+        return identity.chain().stream().map(CertificateAuthority::pem).collect(Collectors.joining());
+    }
+
+    static void shred(Draft draft, Certificate certificate) {
+        draft.side(new SideOperation.Delete(KIND, certificate.id()));
+    }
+
+    /** The stored form of all keys, by certificate id; within the caller's read. */
+    static Map<String, byte[]> sealed(Handle handle) {
+        return handle.createQuery("SELECT key, content FROM log.side_records WHERE kind = :kind")
+                .bind("kind", KIND)
+                .map((row, context) -> Map.entry(row.getString("key"), row.getBytes("content")))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    EdgeCertificates.Certificate open(Certificate certificate, byte[] content) {
+        Sealed sealed = Json.read(content, Sealed.class);
+        byte[] key = unwrap(certificate.id(), sealed);
+        try {
+            String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key);
+            return new EdgeCertificates.Certificate(
+                    certificate.hostname(),
+                    sealed.publicPart(),
+                    "-----BEGIN PRIVATE KEY-----\n" + lines + "\n-----END PRIVATE KEY-----\n");
+        } finally {
+            Arrays.fill(key, (byte) 0);
+        }
+    }
+
+    /** The key of the cluster's ACME account, created at first use; empty if it could not be stored. */
+    Optional<KeyPair> accountKey(StateReader state, SystemMutations system) {
+        system.asSystem("certificates", draft -> {
+            if (state.side(KIND, ACCOUNT).isEmpty()) {
+                KeyPair pair = CertificateKeys.generate();
+                draft.require(new Precondition.Side(KIND, ACCOUNT, 0))
+                        .side(seal(
+                                ACCOUNT,
+                                Base64.getEncoder()
+                                        .encodeToString(pair.getPublic().getEncoded()),
+                                pair.getPrivate()));
+            }
+        });
+        return state.side(KIND, ACCOUNT).map(record -> account(Json.read(record.content(), Sealed.class)));
+    }
+
+    private KeyPair account(Sealed sealed) {
+        byte[] key = unwrap(ACCOUNT, sealed);
+        try {
+            KeyFactory factory = KeyFactory.getInstance("EC");
+            return new KeyPair(
+                    factory.generatePublic(
+                            new X509EncodedKeySpec(Base64.getDecoder().decode(sealed.publicPart()))),
+                    factory.generatePrivate(new PKCS8EncodedKeySpec(key)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("the key of the ACME account is damaged", e);
+        } finally {
+            Arrays.fill(key, (byte) 0);
+        }
+    }
+
+    private SideOperation seal(String id, String publicPart, PrivateKey privateKey) {
+        byte[] key = privateKey.getEncoded();
+        try {
+            String wrapped = Base64.getEncoder().encodeToString(keys.wrap(key, context(id, publicPart)));
+            return new SideOperation.Put(
+                    KIND, id, Json.bytes(new Sealed(publicPart, keys.primaryKeyId(), wrapped)), null);
+        } finally {
+            Arrays.fill(key, (byte) 0);
+        }
+    }
+
+    private byte[] unwrap(String id, Sealed sealed) {
+        return keys.unwrap(
+                sealed.masterKeyId(), Base64.getDecoder().decode(sealed.wrapped()), context(id, sealed.publicPart()));
+    }
+
+    private static byte[] context(String id, String publicPart) {
+        return Sealing.context("vt", KIND, id, publicPart);
+    }
+}

@@ -1,0 +1,149 @@
+package dev.vt.control.network.certificate;
+
+import dev.vt.api.edge.EdgeCertificates;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.SealBrokenException;
+import dev.vt.control.fleet.edge.Edge;
+import dev.vt.control.fleet.edge.Edges;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.network.route.Routes;
+import dev.vt.control.transport.machineapi.Sources;
+import dev.vt.eventlog.Actor;
+import dev.vt.eventlog.SideOperation;
+import dev.vt.eventlog.SideRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Builds what edges receive of certificates, and records what each edge has acknowledged. Acknowledgements are side records, so
+ * every server knows them, whichever server the edge follows. Thread-safe.
+ */
+public final class EdgeDelivery implements Sources.Certificates {
+    private static final Logger log = LoggerFactory.getLogger(EdgeDelivery.class);
+    private static final String KIND = "edge_certificates";
+
+    /**
+     * An active edge that serves HTTP, seen from one hostname.
+     *
+     * @param acknowledged the revision of certificates that it serves
+     * @param routed whether it has reported on a route of the hostname
+     * @param bound whether it listens for such a route
+     */
+    record Recipient(Edge edge, long acknowledged, boolean routed, boolean bound) {
+        boolean has(long revision) {
+            return bound && acknowledged >= revision;
+        }
+    }
+
+    private final StateReader state;
+    private final SystemMutations system;
+    private final CertificateVault vault;
+
+    public EdgeDelivery(StateReader state, SystemMutations system, KeyWrapper keys) {
+        this.state = state;
+        this.system = system;
+        this.vault = new CertificateVault(keys);
+    }
+
+    /** Rises whenever the content of {@link #current} changes. */
+    @Override
+    public long revision() {
+        return state.read(EdgeDelivery::revision);
+    }
+
+    private static long revision(Handle handle) {
+        return handle.createQuery("SELECT coalesce(max(revision), 0) FROM certificates")
+                .mapTo(Long.class)
+                .one();
+    }
+
+    /** @throws MasterKeyUnavailableException if the keys cannot be opened on this server */
+    @Override
+    public EdgeCertificates current() {
+        long head = state.head();
+        return state.read(handle -> {
+            Map<String, byte[]> sealed = CertificateVault.sealed(handle);
+            // A hostname that just moved to another environment briefly has two rows; the newer one wins.
+            Map<String, EdgeCertificates.Certificate> certificates = new TreeMap<>();
+            List<EdgeCertificates.Challenge> challenges = new ArrayList<>();
+            for (Certificate certificate : Certificate.all(handle)) {
+                byte[] content = sealed.get(certificate.id());
+                try {
+                    if (content != null) {
+                        certificates.put(certificate.hostname(), vault.open(certificate, content));
+                    }
+                } catch (SealBrokenException e) {
+                    log.error(
+                            "cannot open the key of a certificate; renew or upload it certificate={}",
+                            certificate.id(),
+                            e);
+                }
+                CertificateEvent.ChallengePublished challenge =
+                        certificate.state().challenge();
+                if (challenge != null) {
+                    challenges.add(new EdgeCertificates.Challenge(
+                            certificate.hostname(), challenge.token(), challenge.keyAuthorization()));
+                }
+            }
+            return new EdgeCertificates(
+                    Math.max(head, revision(handle)), List.copyOf(certificates.values()), challenges);
+        });
+    }
+
+    /** Records that an edge serves this revision. */
+    @Override
+    public SystemMutations.Outcome acknowledge(String edgeId, long revision) {
+        return system.run(new Actor("edge", edgeId), draft -> {
+            Optional<SideRecord> known = state.side(KIND, edgeId);
+            if (known.isEmpty() || number(known.get().content()) != revision) {
+                draft.side(new SideOperation.Put(
+                        KIND, edgeId, Long.toString(revision).getBytes(StandardCharsets.US_ASCII), null));
+            }
+        });
+    }
+
+    /** Within the caller's read. An edge that never acknowledged certificates does not serve HTTP and is left out. */
+    static List<Recipient> recipients(Handle handle, Certificate certificate) {
+        List<Edges.RouteOnEdge> reports = Routes.http(handle, certificate.envId(), certificate.hostname()).stream()
+                .flatMap(route -> Edges.of(handle, route.id()).stream())
+                .toList();
+        Map<String, Long> acknowledged = handle.createQuery(
+                        "SELECT key, content FROM log.side_records WHERE kind = :kind")
+                .bind("kind", KIND)
+                .map((row, context) -> Map.entry(row.getString("key"), number(row.getBytes("content"))))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        List<Recipient> recipients = new ArrayList<>();
+        for (Edge edge : Edges.serving(handle)) {
+            Long revision = acknowledged.get(edge.id());
+            if (revision != null) {
+                List<String> statuses = reports.stream()
+                        .filter(report -> report.edgeId().equals(edge.id()))
+                        .map(Edges.RouteOnEdge::status)
+                        .toList();
+                recipients.add(new Recipient(edge, revision, !statuses.isEmpty(), statuses.contains("bound")));
+            }
+        }
+        return recipients;
+    }
+
+    /** The addresses that the hostname's DNS records should have. */
+    static List<String> addresses(List<Recipient> recipients) {
+        List<String> addresses = new ArrayList<>();
+        recipients.forEach(
+                recipient -> recipient.edge().addresses().forEach(address -> addresses.add(address.asText())));
+        return addresses;
+    }
+
+    private static long number(byte[] content) {
+        return Long.parseLong(new String(content, StandardCharsets.US_ASCII));
+    }
+}

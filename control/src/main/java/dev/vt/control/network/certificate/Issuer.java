@@ -1,0 +1,88 @@
+package dev.vt.control.network.certificate;
+
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.kernel.Digests;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+
+/** Where the managed certificate of a hostname comes from. */
+sealed interface Issuer {
+    /** @param fingerprint of the CA that currently signs; it changes when the CA is rotated */
+    record ClusterCa(String fingerprint) implements Issuer {}
+
+    record Acme(ClusterConfig.Acme config) implements Issuer {
+        /** Changes with every setting that can make a failed attempt succeed. */
+        String settings() {
+            String all = String.join("\n", config.directory(), config.email(), config.trustedCa());
+            return Digests.sha256Hex(all.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
+        }
+    }
+
+    /** @param detail why no certificate is requested, and what to do instead */
+    record None(String reasonCode, String detail) implements Issuer {}
+
+    /**
+     * The facts that decide the issuer of every hostname at one moment.
+     *
+     * @param development whether this server runs with {@code --dev}
+     * @param serverNames the names under which clients and machines reach the servers, in lower case
+     */
+    record Policy(ClusterConfig.Acme acme, boolean development, String caFingerprint, Set<String> serverNames) {
+        private static final List<String> LOCAL = List.of("localhost", "local", "internal", "home.arpa");
+
+        /** Reserved by RFC 2606, or by convention: no public CA issues for them. */
+        private static final List<String> RESERVED =
+                List.of("test", "example", "invalid", "localdomain", "example.com", "example.net", "example.org");
+
+        public Policy {
+            serverNames = Set.copyOf(serverNames);
+        }
+
+        Issuer issuer(String hostname) {
+            String upload = "upload a certificate: vt certs upload " + hostname + " --cert FILE --key FILE";
+            if (isLocal(hostname)) {
+                // Everything that trusts the cluster's CA would accept this certificate as the server's.
+                return serverNames.contains(hostname)
+                        ? new None(
+                                "server_name",
+                                hostname + " is a name of the cluster's servers; choose another hostname for the route")
+                        : new ClusterCa(caFingerprint);
+            }
+            if (isIsolated()) {
+                return new None(
+                        "acme_disabled",
+                        "a development server does not contact the default ACME directory; use a name under .localhost, set acme.directory, or "
+                                + upload);
+            }
+            if (usesDefaultDirectory() && isUnder(hostname, RESERVED)) {
+                return new None(
+                        "name_not_public",
+                        "public CAs issue no certificate for the reserved name " + hostname
+                                + "; use a domain that you own, set acme.directory to a private CA, or " + upload);
+            }
+            return new Acme(acme);
+        }
+
+        /** Whether the DNS records of a hostname are looked up. */
+        boolean checksDns(String hostname) {
+            return !isLocal(hostname) && (!acme.dnsServer().isEmpty() || issuer(hostname) instanceof Acme);
+        }
+
+        static boolean isLocal(String hostname) {
+            return isUnder(hostname, LOCAL);
+        }
+
+        private boolean isIsolated() {
+            return development && usesDefaultDirectory();
+        }
+
+        private boolean usesDefaultDirectory() {
+            return acme.directory().equals(ClusterConfig.Acme.DEFAULT_DIRECTORY);
+        }
+
+        private static boolean isUnder(String hostname, List<String> domains) {
+            return domains.stream().anyMatch(domain -> hostname.equals(domain) || hostname.endsWith("." + domain));
+        }
+    }
+}

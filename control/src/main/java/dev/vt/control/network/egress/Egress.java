@@ -1,0 +1,118 @@
+package dev.vt.control.network.egress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.NodeNetwork.Destination;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.kernel.Json;
+import dev.vt.overlay.address.Ipv6Prefix;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Where instances may go (E1). A value; equal ones are the same permission.
+ *
+ * @param destinations of mode {@code LIST}, sorted, each once; otherwise none
+ * @param ipv4 whether they reach IPv4 addresses too, by translation on their node (E3)
+ */
+public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
+    /** In words, as people set it. */
+    public enum Mode {
+        INTERNET,
+        LIST,
+        NONE;
+
+        String wire() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        static Mode of(String wire) {
+            return valueOf(wire.toUpperCase(Locale.ROOT));
+        }
+    }
+
+    static final String NAT64 = "nat64";
+    static final String OFF = "off";
+
+    /** What an environment has that says nothing. */
+    public static final Egress INTERNET = new Egress(Mode.INTERNET, List.of(), false);
+
+    private static final Egress NONE = new Egress(Mode.NONE, List.of(), false);
+
+    public Egress {
+        destinations = destinations.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Destination::cidr).thenComparingInt(Destination::port))
+                .toList();
+    }
+
+    /** The most that any environment of the cluster may have. */
+    public static Egress most(ClusterConfig.Network config) {
+        return new Egress(
+                Mode.of(config.egress()),
+                config.egress().equals("list")
+                        ? config.egressList().stream().map(Egress::destination).toList()
+                        : List.of(),
+                true);
+    }
+
+    /** {@code [cidr]:port}; its form was checked when it was configured. */
+    private static Destination destination(String text) {
+        int end = text.lastIndexOf("]:");
+        return new Destination(
+                Ipv6Prefix.parse(text.substring(1, end)).toString(), Integer.parseInt(text.substring(end + 2)));
+    }
+
+    /** What both allow: two prefixes are apart, or one is in the other. */
+    public Egress within(Egress most) {
+        if (mode == Mode.NONE || most.mode == Mode.NONE) {
+            return NONE;
+        }
+        if (most.mode == Mode.INTERNET) {
+            return this;
+        }
+        if (mode == Mode.INTERNET) {
+            return new Egress(Mode.LIST, most.destinations, ipv4);
+        }
+        return new Egress(
+                Mode.LIST,
+                destinations.stream()
+                        .flatMap(mine -> most.destinations.stream().flatMap(theirs -> common(mine, theirs).stream()))
+                        .toList(),
+                ipv4);
+    }
+
+    private static Optional<Destination> common(Destination a, Destination b) {
+        Ipv6Prefix first = Ipv6Prefix.parse(a.cidr());
+        Ipv6Prefix second = Ipv6Prefix.parse(b.cidr());
+        return a.port() != b.port()
+                ? Optional.empty()
+                : Stream.of(a, b)
+                        .filter(each -> first.contains(Ipv6Prefix.parse(each.cidr()))
+                                && second.contains(Ipv6Prefix.parse(each.cidr())))
+                        .findFirst();
+    }
+
+    ObjectNode json() {
+        ObjectNode out = Json.object().put("mode", mode.wire()).put("ipv4", ipv4 ? NAT64 : OFF);
+        ArrayNode rules = out.putArray("rules");
+        destinations.forEach(to -> rules.addObject().put("cidr", to.cidr()).put("port", to.port()));
+        return out;
+    }
+
+    static Egress parse(JsonNode json) {
+        List<Destination> rules = new ArrayList<>();
+        json.path("rules")
+                .forEach(rule -> rules.add(new Destination(
+                        rule.path("cidr").asText(), rule.path("port").asInt())));
+        return new Egress(
+                Mode.of(json.path("mode").asText()),
+                rules,
+                json.path("ipv4").asText().equals(NAT64));
+    }
+}

@@ -1,0 +1,39 @@
+package dev.vt.control.network.egress;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.Nodes;
+import dev.vt.kernel.Json;
+
+/** What nodes said last of an environment's traffic with the outside (E4). Thread-safe. */
+public final class EgressTraffic {
+    private final Nodes nodes;
+    private final Heartbeats heartbeats;
+
+    public EgressTraffic(Nodes nodes, Heartbeats heartbeats) {
+        this.nodes = nodes;
+        this.heartbeats = heartbeats;
+    }
+
+    /** Over all nodes, since their agents started. */
+    ObjectNode of(String envId) {
+        long sent = 0;
+        long received = 0;
+        long flows = 0;
+        for (Node node : nodes.all()) {
+            JsonNode said = heartbeats
+                    .last(node.id())
+                    .map(last -> last.observed().path("overlay").path("traffic").path(envId))
+                    .orElse(Json.object());
+            sent += said.path("sent_bytes").asLong();
+            received += said.path("received_bytes").asLong();
+            flows += said.path("flows").asLong();
+        }
+        return Json.object()
+                .put("sent_bytes", sent)
+                .put("received_bytes", received)
+                .put("flows", flows);
+    }
+}

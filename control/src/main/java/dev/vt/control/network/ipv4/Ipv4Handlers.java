@@ -1,0 +1,161 @@
+package dev.vt.control.network.ipv4;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.iam.audit.Audit;
+import dev.vt.control.iam.quota.Dimension;
+import dev.vt.control.iam.quota.Quotas;
+import dev.vt.control.network.ipv4.Ipv4Addresses.Allocation;
+import dev.vt.control.network.route.Routes;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Json;
+import dev.vt.kernel.Problem;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** HTTP: parse, decide, dispatch, view. */
+final class Ipv4Handlers {
+    private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/ipv4";
+
+    private final Mutations mutations;
+    private final Envs envs;
+    private final Ipv4Addresses addresses;
+    private final Routes routes;
+    private final Supplier<ClusterConfig.Network> config;
+
+    Ipv4Handlers(
+            Mutations mutations,
+            Envs envs,
+            Ipv4Addresses addresses,
+            Routes routes,
+            Supplier<ClusterConfig.Network> config) {
+        this.mutations = mutations;
+        this.envs = envs;
+        this.addresses = addresses;
+        this.routes = routes;
+        this.config = config;
+    }
+
+    List<Endpoint> endpoints() {
+        Access write = Access.org("ipv4:write");
+        return List.of(
+                Endpoint.get("ipv4.get", PATH, Access.org("routes:read"), call -> Reply.resource(json(env(call)))),
+                Endpoint.put("ipv4.enable", PATH, write, this::enable).audited(),
+                Endpoint.delete("ipv4.disable", PATH, write, this::disable)
+                        .audited()
+                        .withParameters(Set.of("force")));
+    }
+
+    private Reply enable(Call call) {
+        return mutations.run(
+                call,
+                draft -> {
+                    Env env = target(draft, call);
+                    if (addresses.of(env.id()).isEmpty()) {
+                        Ipv4Pool pool = Ipv4Pool.of(
+                                config.get().ipv4Pool(), config.get().ipv4Excluded());
+                        Optional<String> free = pool.free(addresses.taken(draft.now()));
+                        if (free.isEmpty()) {
+                            draft.refuse(exhausted(pool));
+                            return;
+                        }
+                        take(draft, env, free.get());
+                        Audit.allowed(draft, call, "ipv4.enable", env.id());
+                    }
+                },
+                id -> Optional.of(json(env(call))));
+    }
+
+    /** The row of the address is the claim: whoever was faster has changed it (A5). */
+    private void take(Draft draft, Env env, String address) {
+        draft.race(new Precondition.Row("ipv4_addresses", address, addresses.lastEvent(address)))
+                .require(Quotas.one(Objects.requireNonNull(env.row().orgId()), Dimension.MAX_IPV4_ALLOCATIONS))
+                .append(new NewEvent(
+                        env.key(),
+                        Ipv4Projection.ENABLED,
+                        env.owner(),
+                        Json.object().put("allocation_id", draft.newId("ip4")).put("ipv4_address", address)))
+                .change(Change.update("ipv4", env.id(), env.name(), address));
+    }
+
+    private static Problem exhausted(Ipv4Pool pool) {
+        return pool.ranges().isEmpty()
+                ? Problem.of(ErrorCode.IPV4_POOL_EXHAUSTED, "the cluster has no IPv4 addresses to give")
+                        .withHint("an operator lists them in network.ipv4_pool of the configuration")
+                : Problem.of(ErrorCode.IPV4_POOL_EXHAUSTED, "every IPv4 address of the pool is taken or cools down")
+                        .withHint("an operator adds some to network.ipv4_pool");
+    }
+
+    private Reply disable(Call call) {
+        boolean forced = call.flag("force") && call.caller().operator();
+        return mutations.run(
+                call,
+                draft -> {
+                    Env env = target(draft, call);
+                    Allocation held = addresses.of(env.id()).orElse(null);
+                    if (held == null) {
+                        return;
+                    }
+                    List<String> users = routes.of(env.id()).stream()
+                            .filter(route -> route.definition().ipv4().equals("required"))
+                            .map(route -> route.definition().name())
+                            .toList();
+                    if (!users.isEmpty() && !forced) {
+                        draft.refuse(Problem.of(
+                                        ErrorCode.IPV4_IN_USE, "routes need the address: " + String.join(", ", users))
+                                .withDetails(Map.of("routes", users))
+                                .withHint("delete them, or set ipv4 to also; an operator may use --force"));
+                        return;
+                    }
+                    draft.append(new NewEvent(
+                                    env.key(),
+                                    Ipv4Projection.DISABLED,
+                                    env.owner(),
+                                    Json.object()
+                                            .put("allocation_id", held.id())
+                                            .put("ipv4_address", held.address())
+                                            .put("forced", forced && !users.isEmpty())))
+                            .change(Change.update("ipv4", env.id(), env.name(), held.address() + " is given back"));
+                    Audit.allowed(draft, call, "ipv4.disable", env.id());
+                },
+                id -> Optional.of(json(env(call))));
+    }
+
+    private Env target(Draft draft, Call call) {
+        Env env = env(call);
+        draft.target(env.key(), env.row().resourceVersion()).id("env", env.id()).resource(env.id());
+        return env;
+    }
+
+    private Env env(Call call) {
+        return envs.require(call.org(), call.pathParameter("env_id"));
+    }
+
+    private ObjectNode json(Env env) {
+        Optional<Allocation> held = addresses.of(env.id());
+        return Json.object()
+                .put("env_id", env.id())
+                .put("org_id", env.row().orgId())
+                .put("resource_version", env.row().resourceVersion())
+                .put("enabled", held.isPresent())
+                .put("address", held.map(Allocation::address).orElse(null))
+                .put(
+                        "allocated_at",
+                        held.map(each -> each.allocatedAt().toString()).orElse(null));
+    }
+}

@@ -1,0 +1,197 @@
+package dev.vt.control.network.overlay;
+
+import dev.vt.api.node.NodeNetwork;
+import dev.vt.api.node.NodeNetwork.Environment;
+import dev.vt.api.node.NodeNetwork.Member;
+import dev.vt.api.node.NodeNetwork.OwnKey;
+import dev.vt.api.node.NodeNetwork.Peer;
+import dev.vt.api.node.NodeNetwork.RoutedPort;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.fleet.node.OverlayKey;
+import dev.vt.control.network.egress.Egress;
+import dev.vt.control.network.overlay.NetworkFacts.Host;
+import dev.vt.control.network.overlay.NetworkFacts.Placed;
+import dev.vt.control.network.overlay.NetworkFacts.Relay;
+import dev.vt.overlay.address.Subnet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** From facts to one node's network. Pure: equal facts give equal networks. */
+final class NetworkPlanner {
+    /** Between nodes that a third one relays for: they notice at once that they reach each other again (O11). */
+    private static final int RELAYED_KEEPALIVE_S = 5;
+
+    private NetworkPlanner() {}
+
+    /** Empty if there is no such node. */
+    static Optional<NodeNetwork> plan(String nodeId, NetworkFacts facts, ClusterConfig.Network config) {
+        return facts.nodes().stream()
+                .filter(node -> node.nodeId().equals(nodeId))
+                .findFirst()
+                .map(node -> new NodeNetwork(
+                        Subnet.ofCluster(facts.prefix()).prefix().toString(),
+                        node.address(),
+                        node.block(),
+                        settings(config),
+                        peers(node, facts, config),
+                        environments(facts, config),
+                        routedPorts(facts),
+                        facts.allowances(),
+                        facts.underlay().stream().distinct().sorted().toList(),
+                        ownKey(node),
+                        facts.segments()));
+    }
+
+    private static @Nullable OwnKey ownKey(Host node) {
+        OverlayKey key = node.key();
+        return key.publicKey() == null
+                ? null
+                : new OwnKey(key.publicKey(), key.generation(), key.wantedGeneration(), switchAt(key));
+    }
+
+    private static @Nullable String switchAt(OverlayKey key) {
+        return key.switchAt() == null ? null : key.switchAt().toString();
+    }
+
+    private static List<Peer> peers(Host self, NetworkFacts facts, ClusterConfig.Network config) {
+        if (!isMember(self)) {
+            return List.of();
+        }
+        List<Host> others = facts.nodes().stream()
+                .filter(NetworkPlanner::isMember)
+                .filter(node -> !node.nodeId().equals(self.nodeId()))
+                .toList();
+        Map<String, String> relayed = relayed(self, others, facts.relays());
+        return others.stream()
+                .map(node -> new Peer(
+                        node.nodeId(),
+                        node.address(),
+                        Objects.requireNonNull(node.key().publicKey()),
+                        node.key().generation(),
+                        endpoints(node, config.wireguardPort()),
+                        allowed(node, others, relayed),
+                        relayed.containsKey(node.nodeId())
+                                ? RELAYED_KEEPALIVE_S
+                                : self.nat() ? seconds(config.keepalive()) : 0,
+                        node.key().previousKey(),
+                        switchAt(node.key())))
+                .toList();
+    }
+
+    /** Who is reached by whom instead (O11); a relay that is no member any more relays nothing. */
+    private static Map<String, String> relayed(Host self, List<Host> others, List<Relay> relays) {
+        Set<String> members = others.stream().map(Host::nodeId).collect(Collectors.toSet());
+        Map<String, String> out = new TreeMap<>();
+        for (String other : members) {
+            relays.stream()
+                    .filter(relay -> relay.isBetween(self.nodeId(), other) && members.contains(relay.viaNodeId()))
+                    .findFirst()
+                    .ifPresent(relay -> out.put(other, relay.viaNodeId()));
+        }
+        return out;
+    }
+
+    /** O4: its own prefixes, unless another node has them now, and those of whom it relays for. */
+    private static List<String> allowed(Host node, List<Host> others, Map<String, String> relayed) {
+        return others.stream()
+                .filter(each ->
+                        relayed.getOrDefault(each.nodeId(), each.nodeId()).equals(node.nodeId()))
+                .flatMap(each -> Stream.concat(
+                        Stream.of(each.address() + "/128", each.block()),
+                        each.guests().stream().map(address -> address + "/128")))
+                .toList();
+    }
+
+    private static NodeNetwork.Settings settings(ClusterConfig.Network config) {
+        return new NodeNetwork.Settings(
+                config.wireguardPort(),
+                config.mtu(),
+                seconds(config.echoEvery()),
+                config.echoMissesDegraded(),
+                config.echoMissesDown(),
+                seconds(config.dnsTtl()),
+                seconds(config.dnsNegativeTtl()),
+                config.flowsPerInstance(),
+                config.newFlowsPerSecond(),
+                config.egressNat().equals("always") ? true : null,
+                config.egressMail() ? true : null);
+    }
+
+    private static int seconds(Duration duration) {
+        return Math.toIntExact(duration.toSeconds());
+    }
+
+    private static boolean isMember(Host node) {
+        return node.inMesh() && node.key().publicKey() != null;
+    }
+
+    /** IPv6 first (O8). */
+    private static List<String> endpoints(Host node, int port) {
+        List<String> out = new ArrayList<>();
+        node.underlay().stream()
+                .filter(address -> address.indexOf(':') >= 0)
+                .forEach(address -> out.add("[" + address + "]:" + port));
+        node.underlay().stream()
+                .filter(address -> address.indexOf(':') < 0)
+                .forEach(address -> out.add(address + ":" + port));
+        return out;
+    }
+
+    private static List<Environment> environments(NetworkFacts facts, ClusterConfig.Network config) {
+        Map<String, List<Member>> members = new TreeMap<>();
+        for (Placed instance : facts.instances()) {
+            members.computeIfAbsent(instance.envId(), env -> new ArrayList<>())
+                    .add(new Member(
+                            instance.instanceId(),
+                            instance.processType(),
+                            instance.address(),
+                            instance.ready(),
+                            instance.ports().stream().distinct().sorted().toList()));
+        }
+        Egress most = Egress.most(config);
+        return facts.environments().stream()
+                .map(env -> {
+                    Egress egress = env.egress().within(most);
+                    return new Environment(
+                            env.envId(),
+                            env.label(),
+                            config.internal().equals("allow"),
+                            egress.mode() != Egress.Mode.NONE,
+                            egress.mode() == Egress.Mode.LIST ? egress.destinations() : null,
+                            egress.ipv4() ? true : null,
+                            members.getOrDefault(env.envId(), List.of()));
+                })
+                .toList();
+    }
+
+    private static List<RoutedPort> routedPorts(NetworkFacts facts) {
+        Map<RoutedPort, Boolean> proxied =
+                new TreeMap<>(Comparator.comparing(RoutedPort::address).thenComparingInt(RoutedPort::port));
+        for (NetworkFacts.Target target : facts.targets()) {
+            for (Placed instance : facts.instances()) {
+                if (instance.envId().equals(target.envId())
+                        && instance.processType().equals(target.processType())) {
+                    // One route that injects the header is enough: without it the workload would believe any header.
+                    proxied.merge(
+                            new RoutedPort(instance.address(), target.port(), false),
+                            target.proxied(),
+                            Boolean::logicalOr);
+                }
+            }
+        }
+        return proxied.entrySet().stream()
+                .map(each ->
+                        new RoutedPort(each.getKey().address(), each.getKey().port(), each.getValue()))
+                .toList();
+    }
+}

@@ -1,0 +1,216 @@
+package dev.vt.control.network.overlay;
+
+import dev.vt.api.node.NodeNetwork;
+import dev.vt.api.node.NodeNetwork.Allowance;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.compute.placement.EnvMembers;
+import dev.vt.control.compute.vm.VmPlans;
+import dev.vt.control.compute.vm.Vms;
+import dev.vt.control.compute.vmnetwork.VmNetworks;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.NodeState.Admission;
+import dev.vt.control.fleet.node.Nodes;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.network.egress.Egress;
+import dev.vt.control.network.egress.Egresses;
+import dev.vt.control.network.overlay.NetworkFacts.Host;
+import dev.vt.control.network.policy.NetworkPolicies;
+import dev.vt.control.network.route.Route;
+import dev.vt.control.network.route.RouteDefinition;
+import dev.vt.control.transport.machineapi.Sources;
+import dev.vt.eventlog.StoredEvent;
+import dev.vt.kernel.Json;
+import dev.vt.overlay.address.Ipv6Prefix;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/** Reads the facts and plans. Thread-safe. */
+public final class NodeNetworks implements Sources.Networks {
+    private static final String NAT_LABEL = "nat";
+    /** VMs that people own are to the network as the instances of one environment: {@code <name>.vm}. */
+    private static final NetworkFacts.Env VMS = new NetworkFacts.Env("vms", VmPlans.DOMAIN, Egress.INTERNET);
+
+    private static final Set<String> EVERYBODYS =
+            Set.of("route", "config", "network_policy", "overlay_relay", "vm", "network");
+
+    private final StateReader state;
+    private final Clusters clusters;
+    private final Servers servers;
+    private final EnvMembers members;
+    private final Supplier<ClusterConfig.Network> config;
+
+    /** @param config asked for each plan */
+    public NodeNetworks(
+            StateReader state,
+            Clusters clusters,
+            Servers servers,
+            EnvMembers members,
+            Supplier<ClusterConfig.Network> config) {
+        this.state = state;
+        this.clusters = clusters;
+        this.servers = servers;
+        this.members = members;
+        this.config = config;
+    }
+
+    @Override
+    public Optional<NodeNetwork> of(String nodeId) {
+        String prefix = clusters.require().ipv6Prefix();
+        List<String> serverHosts = servers.live().stream()
+                .flatMap(server -> server.addresses().stream())
+                .flatMap(addresses -> addresses.hosts().stream())
+                .filter(NodeNetworks::isAddress)
+                .toList();
+        return NetworkPlanner.plan(
+                nodeId, state.read(handle -> facts(handle, prefix, nodeId, serverHosts)), config.get());
+    }
+
+    @Override
+    public Concerned concerned(StoredEvent event) {
+        return switch (event.type()) {
+            case "instance.allocated", "instance.status_changed" ->
+                new Concerned(false, nodesAround(event.aggregate().id()));
+            case "node.state_changed",
+                    "node.enrolled",
+                    "node.labels_set",
+                    "node.deleted",
+                    "node.overlay_key_requested",
+                    "node.overlay_key_activated",
+                    "edge.enrolled",
+                    "env.egress_set",
+                    "env.deleted" -> new Concerned(true, Set.of());
+            default -> new Concerned(EVERYBODYS.contains(event.aggregate().type()), Set.of());
+        };
+    }
+
+    /** Whoever has instances of the same environment, or of one that a policy connects with it. */
+    private Set<String> nodesAround(String instanceId) {
+        return state.read(handle -> {
+            Set<String> envs = new TreeSet<>();
+            members.envOf(handle, instanceId).ifPresent(envs::add);
+            NetworkPolicies.around(handle, List.copyOf(envs)).forEach(each -> {
+                envs.add(each.fromEnvId());
+                envs.add(each.toEnvId());
+            });
+            return members.nodesOf(handle, List.copyOf(envs));
+        });
+    }
+
+    private NetworkFacts facts(Handle handle, String prefix, String nodeId, List<String> serverHosts) {
+        List<Vms.Member> machines = Vms.beside(handle, nodeId);
+        List<Host> nodes =
+                Nodes.all(handle).stream().map(node -> host(node, machines)).toList();
+        List<NetworkFacts.Placed> vms = machines.stream()
+                .map(vm -> new NetworkFacts.Placed(
+                        vm.vmId(), VMS.envId(), vm.name(), vm.address(), vm.running(), List.of()))
+                .toList();
+        List<String> local = members.envsOf(handle, nodeId);
+        List<Allowance> allowances = NetworkPolicies.around(handle, local);
+        List<String> envIds = Stream.concat(
+                        local.stream(),
+                        allowances.stream().flatMap(each -> Stream.of(each.fromEnvId(), each.toEnvId())))
+                .distinct()
+                .sorted()
+                .toList();
+        List<String> underlay = new ArrayList<>(serverHosts);
+        nodes.forEach(node -> underlay.addAll(node.underlay()));
+        underlay.addAll(edgeAddresses(handle));
+        return new NetworkFacts(
+                prefix,
+                nodes,
+                Stream.concat(environments(handle, envIds).stream(), vms.isEmpty() ? Stream.empty() : Stream.of(VMS))
+                        .toList(),
+                Stream.concat(
+                                members.of(handle, envIds).stream()
+                                        .map(each -> new NetworkFacts.Placed(
+                                                each.instanceId(),
+                                                each.envId(),
+                                                each.processType(),
+                                                each.address(),
+                                                each.ready(),
+                                                each.ports())),
+                                vms.stream())
+                        .toList(),
+                targets(handle, envIds),
+                allowances,
+                OverlayRelays.all(handle),
+                underlay,
+                VmNetworks.segments(
+                        handle, nodeId, nodes.stream().collect(Collectors.toMap(Host::nodeId, Host::address))));
+    }
+
+    private static Host host(Node node, List<Vms.Member> machines) {
+        List<String> guests = machines.stream()
+                .filter(vm -> vm.nodeId().equals(node.id()))
+                .map(Vms.Member::address)
+                .filter(address -> !Ipv6Prefix.parse(node.addressBlock()).contains(Ipv6Prefix.parse(address)))
+                .toList();
+        return new Host(
+                node.id(),
+                node.overlayIpv6(),
+                node.addressBlock(),
+                node.state() == Admission.ACTIVE || node.state() == Admission.DRAINING,
+                node.overlayKey(),
+                node.underlay(),
+                "true".equals(node.labels().get(NAT_LABEL)),
+                guests);
+    }
+
+    private static List<NetworkFacts.Env> environments(Handle handle, List<String> envIds) {
+        Map<String, Egress> egress = Egresses.of(handle, envIds);
+        return envIds.isEmpty()
+                ? List.of()
+                : handle.createQuery("""
+                    SELECT e.id, e.name || '.' || a.name || '.' || o.name AS label
+                    FROM envs e JOIN apps a ON a.id = e.app_id JOIN orgs o ON o.id = e.org_id
+                    WHERE e.id IN (<envs>) ORDER BY e.id\
+                    """)
+                        .bindList("envs", envIds)
+                        .map((row, context) -> new NetworkFacts.Env(
+                                row.getString("id"),
+                                row.getString("label"),
+                                egress.getOrDefault(row.getString("id"), Egress.INTERNET)))
+                        .list();
+    }
+
+    private static List<NetworkFacts.Target> targets(Handle handle, List<String> envIds) {
+        return envIds.isEmpty()
+                ? List.of()
+                : handle.createQuery("SELECT * FROM routes WHERE deleted_at IS NULL AND env_id IN (<envs>) ORDER BY id")
+                        .bindList("envs", envIds)
+                        .map((row, context) -> target(Route.of(row)))
+                        .list();
+    }
+
+    private static NetworkFacts.Target target(Route route) {
+        RouteDefinition definition = route.definition();
+        return new NetworkFacts.Target(
+                Objects.requireNonNull(route.row().envId()),
+                definition.target().processType(),
+                definition.target().port(),
+                definition.proxyProtocol().equals("v2"));
+    }
+
+    private static List<String> edgeAddresses(Handle handle) {
+        List<String> out = new ArrayList<>();
+        handle.createQuery("SELECT addresses FROM edges WHERE deleted_at IS NULL ORDER BY id")
+                .mapTo(String.class)
+                .forEach(json -> Json.parse(json).forEach(address -> out.add(address.asText())));
+        return out.stream().filter(NodeNetworks::isAddress).toList();
+    }
+
+    private static boolean isAddress(String host) {
+        return host.indexOf(':') >= 0 || host.matches("[0-9.]+");
+    }
+}

@@ -1,0 +1,61 @@
+package dev.vt.control.network.overlay;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.network.overlay.NetworkFacts.Relay;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
+import dev.vt.kernel.Json;
+import java.time.Instant;
+import java.util.List;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Which nodes reach each other by a third one (O11), and the events that say so. They are events because every server makes plans,
+ * and all must make the same (ADR 86).
+ */
+final class OverlayRelays {
+    static final String CREATED = "overlay_relay.created";
+    static final String DELETED = "overlay_relay.deleted";
+
+    private OverlayRelays() {}
+
+    /** @param version of the aggregate */
+    record Known(String id, int version, Instant since, Relay relay) {}
+
+    /** By id; within the caller's read. */
+    static List<Known> known(Handle handle) {
+        return handle.createQuery("SELECT * FROM overlay_relays WHERE deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> new Known(
+                        row.getString("id"),
+                        row.getInt("resource_version"),
+                        AggregateRow.instant(row, "created_at"),
+                        new Relay(
+                                row.getString("node_id"),
+                                row.getString("other_node_id"),
+                                row.getString("via_node_id"))))
+                .list();
+    }
+
+    static List<Relay> all(Handle handle) {
+        return known(handle).stream().map(Known::relay).toList();
+    }
+
+    static AggregateKey key(String id) {
+        return new AggregateKey("overlay_relay", id);
+    }
+
+    static NewEvent created(String id, Relay relay) {
+        ObjectNode payload = Json.object()
+                .put("node_id", relay.nodeId())
+                .put("other_node_id", relay.otherNodeId())
+                .put("via_node_id", relay.viaNodeId());
+        return new NewEvent(key(id), CREATED, Owner.NONE, payload);
+    }
+
+    /** @param reason {@code healed}, {@code relay_lost} or {@code switched_off} */
+    static NewEvent deleted(String id, String reason) {
+        return new NewEvent(key(id), DELETED, Owner.NONE, Json.object().put("reason_code", reason));
+    }
+}

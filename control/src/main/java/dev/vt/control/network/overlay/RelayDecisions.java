@@ -1,0 +1,73 @@
+package dev.vt.control.network.overlay;
+
+import dev.vt.control.network.overlay.NetworkFacts.Relay;
+import dev.vt.control.network.overlay.OverlayRelays.Known;
+import dev.vt.control.network.overlay.Sights.Pair;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * When a third node begins to relay between two, and when it ends (O11). Knows since when something has been so, which is its own
+ * memory and nobody's state; reads no clock. Used by one thread.
+ */
+final class RelayDecisions {
+    /** With the 30 s until a peer counts as down, and until its node says so, packets flow again within 75 s. */
+    static final Duration CUT_FOR = Duration.ofSeconds(25);
+
+    static final Duration HEALED_FOR = Duration.ofSeconds(60);
+
+    private final Map<Pair, Instant> cutSince = new HashMap<>();
+    private final Map<String, Instant> healedSince = new HashMap<>();
+
+    /** What shall happen. */
+    sealed interface Step {
+        record Begin(Relay relay) implements Step {}
+
+        /** @param reason {@code healed}, {@code relay_lost} or {@code switched_off} */
+        record End(Known relay, String reason) implements Step {}
+    }
+
+    /**
+     * @param known relays in force
+     * @param on whether there shall be any
+     */
+    List<Step> next(Sights sights, List<Known> known, boolean on, Instant now) {
+        List<Step> out = new ArrayList<>();
+        healedSince.keySet().retainAll(known.stream().map(Known::id).toList());
+        for (Known relay : known) {
+            String reason = on ? end(relay, sights, now) : "switched_off";
+            if (!reason.isEmpty()) {
+                out.add(new Step.End(relay, reason));
+            }
+        }
+        Set<Pair> relayed = known.stream()
+                .map(each -> Pair.of(each.relay().nodeId(), each.relay().otherNodeId()))
+                .collect(Collectors.toSet());
+        Set<Pair> cut = sights.cut();
+        cutSince.keySet().retainAll(cut);
+        for (Pair pair : cut) {
+            Instant since = cutSince.computeIfAbsent(pair, first -> now);
+            if (on && !relayed.contains(pair) && !since.plus(CUT_FOR).isAfter(now)) {
+                sights.via(pair, relayed)
+                        .ifPresent(via -> out.add(new Step.Begin(new Relay(pair.one(), pair.two(), via))));
+            }
+        }
+        return out;
+    }
+
+    /** Why a relay ends now; empty: it goes on. */
+    private String end(Known relay, Sights sights, Instant now) {
+        if (sights.isHealed(relay.relay(), relay.since(), now)) {
+            Instant since = healedSince.computeIfAbsent(relay.id(), first -> now);
+            return since.plus(HEALED_FOR).isAfter(now) ? "" : "healed";
+        }
+        healedSince.remove(relay.id());
+        return sights.holds(relay.relay()) ? "" : "relay_lost";
+    }
+}

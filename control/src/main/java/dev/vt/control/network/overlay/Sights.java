@@ -1,0 +1,98 @@
+package dev.vt.control.network.overlay;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.network.overlay.NetworkFacts.Relay;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How nodes see each other at one moment, by what each said last (O10). Immutable and pure; whoever was not heard for a while has
+ * no say.
+ */
+final class Sights {
+    private static final Duration STALE = Duration.ofSeconds(20);
+
+    private final Map<String, Map<String, Sight>> seen = new TreeMap<>();
+
+    /** @param handshakeAt when the two last agreed on keys; null: never */
+    record Sight(String state, @Nullable Instant handshakeAt) {}
+
+    /** Two nodes, the lower id first. */
+    record Pair(String one, String two) {
+        static Pair of(String a, String b) {
+            return a.compareTo(b) < 0 ? new Pair(a, b) : new Pair(b, a);
+        }
+    }
+
+    Sights(Map<String, Heartbeats.Last> heartbeats, Instant now) {
+        heartbeats.forEach((node, last) -> {
+            if (Duration.between(last.at(), now).compareTo(STALE) < 0) {
+                Map<String, Sight> peers = new TreeMap<>();
+                for (JsonNode peer : last.observed().path("overlay").path("peers")) {
+                    JsonNode age = peer.path("handshake_age_s");
+                    peers.put(
+                            peer.path("node_id").asText(),
+                            new Sight(
+                                    peer.path("state").asText(),
+                                    age.isIntegralNumber() ? last.at().minusSeconds(age.asLong()) : null));
+                }
+                seen.put(node, peers);
+            }
+        });
+    }
+
+    /** Pairs of which each says that the other is down. */
+    Set<Pair> cut() {
+        Set<Pair> out = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
+        seen.forEach((node, peers) -> peers.keySet().forEach(peer -> {
+            if (is(node, peer, "down") && is(peer, node, "down")) {
+                out.add(Pair.of(node, peer));
+            }
+        }));
+        return out;
+    }
+
+    /** The lowest node that both reach, and that reaches both. */
+    Optional<String> via(Pair pair, Collection<Pair> relayed) {
+        return seen.keySet().stream()
+                .filter(node -> !node.equals(pair.one()) && !node.equals(pair.two()))
+                .filter(node -> isLink(node, pair.one(), relayed) && isLink(node, pair.two(), relayed))
+                .findFirst();
+    }
+
+    /** One hop: a link that is relayed itself is none. */
+    private boolean isLink(String a, String b, Collection<Pair> relayed) {
+        return is(a, b, "up") && is(b, a, "up") && !relayed.contains(Pair.of(a, b));
+    }
+
+    /** Whether the relaying node still reaches both. */
+    boolean holds(Relay relay) {
+        return is(relay.viaNodeId(), relay.nodeId(), "up") && is(relay.viaNodeId(), relay.otherNodeId(), "up");
+    }
+
+    /** Whether the two have agreed on keys since, without help, and lately. */
+    boolean isHealed(Relay relay, Instant since, Instant now) {
+        return isFresh(relay.nodeId(), relay.otherNodeId(), since, now)
+                && isFresh(relay.otherNodeId(), relay.nodeId(), since, now);
+    }
+
+    private boolean isFresh(String node, String peer, Instant since, Instant now) {
+        Sight sight = seen.getOrDefault(node, Map.of()).get(peer);
+        Instant at = sight == null ? null : sight.handshakeAt();
+        // Keys are agreed on again every two minutes while something is sent (WireGuard §6.2).
+        return at != null && at.isAfter(since) && at.plusSeconds(150).isAfter(now);
+    }
+
+    private boolean is(String node, String peer, String state) {
+        Sight sight = seen.getOrDefault(node, Map.of()).get(peer);
+        return sight != null && sight.state().equals(state);
+    }
+}

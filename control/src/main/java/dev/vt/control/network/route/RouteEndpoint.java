@@ -1,0 +1,192 @@
+package dev.vt.control.network.route;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.fleet.edge.Edge;
+import dev.vt.control.fleet.edge.Edges.RouteOnEdge;
+import dev.vt.kernel.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a route looks like from outside: where clients reach it, and why not (ingress.md R6). Computed when it is read.
+ *
+ * @param addresses of the edges that have the route
+ * @param reason null when it serves as it was asked to
+ * @param backends ready instances behind it
+ * @param edges what each edge made of it: one that serves hides another that does not (C7)
+ * @param cause replaces the general explanation of the reason
+ */
+record RouteEndpoint(
+        List<String> addresses,
+        State state,
+        @Nullable Reason reason,
+        int backends,
+        List<OnEdge> edges,
+        @Nullable String cause) {
+    RouteEndpoint(List<String> addresses, State state, @Nullable Reason reason, int backends, List<OnEdge> edges) {
+        this(addresses, state, reason, backends, edges, null);
+    }
+
+    /**
+     * @param status {@code bound}, {@code failed}, or {@code pending} while the edge has said nothing
+     * @param outdated whether the edge refused its newest table and goes on with an older one; why is for operators only, because
+     *     it may name what others have
+     */
+    record OnEdge(String edgeId, JsonNode addresses, String status, boolean outdated) {
+        private ObjectNode json() {
+            ObjectNode out = Json.object().put("edge_id", edgeId);
+            out.set("addresses", addresses);
+            return out.put("status", status).put("outdated", outdated);
+        }
+    }
+
+    enum State {
+        SERVING,
+        PENDING,
+        FAILED
+    }
+
+    /** What is between a route and its clients; the first that applies is the one that is shown. */
+    enum Reason {
+        PENDING_VERIFICATION("the hostname is not proven yet; make the TXT record that verification names"),
+        EDGE_NOT_APPLIED(
+                "no edge has applied the route: none is connected, or none is new enough for this kind; see vt edges list"),
+        BIND_FAILED(
+                "no edge could listen on the port: another program has it, or the edge may not; see the edge's log"),
+        NO_READY_BACKEND("no instance of the target is ready; see vt instances list"),
+        CERTIFICATE_PENDING("the certificate has not been issued yet; see vt certs"),
+        CERTIFICATE_FAILED("the hostname has no valid certificate; see vt certs"),
+        IPV4_NOT_ENABLED("served over IPv6 only: the environment has no IPv4 address");
+
+        private final String detail;
+
+        Reason(String detail) {
+            this.detail = detail;
+        }
+
+        String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+
+        String detail() {
+            return detail;
+        }
+    }
+
+    RouteEndpoint {
+        addresses = List.copyOf(addresses);
+        edges = List.copyOf(edges);
+    }
+
+    /**
+     * @param edges those that are to have routes; others that once reported do not count
+     * @param ipv4 the environment's address; null if it has none
+     */
+    static RouteEndpoint of(
+            Route route, List<Edge> edges, List<RouteOnEdge> reports, int backends, @Nullable String ipv4) {
+        if (route.challenge() != null) {
+            return new RouteEndpoint(List.of(), State.PENDING, Reason.PENDING_VERIFICATION, backends, List.of());
+        }
+        Set<String> serving = edges.stream().map(Edge::id).collect(Collectors.toSet());
+        Set<String> bound = new TreeSet<>();
+        Set<String> failed = new TreeSet<>();
+        reports.stream()
+                .filter(report -> serving.contains(report.edgeId()))
+                .forEach(report -> (report.status().equals("bound") ? bound : failed).add(report.edgeId()));
+        List<OnEdge> shown = edges.stream()
+                .map(edge -> new OnEdge(
+                        edge.id(),
+                        edge.addresses(),
+                        bound.contains(edge.id()) ? "bound" : failed.contains(edge.id()) ? "failed" : "pending",
+                        edge.rejectedReason() != null))
+                .toList();
+        List<String> addresses = new ArrayList<>();
+        edges.stream()
+                .filter(edge -> bound.contains(edge.id()))
+                .forEach(edge -> edge.addresses().forEach(address -> addresses.add(address.asText())));
+        boolean wanted = !route.definition().ipv4().equals("off");
+        if (wanted && ipv4 != null && !bound.isEmpty()) {
+            addresses.add(ipv4);
+        }
+        if (bound.isEmpty()) {
+            return failed.isEmpty()
+                    ? new RouteEndpoint(addresses, State.PENDING, Reason.EDGE_NOT_APPLIED, backends, shown)
+                    : failedOnEdges(
+                            reports.stream()
+                                    .filter(report -> failed.contains(report.edgeId()))
+                                    .map(RouteOnEdge::reasonCode)
+                                    .toList(),
+                            backends,
+                            shown);
+        }
+        if (backends == 0) {
+            return new RouteEndpoint(addresses, State.PENDING, Reason.NO_READY_BACKEND, backends, shown);
+        }
+        return new RouteEndpoint(
+                addresses, State.SERVING, wanted && ipv4 == null ? Reason.IPV4_NOT_ENABLED : null, backends, shown);
+    }
+
+    private static RouteEndpoint failedOnEdges(List<@Nullable String> reasons, int backends, List<OnEdge> edges) {
+        if (reasons.contains("certificate_unusable")) {
+            return new RouteEndpoint(
+                    List.of(),
+                    State.FAILED,
+                    Reason.CERTIFICATE_FAILED,
+                    backends,
+                    edges,
+                    "the edges cannot load the certificate; see vt edge status on an edge");
+        }
+        String cause =
+                reasons.contains("http_proxy_down") ? "the edges' HTTP proxy is not running; see the edge's log" : null;
+        return new RouteEndpoint(List.of(), State.FAILED, Reason.BIND_FAILED, backends, edges, cause);
+    }
+
+    /** An HTTP route that would otherwise serve does not until its hostname has a certificate. */
+    RouteEndpoint withCertificate(RouteCertificates.@Nullable Unavailable certificate) {
+        if (certificate == null || state != State.SERVING) {
+            return this;
+        }
+        return certificate.failed()
+                ? new RouteEndpoint(
+                        addresses, State.FAILED, Reason.CERTIFICATE_FAILED, backends, edges, certificate.detail())
+                : new RouteEndpoint(
+                        addresses, State.PENDING, Reason.CERTIFICATE_PENDING, backends, edges, certificate.detail());
+    }
+
+    ObjectNode json(Route route) {
+        RouteDefinition definition = route.definition();
+        ObjectNode out = Json.object()
+                .put("id", route.id())
+                .put("route_id", route.id())
+                .put("env_id", route.row().envId())
+                .put("kind", definition.kind());
+        if (definition.hostname() != null) {
+            out.put("hostname", definition.hostname());
+        }
+        out.put("listen_port", definition.listenPort());
+        if (definition.pathPrefix() != null) {
+            out.put("path_prefix", definition.pathPrefix());
+        }
+        if (definition.http()) {
+            out.put("url", definition.url());
+        }
+        ArrayNode list = out.putArray("addresses");
+        addresses.forEach(list::add);
+        out.put("state", state.name().toLowerCase(Locale.ROOT))
+                .put("reason_code", reason == null ? null : reason.code());
+        if (reason != null) {
+            out.put("detail", cause == null ? reason.detail() : cause);
+        }
+        route.putVerification(out);
+        ArrayNode on = out.put("ready_backends", backends).putArray("edges");
+        edges.forEach(edge -> on.add(edge.json()));
+        return out;
+    }
+}

@@ -1,0 +1,111 @@
+package dev.vt.control.server;
+
+import dev.vt.control.apps.registry.PullTokens;
+import dev.vt.control.apps.registry.RegistrySettings;
+import dev.vt.control.cluster.health.ServiceFeature;
+import dev.vt.control.cluster.membership.LeaderTerm;
+import dev.vt.control.cluster.metric.ServerMetrics;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.framework.http.Dispatcher;
+import dev.vt.control.iam.auth.PasswordHash;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.ProjectionSet;
+import dev.vt.eventlog.Verification;
+import dev.vt.eventlog.postgres.PostgresAddress;
+import dev.vt.eventlog.store.EventStore;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The projections and event schemas of this version, for tools that replay a log without starting a server.
+ *
+ * @param projections every view
+ * @param schemas every event
+ */
+public record Catalogue(ProjectionSet projections, EventSchemas schemas) {
+    private static final Logger log = LoggerFactory.getLogger(Catalogue.class);
+
+    /** Projections never decrypt, so a replay needs no master key. */
+    private static final KeyWrapper NO_KEYS = new KeyWrapper() {
+        @Override
+        public String primaryKeyId() {
+            throw new IllegalStateException("there are no keys while a log is replayed");
+        }
+
+        @Override
+        public byte[] wrap(byte[] key, byte[] context) {
+            throw new IllegalStateException("there are no keys while a log is replayed");
+        }
+
+        @Override
+        public byte[] unwrap(String masterKeyId, byte[] wrapped, byte[] context) {
+            throw new IllegalStateException("there are no keys while a log is replayed");
+        }
+
+        @Override
+        public byte[] derive(String masterKeyId, byte[] context) {
+            throw new IllegalStateException("there are no keys while a log is replayed");
+        }
+    };
+
+    /** @param directory a data directory; nothing is read from it or written to it */
+    public static Catalogue of(Path directory) {
+        InetSocketAddress nowhere = InetSocketAddress.createUnresolved("localhost", 0);
+        ControlPlane.Options options = new ControlPlane.Options(
+                directory,
+                new LeaderTerm.Self("srv_00000000000000000000000000", "offline", List.of(), ServiceFeature.VERSION),
+                new PostgresAddress("jdbc:postgresql://localhost/none", "none", ""),
+                NO_KEYS,
+                nowhere,
+                true,
+                nowhere,
+                (image, credentials, route) -> {
+                    throw new IllegalStateException("nothing is resolved while a log is replayed");
+                },
+                name -> {
+                    throw new IllegalStateException("nothing is looked up while a log is replayed");
+                },
+                new PullTokens(NO_KEYS, Clock.systemUTC()),
+                RegistrySettings.NONE,
+                null,
+                Clock.systemUTC(),
+                null,
+                PasswordHash.Cost.RECOMMENDED,
+                false);
+        Domains domains = new Domains(options, new Domains.RunningServer() {
+            @Override
+            public Dispatcher dispatcher() {
+                throw new IllegalStateException("nothing is served while a log is replayed");
+            }
+
+            @Override
+            public Map<String, String> readiness() {
+                return Map.of();
+            }
+        });
+        try (ServerMetrics _ = domains.cluster.metrics) {
+            return new Catalogue(domains.projections, domains.schemas);
+        }
+    }
+
+    /** Builds every view from the first event, compares the views with a second replay, and checks the hash chain. */
+    public Verification replay(PostgresAddress address) {
+        try (EventStore store = EventStore.open(address, projections, schemas, EventStore.Config.DEFAULT)) {
+            if (!store.awaitDerived(store.events().head(), Duration.ofMinutes(10))) {
+                log.warn(
+                        "derived views lag behind and are not compared head={}",
+                        store.events().head());
+            }
+            return store.verify();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+}

@@ -1,0 +1,449 @@
+package dev.vt.control.server;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.apps.registry.PullTokens;
+import dev.vt.control.apps.registry.RegistrySettings;
+import dev.vt.control.apps.release.ImageSource;
+import dev.vt.control.apps.secret.SecretDelivery;
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.cluster.config.ConfigWatch;
+import dev.vt.control.cluster.membership.DepartedException;
+import dev.vt.control.cluster.membership.Departures;
+import dev.vt.control.cluster.membership.LeaderTerm;
+import dev.vt.control.cluster.membership.ServerAddresses;
+import dev.vt.control.cluster.metric.Families;
+import dev.vt.control.cluster.metric.ServerMetrics;
+import dev.vt.control.cluster.store.ControlStore;
+import dev.vt.control.cluster.store.DataDir;
+import dev.vt.control.crypto.ca.Authorities;
+import dev.vt.control.crypto.ca.RaftTls;
+import dev.vt.control.crypto.ca.ServerCertificates;
+import dev.vt.control.crypto.ca.ServerTls;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.MasterKeyCheck;
+import dev.vt.control.crypto.masterkey.Rewrapping;
+import dev.vt.control.framework.http.Dispatcher;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.HttpLimits;
+import dev.vt.control.framework.http.HttpOptions;
+import dev.vt.control.framework.http.HttpServer;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.ReconcilerRunner;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.iam.audit.DenyAudits;
+import dev.vt.control.iam.auth.CredentialChanges;
+import dev.vt.control.iam.auth.PasswordHash;
+import dev.vt.control.iam.auth.RateLimiter;
+import dev.vt.control.network.hostname.TxtRecords;
+import dev.vt.control.server.peer.LogPlaneService;
+import dev.vt.control.transport.grpc.HealthReporter;
+import dev.vt.control.transport.grpc.RpcApi;
+import dev.vt.control.transport.machineapi.NodeLinks;
+import dev.vt.control.transport.machineapi.PlaneServer;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.ProjectionSet;
+import dev.vt.eventlog.postgres.PostgresAddress;
+import dev.vt.eventlog.raft.RaftEventLog;
+import dev.vt.eventlog.raft.RaftOptions;
+import dev.vt.eventlog.store.EventStore;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.protobuf.services.ProtoReflectionServiceV1;
+import io.helidon.webserver.http.HttpService;
+import io.helidon.websocket.WsListener;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A server's life: opens the store, waits until it may serve, serves, and reconciles. Its parts are in {@link Domains}.
+ */
+public final class ControlPlane implements AutoCloseable {
+    /**
+     * @param dataDir for the bootstrap code and the authority's certificate
+     * @param self this server in the cluster
+     * @param keys wraps every key that is kept in the database
+     * @param listen HTTP; port 0 takes a free one
+     * @param plainHttp without TLS: loopback only, the caller has checked (A1)
+     * @param grpcListen for nodes and edges
+     * @param images resolves image references of releases
+     * @param dns where proofs of hostnames are looked for
+     * @param pullTokens for the built-in registry
+     * @param registries the names of this server, and the registry options of its command line
+     * @param passwordCost of hashes made from now on
+     * @param reconciles false: nothing happens but what is asked for; the views stay as the last command left them
+     * @param raft null: direct mode
+     * @param limits calls per minute; null: as the cluster is configured
+     */
+    public record Options(
+            Path dataDir,
+            LeaderTerm.Self self,
+            PostgresAddress postgres,
+            KeyWrapper keys,
+            InetSocketAddress listen,
+            boolean plainHttp,
+            InetSocketAddress grpcListen,
+            ImageSource images,
+            TxtRecords dns,
+            PullTokens pullTokens,
+            RegistrySettings registries,
+            @Nullable Raft raft,
+            Clock clock,
+            RateLimiter.@Nullable Limits limits,
+            PasswordHash.Cost passwordCost,
+            boolean reconciles) {}
+
+    /**
+     * How the log is kept by several servers; null in {@link Options} is direct mode.
+     *
+     * @param seed the gRPC address of the server through which this one joined
+     * @param tls knows this server's identity once there is one
+     */
+    public record Raft(RaftOptions options, Optional<URI> seed, RaftTls tls) {}
+
+    private static final Logger log = LoggerFactory.getLogger(ControlPlane.class);
+
+    private final Options options;
+    private final Domains domains;
+    private final ClusterDomain cluster;
+    private final ServerGroup group;
+    private final CredentialChanges credentialChanges =
+            new CredentialChanges(() -> projections().core());
+    /** What {@link #close} closes, last started first. */
+    private final Deque<AutoCloseable> running = new ArrayDeque<>();
+
+    private volatile @Nullable Dispatcher dispatcher;
+    private int httpPort;
+
+    private ControlPlane(Options options) {
+        this.options = options;
+        this.domains = new Domains(options, new Domains.RunningServer() {
+            @Override
+            public Dispatcher dispatcher() {
+                return ControlPlane.this.dispatcher();
+            }
+
+            @Override
+            public Map<String, String> readiness() {
+                return ControlPlane.this.readiness();
+            }
+        });
+        this.cluster = domains.cluster;
+        this.group = domains.group;
+    }
+
+    /**
+     * Opens the store, serves, and reconciles.
+     *
+     * @throws IllegalArgumentException if the nouns do not fit together; nothing is left running
+     */
+    public static ControlPlane start(Options options) {
+        ControlPlane server = new ControlPlane(options);
+        try {
+            server.open();
+            return server;
+        } catch (RuntimeException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    private void open() {
+        group.requireUndiverged();
+        running.push(cluster.metrics);
+        cluster.store.open(
+                domains.schemas,
+                () -> group.openStore(
+                        domains.projections,
+                        domains.schemas,
+                        new EventStore.Config(16, cluster.metrics, credentialChanges)));
+        running.push(cluster.store);
+        cluster.config.start();
+        running.push(cluster.config);
+        Departures departures = group.departures();
+        departures.start();
+        running.push(departures);
+        departures.ofSelf().ifPresent(reason -> {
+            throw new DepartedException(cluster.serverId, reason);
+        });
+        cluster.term.start();
+        running.push(cluster.term);
+        awaitLeadership();
+        if (domains.iam.users.any()) {
+            domains.iam.bootstrapCode.consume();
+        } else {
+            domains.iam.bootstrapCode.write();
+        }
+        boolean opens = MasterKeyCheck.passes(cluster.store, cluster.context.system(), options.keys());
+        cluster.metrics.set(Families.MASTER_KEY_OK, List.of(ServerMetrics.Reading.of(opens ? 1 : 0)));
+        cluster.authorities.open(cluster.context.system());
+        ServerTls tls = ServerTls.issue(
+                cluster.authorities.get().issuer(),
+                List.of(options.listen(), options.grpcListen()),
+                Stream.concat(
+                                ServerAddresses.parse(options.self().addresses()).stream()
+                                        .flatMap(addresses -> addresses.hosts().stream()),
+                                options.registries().names().stream())
+                        .toList());
+        running.push(domains.network.serverNames.publish(
+                cluster.serverId, tls.certificate(), cluster.store, cluster.context.system()));
+        HttpOptions http = httpOptions(tls);
+        Dispatcher calls = serveHttp(http);
+        followAuthorities(tls);
+        serveGrpc(tls, calls, http);
+        if (group.isRaft()) {
+            group.comparison().start();
+            running.push(group.comparison());
+        }
+        if (options.reconciles()) {
+            reconcile();
+        }
+    }
+
+    private HttpOptions httpOptions(ServerTls tls) {
+        HttpOptions plain = HttpOptions.plain(options.listen())
+                .withLimits(new ConfiguredLimits(cluster.config))
+                .withObserver(cluster.metrics);
+        return options.plainHttp() ? plain : plain.withTls(tls.https(), tls.towardsServers());
+    }
+
+    private Dispatcher serveHttp(HttpOptions http) {
+        Dispatcher calls =
+                new Dispatcher(http, domains.iam.gate(credentialChanges), cluster.store, group.role(), options.clock());
+        running.push(calls);
+        dispatcher = calls;
+        running.push(domains.apps.registry.start());
+        HttpServer server =
+                HttpServer.start(http, endpoints(), httpServices(), webSockets(), calls, cluster.context.ids());
+        running.push(server);
+        httpPort = server.port();
+        return calls;
+    }
+
+    /** Certificates of this server are renewed, and follow a change of the authority. */
+    private void followAuthorities(ServerTls tls) {
+        ServerCertificates certificates =
+                new ServerCertificates(cluster.authorities, tls, group.member(), options.clock());
+        cluster.authorities.follow(() -> {
+            DataDir.publish(
+                    options.dataDir().resolve("ca.pem"),
+                    cluster.authorities.get().pem());
+            certificates.renew();
+        });
+        running.push(cluster.authorities);
+        certificates.start();
+        running.push(certificates);
+        if (options.raft() != null) {
+            options.raft().tls().refuse(group.departures()::isGone);
+        }
+    }
+
+    private void serveGrpc(ServerTls tls, Dispatcher calls, HttpOptions http) {
+        List<ServerServiceDefinition> api = new ArrayList<>(new RpcApi(
+                        endpoints(),
+                        calls,
+                        cluster.context.ids(),
+                        http.patience().write(),
+                        cluster.metrics)
+                .services());
+        HealthReporter health =
+                new HealthReporter(api, () -> readiness().values().stream().allMatch("ok"::equals));
+        api.add(health.service().bindService());
+        api.add(ProtoReflectionServiceV1.newInstance().bindService());
+        domains.grpc.start(
+                options.grpcListen(),
+                tls.grpc(),
+                domains.fleet.enroller(),
+                domains.fleet.renewer(),
+                group.admission(),
+                api,
+                group.isRaft() ? forServers() : null);
+        running.push(domains.grpc);
+        running.push(calls::endStreams);
+        health.start();
+        running.push(health);
+    }
+
+    private PlaneServer.ForServers forServers() {
+        return new PlaneServer.ForServers(
+                () -> raftLog().snapshots(),
+                () -> raftLog().viewDigests(),
+                domains.fleet.followers::here,
+                domains.apps.registry.shelf(),
+                List.of(domains.compute.exec.forServers(), new LogPlaneService(this::raftLog)));
+    }
+
+    private void reconcile() {
+        List<Reconciler> all = new ArrayList<>(domains.collect(Feature::reconcilers));
+        all.add(rewrapping());
+        ReconcilerRunner reconcilers = new ReconcilerRunner(all, cluster.store, cluster.term, cluster.metrics);
+        reconcilers.start();
+        running.push(reconcilers);
+    }
+
+    /** Of every noun, and the authority, which is none. */
+    private Rewrapping rewrapping() {
+        List<SealedRecords> sealed = new ArrayList<>(domains.collect(Feature::sealedRecords));
+        sealed.add(Authorities.RECORDS);
+        return new Rewrapping(
+                cluster.store,
+                cluster.context.system(),
+                options.keys(),
+                sealed,
+                left -> cluster.metrics.set(Families.REWRAP_REMAINING, List.of(ServerMetrics.Reading.of(left))));
+    }
+
+    private void awaitLeadership() {
+        StartWait wait = group.isRaft() ? StartWait.RAFT : StartWait.STANDBY;
+        try {
+            boolean standby =
+                    wait.until(cluster.term::await, () -> group.isRaft() && Authorities.exists(cluster.store));
+            if (standby && !group.isRaft()) {
+                log.warn("another server leads; this one answers reads until it does");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Map<String, String> readiness() {
+        Map<String, String> checks = new TreeMap<>();
+        checks.put("log", cluster.store.store().halted().isPresent() ? "apply has halted" : "ok");
+        checks.put(
+                "leader",
+                group.follows() || cluster.term.epoch().isPresent() ? "ok" : "no server leads that this one knows of");
+        if (group.comparison().isDiverged()) {
+            checks.put("state", "differs from the other servers; it must be seeded again");
+        }
+        group.departures()
+                .ofSelf()
+                .ifPresent(
+                        reason -> checks.put("member", reason + ": it must join again with an empty data directory"));
+        return checks;
+    }
+
+    private Dispatcher dispatcher() {
+        Dispatcher made = dispatcher;
+        if (made == null) {
+            throw new IllegalStateException("the port is not open yet");
+        }
+        return made;
+    }
+
+    /** Whether it was asked to leave and is out of the group, so that nobody waits for its vote: it may stop (V7). */
+    public boolean hasLeft() {
+        return group.hasLeft();
+    }
+
+    /** In Raft mode, once the store is open. */
+    public RaftEventLog raftLog() {
+        return group.raftLog();
+    }
+
+    /** The port that was taken for nodes and edges. */
+    public int grpcPort() {
+        return domains.grpc.port();
+    }
+
+    /** Which nodes have a stream here; for tests. */
+    public NodeLinks nodeLinks() {
+        return domains.grpc;
+    }
+
+    /** The port that was taken. */
+    public int httpPort() {
+        return httpPort;
+    }
+
+    /** Every operation, for enumeration. */
+    public List<Endpoint> endpoints() {
+        return domains.collect(Feature::endpoints);
+    }
+
+    public ObjectNode openApi() {
+        return domains.openApi();
+    }
+
+    /** For tests, and for what runs beside HTTP. */
+    public ControlStore store() {
+        return cluster.store;
+    }
+
+    /** For tests that play a controller. */
+    public SystemMutations system() {
+        return cluster.context.system();
+    }
+
+    /** For tests that do not wait a minute. */
+    public DenyAudits denials() {
+        return domains.iam.denials;
+    }
+
+    /** For the node plane. */
+    public SecretDelivery secretDelivery() {
+        return domains.apps.secretDelivery;
+    }
+
+    /** Every view of this server. */
+    public ProjectionSet projections() {
+        return domains.projections;
+    }
+
+    /** Every event this server knows. */
+    public EventSchemas eventSchemas() {
+        return domains.schemas;
+    }
+
+    /** What HTTP asks of the configuration. */
+    private record ConfiguredLimits(ConfigWatch config) implements HttpLimits {
+        @Override
+        public int bodyBytes() {
+            return Math.toIntExact(config.get().limits().body().bytes());
+        }
+
+        @Override
+        public int pageItems() {
+            return config.get().limits().pageItems();
+        }
+    }
+
+    private Map<String, HttpService> httpServices() {
+        Map<String, HttpService> out = new LinkedHashMap<>();
+        domains.features.forEach(feature -> out.putAll(feature.httpServices()));
+        return out;
+    }
+
+    private Map<String, Supplier<WsListener>> webSockets() {
+        Map<String, Supplier<WsListener>> out = new LinkedHashMap<>();
+        domains.features.forEach(feature -> out.putAll(feature.webSockets()));
+        return out;
+    }
+
+    /** Stops taking requests, lets running ones finish, then stops everything else. */
+    @Override
+    public void close() {
+        while (!running.isEmpty()) {
+            AutoCloseable next = running.pop();
+            try {
+                next.close();
+            } catch (Exception e) {
+                log.error("cannot close what={}", next.getClass().getSimpleName(), e);
+            }
+        }
+    }
+}

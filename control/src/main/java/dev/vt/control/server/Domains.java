@@ -1,0 +1,155 @@
+package dev.vt.control.server;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.cluster.health.ServiceFeature;
+import dev.vt.control.cluster.membership.FeatureLevels;
+import dev.vt.control.cluster.membership.Maintenance;
+import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.deploy.DeployDomain;
+import dev.vt.control.fleet.FleetDomain;
+import dev.vt.control.framework.http.Dispatcher;
+import dev.vt.control.framework.openapi.OpenApiDocument;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.iam.IamDomain;
+import dev.vt.control.iam.auth.RateLimiter;
+import dev.vt.control.network.NetworkDomain;
+import dev.vt.control.storage.StorageDomain;
+import dev.vt.control.transport.TransportDomain;
+import dev.vt.control.transport.machineapi.PlaneServer;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.ProjectionSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the domains of one server and collects their features. It opens nothing. */
+final class Domains {
+    /** The parts of the server that exist only after it has started. */
+    interface RunningServer {
+        Dispatcher dispatcher();
+
+        /** Returns each readiness check by name, with {@code ok} or the problem. */
+        Map<String, String> readiness();
+    }
+
+    final ClusterDomain cluster;
+    final ServerGroup group;
+    final IamDomain iam;
+    final FleetDomain fleet;
+    final TransportDomain transport;
+    final AppsDomain apps;
+    final ComputeDomain compute;
+    final StorageDomain storage;
+    final NetworkDomain network;
+    final PlaneServer grpc;
+
+    final List<Feature> features;
+    final ProjectionSet projections;
+    final EventSchemas schemas;
+
+    /** Built on first use, because parsing the fragments takes longer than the rest of a start. */
+    private @Nullable ObjectNode openApi;
+
+    Domains(ControlPlane.Options options, RunningServer running) {
+        this.cluster = new ClusterDomain(options.self(), options.keys(), options.clock());
+        this.group = new ServerGroup(options, cluster, this::disconnectMachines);
+        RateLimiter.Limits fixedLimits = options.limits();
+        this.iam = new IamDomain(
+                cluster.context,
+                new IamDomain.Options(
+                        options.dataDir(),
+                        cluster.serverId,
+                        options.keys(),
+                        options.passwordCost(),
+                        fixedLimits == null ? cluster::rateLimits : () -> fixedLimits,
+                        !options.plainHttp()));
+        this.fleet = new FleetDomain(cluster, group);
+        this.transport = new TransportDomain(cluster, fleet);
+        this.apps = new AppsDomain(
+                cluster,
+                iam,
+                new AppsDomain.ImageOptions(
+                        options.dataDir().resolve("registry"),
+                        options.listen(),
+                        options.plainHttp(),
+                        options.registries(),
+                        options.pullTokens(),
+                        options.images(),
+                        running::dispatcher,
+                        group.registries()));
+        this.compute = new ComputeDomain(cluster, group, iam, fleet, transport, apps, group.execServers());
+        this.storage = new StorageDomain(cluster, fleet, apps, compute);
+        this.network = new NetworkDomain(cluster, fleet, apps, compute);
+        this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());
+
+        this.features = features(options, running);
+        this.projections = new ProjectionSet(collect(Feature::coreProjections), collect(Feature::derivedProjections));
+        EventSchemas.Builder events = FeatureLevels.applied(EventSchemas.builder());
+        features.forEach(feature -> feature.registerEvents(events));
+        this.schemas = events.build();
+    }
+
+    /** The order is that of the core views: a view may read only those before it. */
+    private List<Feature> features(ControlPlane.Options options, RunningServer running) {
+        Maintenance maintenance =
+                new StoreMaintenance(cluster.store, this::projections, group.isRaft() ? group::raftLog : null);
+        List<Runnable> gauges = Stream.of(fleet.gauges(), compute.gauges(), storage.gauges(), network.gauges())
+                .flatMap(List::stream)
+                .toList();
+
+        List<Feature> all = new ArrayList<>(cluster.features(group, maintenance, () -> gauges.forEach(Runnable::run)));
+        all.add(cluster.backups(
+                options.dataDir(),
+                options.postgres(),
+                address -> Catalogue.of(options.dataDir()).replay(address)));
+        all.addAll(iam.features(cluster.store));
+        all.addAll(fleet.features(
+                transport::isConnected, List.of(compute.placement.tenants(), storage.tenants(), compute.vmTenants())));
+        all.addAll(apps.features(storage.volumes::processesWithVolumes, compute.instances::useSecrets));
+        all.addAll(compute.features());
+        all.addAll(storage.features());
+        all.addAll(network.features(options.dns(), options.plainHttp()));
+        all.addAll(DeployDomain.features(cluster, apps, compute, storage, network));
+        all.add(compute.placement);
+        all.add(new ServiceFeature(
+                all.stream().map(Feature::name).toList(),
+                this::openApi,
+                running::readiness,
+                () -> cluster.config.get().limits(),
+                fleet.nodes::drivers,
+                fleet.nodes::architectures));
+        return List.copyOf(all);
+    }
+
+    /** Returns one kind of contribution of all features, in their order. */
+    <T> List<T> collect(Function<Feature, List<T>> contribution) {
+        return features.stream().map(contribution).flatMap(List::stream).toList();
+    }
+
+    /** Returns the OpenAPI document of all operations. Callers must not modify it. */
+    synchronized ObjectNode openApi() {
+        ObjectNode document = openApi;
+        if (document == null) {
+            document = OpenApiDocument.of(
+                    Set.copyOf(collect(Feature::openApiFragments)),
+                    collect(Feature::endpoints),
+                    ServiceFeature.VERSION);
+            openApi = document;
+        }
+        return document;
+    }
+
+    private ProjectionSet projections() {
+        return projections;
+    }
+
+    private void disconnectMachines() {
+        grpc.stopServing();
+    }
+}

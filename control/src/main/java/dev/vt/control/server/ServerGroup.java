@@ -1,0 +1,221 @@
+package dev.vt.control.server;
+
+import dev.vt.control.apps.registry.RegistryFeature;
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.cluster.blob.ReplicatedBlobs;
+import dev.vt.control.cluster.membership.Departures;
+import dev.vt.control.cluster.membership.DivergedException;
+import dev.vt.control.cluster.membership.ServerAddresses;
+import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.cluster.membership.StateComparison;
+import dev.vt.control.cluster.store.DataDir;
+import dev.vt.control.compute.exec.ExecServers;
+import dev.vt.control.crypto.ca.ServerCertificates;
+import dev.vt.control.crypto.ca.ServerIdentity;
+import dev.vt.control.framework.http.ClusterRole;
+import dev.vt.control.server.peer.BlobClient;
+import dev.vt.control.server.peer.ComparisonClient;
+import dev.vt.control.server.peer.EnrollmentClient;
+import dev.vt.control.server.peer.ExecClient;
+import dev.vt.control.server.peer.LogClient;
+import dev.vt.control.server.peer.RaftRole;
+import dev.vt.control.server.peer.SharedRole;
+import dev.vt.control.server.peer.SnapshotClient;
+import dev.vt.control.transport.machineapi.Admission;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.ProjectionSet;
+import dev.vt.eventlog.raft.Membership;
+import dev.vt.eventlog.raft.RaftEventLog;
+import dev.vt.eventlog.store.EventStore;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This server as one of several: what it knows of the others, and how it reaches them. In direct mode there is no Raft log, and
+ * what needs one says so.
+ */
+final class ServerGroup implements ClusterDomain.Peers {
+    private final ControlPlane.Options options;
+    private final ClusterDomain cluster;
+    private final ControlPlane.@Nullable Raft raft;
+    private final Runnable cutOff;
+    private final Departures departures;
+    private final StateComparison comparison;
+    private final ClusterRole role;
+    private @Nullable RaftEventLog raftLog;
+
+    /** @param cutOff ends what nodes and edges hear from a server whose state is not that of the others */
+    ServerGroup(ControlPlane.Options options, ClusterDomain cluster, Runnable cutOff) {
+        this.options = options;
+        this.cluster = cluster;
+        this.raft = options.raft();
+        this.cutOff = cutOff;
+        this.departures = new Departures(cluster.store, cluster.store, cluster.serverId);
+        this.comparison = new StateComparison(
+                cluster.store,
+                new ComparisonClient(this::identity),
+                () -> raftLog().viewDigests(),
+                () -> raftLog().leader(),
+                cluster.serverId,
+                this::stopServing);
+        this.role = chooseRole();
+    }
+
+    private ClusterRole chooseRole() {
+        if (raft != null) {
+            return new RaftRole(
+                    this::raftLog, cluster.term, cluster.servers, cluster.serverId, departures, comparison::isDiverged);
+        }
+        // Only one whose database others may share says where it is reached.
+        return ServerAddresses.parse(options.self().addresses()).isEmpty()
+                ? ClusterRole.ALONE
+                : new SharedRole(cluster.term, cluster.clusters, cluster.servers, cluster.serverId);
+    }
+
+    @Override
+    public boolean isRaft() {
+        return raft != null;
+    }
+
+    @Override
+    public ClusterRole role() {
+        return role;
+    }
+
+    Departures departures() {
+        return departures;
+    }
+
+    @Override
+    public StateComparison comparison() {
+        return comparison;
+    }
+
+    @Override
+    public RaftEventLog raftLog() {
+        RaftEventLog made = raftLog;
+        if (made == null) {
+            throw new IllegalStateException("this server does not run in Raft mode");
+        }
+        return made;
+    }
+
+    EventStore openStore(ProjectionSet projections, EventSchemas schemas, EventStore.Config config) {
+        if (raft == null) {
+            return EventStore.open(options.postgres(), projections, schemas, config);
+        }
+        return EventStore.open(
+                options.postgres(),
+                projections,
+                schemas,
+                config,
+                RaftEventLog.factory(
+                        raft.options(),
+                        new SnapshotClient(this::identity, this::grpcAddress, raft.seed()),
+                        new LogClient(this::identity, this::grpcAddress),
+                        made -> raftLog = made));
+    }
+
+    private Optional<URI> grpcAddress(String serverId) {
+        return cluster.servers.find(serverId).flatMap(Servers.Server::addresses).map(ServerAddresses::grpc);
+    }
+
+    /** Whether it was asked to leave and is out of the group, so that nobody waits for its vote: it may stop (V7). */
+    boolean hasLeft() {
+        return raft != null
+                && departures.ofSelf().filter("left"::equals).isPresent()
+                && raftLog().membership().current().find(cluster.serverId).isEmpty();
+    }
+
+    /** Whether it hears a leader. */
+    boolean follows() {
+        return raft == null
+                ? role.leader().isPresent()
+                : raftLog().sinceLeader().isPresent();
+    }
+
+    /** The identity that a join has brought; the first server signs its own. Null in direct mode. */
+    ServerCertificates.@Nullable Member member() {
+        if (raft == null) {
+            return null;
+        }
+        ServerAddresses addresses =
+                ServerAddresses.parse(options.self().addresses()).orElseThrow();
+        return new ServerCertificates.Member(
+                options.dataDir(), cluster.serverId, cluster.clusters.require().id(), addresses.hosts(), raft.tls());
+    }
+
+    private ServerIdentity identity() {
+        return (raft == null
+                        ? ServerIdentity.load(options.dataDir())
+                        : raft.tls().identity())
+                .orElseThrow();
+    }
+
+    /** Through which server a command or a connection into an instance goes on. */
+    ExecServers execServers() {
+        return raft == null
+                ? ExecServers.ALONE
+                : new ExecClient(
+                        this::identity, cluster.term, () -> raftLog().leader(), cluster.servers, cluster.serverId);
+    }
+
+    /** Which server writes down that a machine is admitted. */
+    Admission admission() {
+        return raft == null
+                ? Admission.HERE
+                : new EnrollmentClient(
+                        this::identity,
+                        cluster.term,
+                        () -> raftLog()
+                                .leader()
+                                .filter(id -> !id.equals(cluster.serverId))
+                                .flatMap(this::grpcAddress));
+    }
+
+    /** Whose registries hold the same content; null in direct mode. */
+    RegistryFeature.@Nullable Others registries() {
+        if (raft == null) {
+            return null;
+        }
+        return new RegistryFeature.Others(
+                new ReplicatedBlobs.Group(
+                        cluster.serverId,
+                        () -> raftLog().membership().current().voters().stream()
+                                .map(Membership.Member::id)
+                                .collect(Collectors.toUnmodifiableSet()),
+                        cluster.servers::live),
+                new BlobClient(this::identity),
+                limit -> raftLog().barrier(limit));
+    }
+
+    /**
+     * Refuses to open what may not serve.
+     *
+     * @throws DivergedException if its state was found to differ
+     */
+    void requireUndiverged() {
+        if (raft != null && Files.exists(diverged())) {
+            throw new DivergedException(cluster.serverId);
+        }
+    }
+
+    /** S13. What differs is not looked at again: after a restart it would be wrong all the same. */
+    private void stopServing() {
+        DataDir.publish(diverged(), "state_diverged\n");
+        cutOff.run();
+        if (cluster.term.epoch().isPresent()) {
+            raftLog()
+                    .membership()
+                    .transferLeadership(null, cluster.config.get().raft().transferWithin());
+        }
+    }
+
+    private Path diverged() {
+        return options.dataDir().resolve("state-diverged");
+    }
+}

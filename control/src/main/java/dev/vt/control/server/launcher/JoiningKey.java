@@ -1,0 +1,64 @@
+package dev.vt.control.server.launcher;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * {@code joining.key} of the data directory: the key that a server which joins asks a certificate for. It is there before the server
+ * asks and until the join has ended, so that one that was broken off can be repeated (ADR 112).
+ */
+final class JoiningKey {
+    private static final String NAME = "joining.key";
+
+    private JoiningKey() {}
+
+    /** Whether a join was broken off. */
+    static boolean exists(Path dataDir) {
+        return Files.exists(dataDir.resolve(NAME));
+    }
+
+    /** Makes it at the first call. */
+    static KeyPair of(Path dataDir) throws IOException, GeneralSecurityException {
+        Path file = dataDir.resolve(NAME);
+        if (Files.exists(file)) {
+            List<byte[]> parts = Files.readAllLines(file, StandardCharsets.US_ASCII).stream()
+                    .map(Base64.getDecoder()::decode)
+                    .toList();
+            KeyFactory keys = KeyFactory.getInstance("EC");
+            return new KeyPair(
+                    keys.generatePublic(new X509EncodedKeySpec(parts.getFirst())),
+                    keys.generatePrivate(new PKCS8EncodedKeySpec(parts.getLast())));
+        }
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        KeyPair pair = generator.generateKeyPair();
+        Path next = dataDir.resolve(NAME + ".new");
+        Files.deleteIfExists(next);
+        Files.createFile(next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.write(
+                next,
+                List.of(
+                        Base64.getEncoder().encodeToString(pair.getPublic().getEncoded()),
+                        Base64.getEncoder().encodeToString(pair.getPrivate().getEncoded())),
+                StandardCharsets.US_ASCII);
+        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        return pair;
+    }
+
+    static void forget(Path dataDir) throws IOException {
+        Files.deleteIfExists(dataDir.resolve(NAME));
+    }
+}

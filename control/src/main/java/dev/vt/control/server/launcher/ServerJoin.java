@@ -1,0 +1,147 @@
+package dev.vt.control.server.launcher;
+
+import com.google.protobuf.ByteString;
+import dev.vt.api.proto.EnrollRequest;
+import dev.vt.api.proto.EnrollResponse;
+import dev.vt.api.proto.EnrollmentGrpc;
+import dev.vt.control.cluster.membership.ServerAddresses;
+import dev.vt.control.cluster.store.DataDir;
+import dev.vt.control.cluster.store.RaftFile;
+import dev.vt.control.crypto.ca.ServerIdentity;
+import dev.vt.control.crypto.masterkey.MasterKeyFile;
+import dev.vt.control.crypto.masterkey.MasterKeyProof;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * {@code vt server join} (V1): trades a single-use token for this server's id and certificate, and leaves in the data directory
+ * what {@code vt server run} needs to become an observer. The private key is made here and never leaves. Done once; again, it
+ * says so; broken off at any point, it goes on.
+ */
+public final class ServerJoin {
+    private static final Logger log = LoggerFactory.getLogger(ServerJoin.class);
+
+    private ServerJoin() {}
+
+    /**
+     * @throws JoinException if the other server refuses or cannot be reached, or the directory is another server's
+     */
+    public static void join(DataDir dataDir, ServerConfig.Join join, ServerAddresses addresses, String version) {
+        join(dataDir, join, addresses, new TreeMap<>(), version);
+    }
+
+    /** @param flags with which it is to run, kept in the directory */
+    public static void join(
+            DataDir dataDir,
+            ServerConfig.Join join,
+            ServerAddresses addresses,
+            SortedMap<String, String> flags,
+            String version) {
+        try {
+            if (ServerIdentity.load(dataDir.root()).isPresent()) {
+                JoiningKey.forget(dataDir.root());
+                log.info("this server has joined already data_dir={}", dataDir.root());
+                return;
+            }
+            if (Files.exists(dataDir.root().resolve("server-id")) && !JoiningKey.exists(dataDir.root())) {
+                throw new JoinException("the data directory belongs to a server already: already_bootstrapped", null);
+            }
+            dataDir.takeMasterKey(join.masterKey());
+            KeyPair pair = JoiningKey.of(dataDir.root());
+            byte[] request = request(pair);
+            MasterKeyProof masterKey = MasterKeyProof.of(MasterKeyFile.open(dataDir.masterKey()), request);
+            EnrollResponse answer = enroll(join, addresses, version, request, masterKey);
+            X509Certificate certificate = certificate(answer.getCertificateDer());
+            List<X509Certificate> authorities = new ArrayList<>();
+            for (ByteString each : answer.getCaDerList()) {
+                authorities.add(certificate(each));
+            }
+            new RaftFile(Optional.of(URI.create("grpc://" + join.server())), Set.of(), flags).save(dataDir.root());
+            dataDir.setServerId(answer.getId());
+            new ServerIdentity(pair.getPrivate(), certificate, authorities).save(dataDir.root());
+            JoiningKey.forget(dataDir.root());
+            log.info("joined cluster={} server={}", answer.getClusterId(), answer.getId());
+        } catch (StatusRuntimeException e) {
+            throw new JoinException("the server refused: " + e.getStatus().getDescription(), e);
+        } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
+            throw new JoinException("could not join", e);
+        }
+    }
+
+    /** @throws JoinException if a join was broken off here, or refused: a server that started would be a cluster of its own */
+    public static void requireEnded(DataDir dataDir) {
+        if (JoiningKey.exists(dataDir.root())
+                && ServerIdentity.load(dataDir.root()).isEmpty()) {
+            throw new JoinException(
+                    "vt server join has not ended in " + dataDir.root()
+                            + ": repeat it with the same token, or empty the directory",
+                    null);
+        }
+    }
+
+    private static EnrollResponse enroll(
+            ServerConfig.Join join, ServerAddresses addresses, String version, byte[] request, MasterKeyProof masterKey)
+            throws IOException {
+        URI server = URI.create("grpc://" + join.server());
+        ManagedChannel channel = NettyChannelBuilder.forAddress(
+                        server.getHost().replaceAll("[\\[\\]]", ""), server.getPort())
+                .sslContext(GrpcSslContexts.forClient()
+                        .trustManager(join.authority().toFile())
+                        .protocols("TLSv1.3")
+                        .build())
+                .build();
+        try {
+            return EnrollmentGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(30, TimeUnit.SECONDS)
+                    .enroll(EnrollRequest.newBuilder()
+                            .setKind("server")
+                            .setToken(Files.readString(join.tokenFile()).strip())
+                            .setName(join.name())
+                            .setCsrDer(ByteString.copyFrom(request))
+                            .setAgentVersion(version)
+                            .addAllAddresses(addresses.wire())
+                            .setMasterKeyId(masterKey.keyId())
+                            .setMasterKeyProof(ByteString.copyFrom(masterKey.value()))
+                            .build());
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static byte[] request(KeyPair pair) throws IOException, OperatorCreationException {
+        return new JcaPKCS10CertificationRequestBuilder(new X500Name("CN=server"), pair.getPublic())
+                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(pair.getPrivate()))
+                .getEncoded();
+    }
+
+    private static X509Certificate certificate(ByteString der) throws GeneralSecurityException {
+        if (CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der.toByteArray()))
+                instanceof X509Certificate found) {
+            return found;
+        }
+        throw new JoinException("the server sent no certificate", null);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.vt.control.storage;
+
+import dev.vt.control.apps.AppsDomain;
+import dev.vt.control.cluster.ClusterDomain;
+import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.fleet.FleetDomain;
+import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.framework.http.ClusterRole;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.storage.job.JobReports;
+import dev.vt.control.storage.job.VolumeJobFeature;
+import dev.vt.control.storage.job.VolumeJobs;
+import dev.vt.control.storage.move.VolumeMoveFeature;
+import dev.vt.control.storage.volume.PoolGauges;
+import dev.vt.control.storage.volume.VolumeFeature;
+import dev.vt.control.storage.volume.VolumeReports;
+import dev.vt.control.storage.volume.Volumes;
+import dev.vt.control.storage.volume.VolumesOfNode;
+import dev.vt.control.transport.TransportDomain;
+import java.time.Clock;
+import java.util.List;
+
+/** Wires the storage domain. */
+public final class StorageDomain {
+    public final Volumes volumes;
+
+    private final ClusterDomain cluster;
+    private final ServerContext context;
+    private final AppsDomain apps;
+    private final ComputeDomain compute;
+    private final VolumeJobs jobs;
+
+    public StorageDomain(ClusterDomain cluster, FleetDomain fleet, AppsDomain apps, ComputeDomain compute) {
+        this.cluster = cluster;
+        this.context = cluster.context;
+        this.apps = apps;
+        this.compute = compute;
+        this.volumes = new Volumes(
+                context.state(),
+                compute.instances,
+                fleet.heartbeats,
+                () -> cluster.config.get().storage(),
+                cluster.store::featureLevel,
+                VolumeJobs::recovery);
+        this.jobs = new VolumeJobs(
+                context.state(),
+                volumes,
+                cluster.clusters,
+                cluster::committedConfig,
+                apps.secretDelivery::bundle,
+                cluster.keys,
+                context.random());
+    }
+
+    public List<Feature> features() {
+        StateReader state = context.state();
+        Mutations mutations = context.mutations();
+        SystemMutations system = context.system();
+        Clock clock = context.clock();
+        VolumeFeature volume = new VolumeFeature(
+                mutations,
+                system,
+                state,
+                apps.envs,
+                volumes,
+                compute.instances,
+                apps.desired,
+                apps.scales,
+                () -> cluster.committedConfig().storage(),
+                clock);
+        return List.of(
+                volume,
+                new VolumeJobFeature(mutations, system, state, volumes, jobs, clock),
+                new VolumeMoveFeature(
+                        mutations,
+                        system,
+                        state,
+                        apps.envs,
+                        volumes,
+                        jobs,
+                        volume.handover(),
+                        compute.placement.statuses(),
+                        clock));
+    }
+
+    /** @param role every server receives every report; only the one that executes writes records it */
+    public TransportDomain.StorageSources sources(ClusterRole role) {
+        return new TransportDomain.StorageSources(
+                new NodeStorage(context.state(), jobs),
+                new StorageReports(
+                        new VolumeReports(volumes, context.system(), role::executes),
+                        new JobReports(jobs, context.system(), role::executes, cluster.metrics),
+                        compute.vmReports),
+                new BackupKeyDelivery(jobs, context.system()));
+    }
+
+    public NodeTenants tenants() {
+        return new VolumesOfNode(volumes, context.state());
+    }
+
+    public List<Runnable> gauges() {
+        return List.of(new PoolGauges(cluster.metrics, volumes));
+    }
+}

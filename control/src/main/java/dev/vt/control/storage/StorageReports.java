@@ -1,0 +1,24 @@
+package dev.vt.control.storage;
+
+import dev.vt.api.proto.JobStatus;
+import dev.vt.api.proto.VolumeStatus;
+import dev.vt.control.compute.vm.VmReports;
+import dev.vt.control.storage.job.JobReports;
+import dev.vt.control.storage.volume.VolumeReports;
+import dev.vt.control.transport.machineapi.Sources;
+
+/** Passes status reports from nodes on to volumes, volume jobs and VM disk operations. */
+record StorageReports(VolumeReports volumes, JobReports jobs, VmReports vms) implements Sources.StorageIntake {
+    @Override
+    public Sources.StatusIntake.Taken volume(String nodeId, VolumeStatus status, boolean again) {
+        return volumes.report(
+                nodeId, status.getVolumeId(), status.getStatus(), status.getReasonCode(), status.getDetail(), again);
+    }
+
+    @Override
+    public Sources.StatusIntake.Taken job(String nodeId, JobStatus status, boolean again) {
+        return status.getJobId().startsWith("op_")
+                ? vms.operation(nodeId, status, again)
+                : jobs.report(nodeId, status, again);
+    }
+}

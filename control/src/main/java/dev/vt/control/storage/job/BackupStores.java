@@ -1,0 +1,85 @@
+package dev.vt.control.storage.job;
+
+import dev.vt.api.node.BackupStore;
+import dev.vt.manifest.secrets.SecretBundle;
+import dev.vt.manifest.secrets.SecretBytes;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where backups go, as the cluster's configuration says it: {@code NAME=dir:/PATH}, or {@code NAME=s3:https://HOST/BUCKET[/PREFIX] ENV}, whose
+ * credentials are the environment's secrets that begin with the store's name (ADR 156). The first one gets new backups. Thread-safe.
+ */
+final class BackupStores {
+    private static final Pattern S3 = Pattern.compile("s3:(https?://[^/]+)/([^/ ]+)/?([^ ]*)(?: (.+))?");
+
+    private final Supplier<List<String>> configured;
+    private final Function<String, SecretBundle> secrets;
+
+    /**
+     * @param configured asked each time
+     * @param secrets the current ones of an environment
+     */
+    BackupStores(Supplier<List<String>> configured, Function<String, SecretBundle> secrets) {
+        this.configured = configured;
+        this.secrets = secrets;
+    }
+
+    Optional<String> first() {
+        return configured.get().stream().findFirst().map(BackupStores::name);
+    }
+
+    /** @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if its credentials cannot be opened here */
+    Optional<BackupStore> open(String name) {
+        return configured.get().stream()
+                .filter(line -> name(line).equals(name))
+                .findFirst()
+                .map(line -> {
+                    String where = line.substring(name.length() + 1);
+                    Matcher s3 = S3.matcher(where);
+                    return s3.matches() ? s3(name, s3) : directory(name, where.substring("dir:".length()));
+                });
+    }
+
+    private static BackupStore directory(String name, String path) {
+        return new BackupStore(name, "dir", path, null, null, null, null, false, null, null, null);
+    }
+
+    private BackupStore s3(String name, Matcher where) {
+        String endpoint = where.group(1);
+        String env = where.group(4);
+        try (SecretBundle bundle = env == null ? SecretBundle.empty() : secrets.apply(env)) {
+            Map<String, SecretBytes> values = bundle.values();
+            String prefix = name.toUpperCase(Locale.ROOT).replace('-', '_') + "_";
+            return new BackupStore(
+                    name,
+                    "s3",
+                    null,
+                    endpoint,
+                    text(values.get(prefix + "REGION")),
+                    where.group(2),
+                    where.group(3),
+                    // Only AWS wants the bucket in the host's name; others often have no such names.
+                    !endpoint.endsWith(".amazonaws.com"),
+                    text(values.get(prefix + "ACCESS_KEY_ID")),
+                    text(values.get(prefix + "SECRET_ACCESS_KEY")),
+                    text(values.get(prefix + "CA_PEM")));
+        }
+    }
+
+    private static @Nullable String text(@Nullable SecretBytes value) {
+        return value == null ? null : new String(value.reveal(), StandardCharsets.UTF_8).strip();
+    }
+
+    private static String name(String line) {
+        return line.substring(0, line.indexOf('='));
+    }
+}

@@ -1,0 +1,100 @@
+package dev.vt.control.storage.job;
+
+import dev.vt.control.cluster.metric.Families;
+import dev.vt.control.cluster.metric.ServerMetrics;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.transport.machineapi.Sources.StatusIntake.Taken;
+import dev.vt.eventlog.Actor;
+import dev.vt.kernel.Problem;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What nodes say of jobs. Thread-safe. */
+public final class JobReports {
+    private static final Logger log = LoggerFactory.getLogger(JobReports.class);
+    private static final int MAX_DETAIL = 512;
+
+    private final VolumeJobs jobs;
+    private final SystemMutations mutations;
+    private final BooleanSupplier leads;
+    private final ServerMetrics metrics;
+
+    /** @param leads whether this server appends by itself */
+    public JobReports(VolumeJobs jobs, SystemMutations mutations, BooleanSupplier leads, ServerMetrics metrics) {
+        this.jobs = jobs;
+        this.mutations = mutations;
+        this.leads = leads;
+        this.metrics = metrics;
+    }
+
+    /** @param again whether this server was told before, and left it to the leader */
+    public Taken report(String nodeId, dev.vt.api.proto.JobStatus said, boolean again) {
+        Optional<JobState> state = JobState.of(said.getStatus()).filter(each -> each != JobState.QUEUED);
+        if (state.isEmpty()) {
+            // Sending it again would not help.
+            log.warn("unknown job status from a node node={} job={}", nodeId, said.getJobId());
+            return Taken.YES;
+        }
+        if (!leads.getAsBoolean() && !again) {
+            return Taken.LATER;
+        }
+        JobEvent.StatusChanged changed = new JobEvent.StatusChanged(
+                state.get(),
+                text(said.getReasonCode(), 64),
+                text(said.getDetail(), MAX_DETAIL),
+                Math.max(0, said.getSizeBytes()),
+                Math.max(0, said.getStoredBytes()),
+                said.getConsistency().matches("application|crash") ? said.getConsistency() : null,
+                said.getPlaintextSha256().matches("[0-9a-f]{64}") ? said.getPlaintextSha256() : null);
+        return switch (mutations.run(
+                new Actor("node", nodeId), draft -> jobs.report(draft, nodeId, said.getJobId(), changed))) {
+            case SystemMutations.Outcome.Applied applied -> {
+                log.info(
+                        "job reported job={} node={} status={} reason={}",
+                        said.getJobId(),
+                        nodeId,
+                        said.getStatus(),
+                        said.getReasonCode());
+                if (changed.status().ended()) {
+                    measure(said.getJobId(), changed);
+                }
+                yield Taken.YES;
+            }
+            case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
+            case SystemMutations.Outcome.Refused(Problem problem) -> {
+                log.warn(
+                        "job report not appended job={} node={} code={}",
+                        said.getJobId(),
+                        nodeId,
+                        problem.code().code());
+                yield leads.getAsBoolean() ? Taken.FAILED : Taken.LATER;
+            }
+        };
+    }
+
+    private void measure(String jobId, JobEvent.StatusChanged end) {
+        String result = end.status().word();
+        jobs.snapshot(jobId).ifPresent(job -> metrics.time(Families.SNAPSHOT_SECONDS, took(job.row()), result));
+        jobs.restore(jobId).ifPresent(job -> metrics.time(Families.RESTORE_SECONDS, took(job.row()), result));
+        jobs.backup(jobId).ifPresent(job -> {
+            metrics.time(Families.BACKUP_SECONDS, took(job.row()), result);
+            if (end.status() == JobState.SUCCEEDED) {
+                metrics.add(Families.BACKUP_BYTES, end.sizeBytes(), "read");
+                metrics.add(Families.BACKUP_BYTES, end.storedBytes(), "stored");
+            }
+        });
+    }
+
+    private static Duration took(AggregateRow job) {
+        return Duration.between(job.createdAt(), job.updatedAt());
+    }
+
+    private static @Nullable String text(String text, int max) {
+        return text.isEmpty() ? null : text.substring(0, Math.min(max, text.length()));
+    }
+}

@@ -1,0 +1,34 @@
+package dev.vt.control.storage.job;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** How far a job is. */
+enum JobState {
+    QUEUED,
+    RUNNING,
+    SUCCEEDED,
+    FAILED;
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    boolean ended() {
+        return this == SUCCEEDED || this == FAILED;
+    }
+
+    /** Forward only; what has ended stays as it is. */
+    boolean mayBecome(JobState next) {
+        return switch (this) {
+            case QUEUED -> next != QUEUED;
+            case RUNNING -> next.ended();
+            case SUCCEEDED, FAILED -> false;
+        };
+    }
+
+    static Optional<JobState> of(String word) {
+        return Stream.of(values()).filter(one -> one.word().equals(word)).findFirst();
+    }
+}

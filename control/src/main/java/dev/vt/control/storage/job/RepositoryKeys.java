@@ -1,0 +1,97 @@
+package dev.vt.control.storage.job;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.vt.control.crypto.masterkey.KeyWrapper;
+import dev.vt.control.crypto.masterkey.Sealing;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.Precondition;
+import dev.vt.eventlog.SideOperation;
+import dev.vt.eventlog.SideRecord;
+import dev.vt.kernel.Json;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * The password of each volume's repository: 256 random bits, wrapped by the master key in a side record, made with the volume's
+ * first backup. Destroying the record erases all of the volume's backups, wherever they are (ST12). Thread-safe.
+ */
+final class RepositoryKeys {
+    private static final String KIND = "wrapped_key";
+    private static final String PREFIX = "volume_backup/";
+
+    @JsonNaming(SnakeCaseStrategy.class)
+    private record WrappedKey(String masterKeyId, byte[] wrapped) {
+        @Override
+        public String toString() {
+            return "WrappedKey[masterKeyId=" + masterKeyId + "]";
+        }
+    }
+
+    static final SealedRecords RECORDS = new SealedRecords(
+            KIND, PREFIX, "wrapped", (key, record) -> Optional.of(context(key.substring(PREFIX.length()))));
+
+    private final StateReader state;
+    private final KeyWrapper wrapper;
+    private final SecureRandom random;
+
+    RepositoryKeys(StateReader state, KeyWrapper wrapper, SecureRandom random) {
+        this.state = state;
+        this.wrapper = wrapper;
+        this.random = random;
+    }
+
+    /** Sees to it that the volume has one once the draft is committed. */
+    void ensure(Draft draft, String volumeId) {
+        if (exists(volumeId)) {
+            return;
+        }
+        byte[] key = new byte[Sealing.KEY_BYTES];
+        random.nextBytes(key);
+        try {
+            WrappedKey wrapped = new WrappedKey(wrapper.primaryKeyId(), wrapper.wrap(key, context(volumeId)));
+            draft.require(new Precondition.Side(KIND, PREFIX + volumeId, 0))
+                    .side(new SideOperation.Put(KIND, PREFIX + volumeId, Json.bytes(wrapped), null));
+        } finally {
+            Arrays.fill(key, (byte) 0);
+        }
+    }
+
+    boolean exists(String volumeId) {
+        return state.side(KIND, PREFIX + volumeId).isPresent();
+    }
+
+    void destroy(Draft draft, String volumeId) {
+        if (exists(volumeId)) {
+            draft.side(new SideOperation.Delete(KIND, PREFIX + volumeId));
+        }
+    }
+
+    /**
+     * 64 hexadecimal digits, so that it is one line of a file; the caller wipes them.
+     *
+     * @return empty if the volume has none, or none any more
+     * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if the master key is not here
+     */
+    Optional<byte[]> open(String volumeId) {
+        Optional<SideRecord> record = state.side(KIND, PREFIX + volumeId);
+        return record.map(found -> {
+            WrappedKey wrapped = Json.read(found.content(), WrappedKey.class);
+            byte[] key = wrapper.unwrap(wrapped.masterKeyId(), wrapped.wrapped(), context(volumeId));
+            try {
+                return HexFormat.of().formatHex(key).getBytes(StandardCharsets.US_ASCII);
+            } finally {
+                Arrays.fill(key, (byte) 0);
+            }
+        });
+    }
+
+    private static byte[] context(String volumeId) {
+        return Sealing.context("vt-volume-backup-v1", volumeId);
+    }
+}

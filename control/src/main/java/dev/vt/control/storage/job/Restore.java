@@ -1,0 +1,55 @@
+package dev.vt.control.storage.job;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.Owner;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/** A restore as the view shows it. */
+record Restore(AggregateRow row, JobEvent.RestoreCreated made, JobEvent.StatusChanged status) {
+    static Restore of(ResultSet row) throws SQLException {
+        return new Restore(
+                AggregateRow.of(row),
+                new JobEvent.RestoreCreated(
+                        row.getString("backup_id"),
+                        row.getString("source_volume_id"),
+                        row.getString("new_volume_id"),
+                        row.getString("new_volume_name"),
+                        row.getString("target_node_id")),
+                VolumeJobProjection.status(row));
+    }
+
+    String id() {
+        return row.id();
+    }
+
+    AggregateKey key() {
+        return key(row.id());
+    }
+
+    static AggregateKey key(String id) {
+        return new AggregateKey("restore", id);
+    }
+
+    /** The name of the volume of a drill (ST18). Nobody else can choose it, because a restore's id is not known before. */
+    static String drillName(String id) {
+        return "drill-" + id.substring(id.indexOf('_') + 1);
+    }
+
+    boolean isDrill() {
+        return made.newVolumeName().equals(drillName(row.id()));
+    }
+
+    Owner owner() {
+        return VolumeJobs.owner(row);
+    }
+
+    ObjectNode json() {
+        ObjectNode out = row.json();
+        out.setAll(JobEventCodec.payload(made));
+        VolumeJobs.put(out, status);
+        return out;
+    }
+}

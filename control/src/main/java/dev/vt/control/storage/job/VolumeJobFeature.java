@@ -1,0 +1,70 @@
+package dev.vt.control.storage.job;
+
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.SealedRecords;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.storage.volume.Volumes;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.time.Clock;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Registers the nouns. */
+public final class VolumeJobFeature implements Feature {
+    private final SnapshotHandlers snapshots;
+    private final BackupHandlers backups;
+    private final ImpactHandlers impact;
+    private final BackupReconciler reconciler;
+
+    public VolumeJobFeature(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            Volumes volumes,
+            VolumeJobs jobs,
+            Clock clock) {
+        this.snapshots = new SnapshotHandlers(mutations, state, volumes, jobs);
+        this.backups = new BackupHandlers(mutations, state, volumes, jobs);
+        this.impact = new ImpactHandlers(state, clock);
+        this.reconciler = new BackupReconciler(state, volumes, jobs, system, clock);
+    }
+
+    @Override
+    public String name() {
+        return "volume_job";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return Stream.of(snapshots.endpoints(), backups.endpoints(), impact.endpoints())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        for (String noun : List.of("snapshot", "backup", "restore")) {
+            schemas.resource(VolumeJobFeature.class, noun + ".events.json");
+        }
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new VolumeJobProjection());
+    }
+
+    @Override
+    public List<SealedRecords> sealedRecords() {
+        return List.of(RepositoryKeys.RECORDS);
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(reconciler);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.vt.control.storage.job;
+
+import dev.vt.control.framework.resource.AggregateTable;
+import dev.vt.eventlog.Projection;
+import dev.vt.eventlog.StoredEvent;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** {@code snapshot.*}, {@code backup.*}, {@code restore.*} → the core views {@code snapshots}, {@code backups}, {@code restores}. */
+final class VolumeJobProjection implements Projection {
+    private static final AggregateTable SNAPSHOTS = table(
+                    "snapshots",
+                    "source_node_id text COLLATE \"C\" NOT NULL",
+                    "purpose text COLLATE \"C\" NOT NULL",
+                    "kept boolean NOT NULL",
+                    "note text",
+                    "volume_id text COLLATE \"C\" NOT NULL")
+            .indexedBy("volume_id")
+            .indexedBy("source_node_id, status");
+    private static final AggregateTable BACKUPS = table(
+                    "backups",
+                    "snapshot_id text COLLATE \"C\" NOT NULL",
+                    "volume_id text COLLATE \"C\" NOT NULL",
+                    "store_key text COLLATE \"C\" NOT NULL",
+                    "cause text COLLATE \"C\" NOT NULL",
+                    "volume_size bigint NOT NULL",
+                    "volume_name text COLLATE \"C\" NOT NULL",
+                    "fs_uuid text COLLATE \"C\" NOT NULL",
+                    "node_id text COLLATE \"C\" NOT NULL")
+            .indexedBy("volume_id")
+            .indexedBy("snapshot_id");
+    private static final AggregateTable RESTORES = table(
+                    "restores",
+                    "backup_id text COLLATE \"C\" NOT NULL",
+                    "source_volume_id text COLLATE \"C\" NOT NULL",
+                    "new_volume_id text COLLATE \"C\" NOT NULL",
+                    "new_volume_name text COLLATE \"C\" NOT NULL",
+                    "target_node_id text COLLATE \"C\" NOT NULL")
+            .indexedBy("target_node_id, status")
+            .indexedBy("source_volume_id");
+
+    private static AggregateTable table(String name, String... own) {
+        List<String> columns = new ArrayList<>(List.of(own));
+        columns.addAll(List.of(
+                "status text COLLATE \"C\" NOT NULL",
+                "reason_code text COLLATE \"C\"",
+                "detail text",
+                "size_bytes bigint NOT NULL",
+                "ciphertext_bytes bigint NOT NULL",
+                "consistency text COLLATE \"C\"",
+                "plaintext_sha256 text COLLATE \"C\""));
+        return new AggregateTable(name, columns, List.of());
+    }
+
+    static JobEvent.StatusChanged status(ResultSet row) throws SQLException {
+        return new JobEvent.StatusChanged(
+                JobState.of(row.getString("status")).orElseThrow(),
+                row.getString("reason_code"),
+                row.getString("detail"),
+                row.getLong("size_bytes"),
+                row.getLong("ciphertext_bytes"),
+                row.getString("consistency"),
+                row.getString("plaintext_sha256"));
+    }
+
+    @Override
+    public String name() {
+        return "volume_jobs";
+    }
+
+    @Override
+    public int codeVersion() {
+        return 2;
+    }
+
+    @Override
+    public List<String> ddl() {
+        List<String> out = new ArrayList<>(SNAPSHOTS.ddl());
+        out.addAll(BACKUPS.ddl());
+        out.addAll(RESTORES.ddl());
+        return out;
+    }
+
+    @Override
+    public List<ViewTable> tables() {
+        return List.of(SNAPSHOTS.view(), BACKUPS.view(), RESTORES.view());
+    }
+
+    @Override
+    public boolean handles(String eventType) {
+        return eventType.startsWith("snapshot.") || eventType.startsWith("backup.") || eventType.startsWith("restore.");
+    }
+
+    @Override
+    public void apply(StoredEvent event, Handle tx) {
+        AggregateTable table = switch (event.aggregate().type()) {
+            case "snapshot" -> SNAPSHOTS;
+            case "backup" -> BACKUPS;
+            default -> RESTORES;
+        };
+        Map<String, @Nullable Object> row = new TreeMap<>();
+        switch (JobEventCodec.parse(event.type(), event.payload())) {
+            case JobEvent.SnapshotCreated snapshot -> {
+                row.put("volume_id", snapshot.volumeId());
+                row.put("source_node_id", snapshot.sourceNodeId());
+                row.put("purpose", snapshot.purpose());
+                row.put("kept", snapshot.kept());
+                row.put("note", snapshot.note());
+                insert(table, event, tx, row);
+            }
+            case JobEvent.BackupCreated backup -> {
+                row.put("snapshot_id", backup.snapshotId());
+                row.put("volume_id", backup.volumeId());
+                row.put("store_key", backup.storeKey());
+                row.put("cause", backup.cause());
+                putVolume(backup.volumeId(), tx, row);
+                insert(table, event, tx, row);
+            }
+            case JobEvent.RestoreCreated restore -> {
+                row.put("backup_id", restore.backupId());
+                row.put("source_volume_id", restore.sourceVolumeId());
+                row.put("new_volume_id", restore.newVolumeId());
+                row.put("new_volume_name", restore.newVolumeName());
+                row.put("target_node_id", restore.targetNodeId());
+                insert(table, event, tx, row);
+            }
+            case JobEvent.SnapshotDeleted() -> table.delete(tx, event);
+            case JobEvent.BackupPruned(String policy) -> table.delete(tx, event);
+            case JobEvent.StatusChanged changed -> {
+                row.put("status", changed.status().word());
+                row.put("reason_code", changed.reasonCode());
+                row.put("detail", changed.detail());
+                row.put("size_bytes", changed.sizeBytes());
+                row.put("ciphertext_bytes", changed.storedBytes());
+                row.put("consistency", changed.consistency());
+                row.put("plaintext_sha256", changed.plaintextSha256());
+                table.update(tx, event, row);
+            }
+        }
+    }
+
+    private static void insert(AggregateTable table, StoredEvent event, Handle tx, Map<String, @Nullable Object> row) {
+        row.put("status", JobState.QUEUED.word());
+        row.put("size_bytes", 0L);
+        row.put("ciphertext_bytes", 0L);
+        table.insert(tx, event, row);
+    }
+
+    /** What a restore must know when the volume is long gone. Reads {@code volumes}. */
+    private static void putVolume(String volumeId, Handle tx, Map<String, @Nullable Object> row) {
+        record Volume(long size, String name, String fsUuid, String node) {}
+        Volume volume = tx.createQuery("SELECT size_bytes, name, fs_uuid, home_node_id FROM volumes WHERE id = :id")
+                .bind("id", volumeId)
+                .map((found, context) ->
+                        new Volume(found.getLong(1), found.getString(2), found.getString(3), found.getString(4)))
+                .findOne()
+                .orElse(new Volume(0, "", "", ""));
+        row.put("volume_size", volume.size());
+        row.put("volume_name", volume.name());
+        row.put("fs_uuid", volume.fsUuid());
+        row.put("node_id", volume.node());
+    }
+}

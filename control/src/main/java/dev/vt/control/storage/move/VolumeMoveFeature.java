@@ -1,0 +1,63 @@
+package dev.vt.control.storage.move;
+
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.compute.placement.GroupStatuses;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.storage.job.VolumeJobs;
+import dev.vt.control.storage.volume.Handover;
+import dev.vt.control.storage.volume.Volumes;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.time.Clock;
+import java.util.List;
+
+/** Registers the noun. */
+public final class VolumeMoveFeature implements Feature {
+    private final MoveHandlers handlers;
+    private final MoveReconciler reconciler;
+
+    public VolumeMoveFeature(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            Envs envs,
+            Volumes volumes,
+            VolumeJobs jobs,
+            Handover handover,
+            GroupStatuses processes,
+            Clock clock) {
+        Moves moves = new Moves(state, volumes, jobs, handover, processes, clock);
+        this.handlers = new MoveHandlers(mutations, state, envs, volumes, moves);
+        this.reconciler = new MoveReconciler(moves, system);
+    }
+
+    @Override
+    public String name() {
+        return "volume_move";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(VolumeMoveFeature.class, "volume_move.events.json");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new MoveProjection());
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(reconciler);
+    }
+}

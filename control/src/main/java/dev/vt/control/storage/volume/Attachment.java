@@ -1,0 +1,55 @@
+package dev.vt.control.storage.volume;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.Owner;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/**
+ * A volume at a path of a process type, as the view shows it.
+ *
+ * @param held no instance runs with it
+ */
+public record Attachment(AggregateRow row, AttachmentDefinition definition, boolean held) {
+    static Attachment of(ResultSet row) throws SQLException {
+        return new Attachment(
+                AggregateRow.of(row),
+                new AttachmentDefinition(
+                        row.getString("volume_id"),
+                        row.getString("process_type"),
+                        row.getString("mount_path"),
+                        row.getBoolean("read_only"),
+                        row.getString("managed_by"),
+                        row.getString("manifest_name")),
+                row.getBoolean("held"));
+    }
+
+    public String id() {
+        return row.id();
+    }
+
+    public AggregateKey key() {
+        return key(row.id());
+    }
+
+    static AggregateKey key(String id) {
+        return new AggregateKey("attachment", id);
+    }
+
+    Owner owner() {
+        return new Owner(row.orgId(), row.projectId(), row.appId(), row.envId());
+    }
+
+    public boolean managed() {
+        return definition.managedBy().equals(VolumeDefinition.MANIFEST);
+    }
+
+    ObjectNode json() {
+        ObjectNode out = row.json();
+        out.setAll(AttachmentEventCodec.payload(new AttachmentEvent.Created(definition)));
+        out.put("held", held);
+        return out;
+    }
+}

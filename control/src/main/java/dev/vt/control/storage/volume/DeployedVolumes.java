@@ -1,0 +1,183 @@
+package dev.vt.control.storage.volume;
+
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.storage.volume.HomeNodePlanner.Choice;
+import dev.vt.control.storage.volume.HomeNodePlanner.Wanted;
+import dev.vt.manifest.ProcessSpec;
+import dev.vt.scheduler.view.LabelTerm;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Puts what {@link VolumePlanner} decided of one deploy into its draft (manifest.md M3). Used by one thread. */
+final class DeployedVolumes {
+    private final Volumes volumes;
+    private final Draft draft;
+    private final Env env;
+    private final Volumes.Deployed deployed;
+    private final String appName;
+    private final VolumeWriter writer;
+    private final Map<String, Choice.Home> homes = new TreeMap<>();
+    private final Map<String, Volume> made = new TreeMap<>();
+
+    DeployedVolumes(Volumes volumes, Draft draft, Env env, Volumes.Deployed deployed, String appName) {
+        this.volumes = volumes;
+        this.draft = draft;
+        this.env = env;
+        this.deployed = deployed;
+        this.appName = appName;
+        this.writer = new VolumeWriter(
+                volumes, draft, Objects.requireNonNull(env.row().orgId()), deployed.deployId());
+    }
+
+    void apply(List<VolumeAction> actions) {
+        List<Attachment> left = new ArrayList<>(volumes.attachments(env.id()));
+        for (VolumeAction action : actions) {
+            if (action instanceof VolumeAction.Detach(Attachment attachment)) {
+                left.removeIf(each -> each.id().equals(attachment.id()));
+            }
+        }
+        Map<String, List<AttachmentDecider.Neighbour>> neighbours = new TreeMap<>();
+        deployed.manifest()
+                .processes()
+                .keySet()
+                .forEach(process -> neighbours.put(process, new ArrayList<>(volumes.neighbours(left, process))));
+        place(actions, neighbours);
+        for (VolumeAction action : actions) {
+            switch (action) {
+                case VolumeAction.Create create -> create(create);
+                case VolumeAction.Grow(Volume volume, long size) -> writer.grow(volume, size);
+                case VolumeAction.SetBackup(Volume volume, boolean enabled) ->
+                    writer.update(volume, volume.name(), enabled);
+                case VolumeAction.Detach(Attachment attachment) -> detach(attachment, left);
+                case VolumeAction.Attach attach -> attach(attach, left, neighbours);
+            }
+        }
+        writer.finish();
+    }
+
+    /** All new volumes of a process go to one place, beside those it has. */
+    private void place(List<VolumeAction> actions, Map<String, List<AttachmentDecider.Neighbour>> neighbours) {
+        Map<String, Long> sizes = new TreeMap<>();
+        Map<String, String> given = new TreeMap<>();
+        for (VolumeAction action : actions) {
+            if (action instanceof VolumeAction.Create create) {
+                sizes.merge(key(create), create.sizeBytes(), Long::sum);
+            } else if (action instanceof VolumeAction.Attach attach && attach.volume() != null) {
+                given.put(attach.processType(), attach.volume().definition().homeNodeId());
+            }
+        }
+        sizes.forEach((process, size) -> {
+            String home = neighbours.getOrDefault(process, List.of()).stream()
+                    .map(AttachmentDecider.Neighbour::homeNodeId)
+                    .findFirst()
+                    .orElse(given.get(process));
+            Wanted wanted = deployed.manifest()
+                    .process(process)
+                    .map(spec -> wanted(spec, size, home))
+                    .orElse(Wanted.anywhere(size));
+            writer.place(wanted).ifPresent(found -> homes.put(process, found));
+        });
+    }
+
+    /** What is mounted by no process goes anywhere; no process type has an empty name. */
+    private static String key(VolumeAction.Create create) {
+        return Objects.requireNonNullElse(create.processType(), "");
+    }
+
+    private Wanted wanted(ProcessSpec process, long size, @Nullable String home) {
+        return new Wanted(
+                size,
+                home,
+                deployed.architectures(),
+                process.resources().memoryBytes(),
+                process.placement().require().stream().map(LabelTerm::parse).toList());
+    }
+
+    private void create(VolumeAction.Create create) {
+        Choice.Home home = homes.get(key(create));
+        if (home == null) {
+            // The draft is refused already.
+            return;
+        }
+        String id = draft.newId("vol");
+        VolumeDefinition definition = new VolumeDefinition(
+                appName + "-" + env.name() + "-" + create.manifestName(),
+                create.sizeBytes(),
+                VolumeDefinition.FILESYSTEM,
+                VolumeWriter.fsUuid(id),
+                home.pool().name(),
+                create.backupEnabled(),
+                home.nodeId(),
+                null,
+                VolumeDefinition.MANIFEST,
+                create.manifestName());
+        if (writer.create(id, env.owner(), definition)) {
+            made.put(create.manifestName(), Volume.fresh(id, env.owner(), definition, draft.now()));
+        }
+    }
+
+    private void detach(Attachment attachment, List<Attachment> left) {
+        volumes.find(attachment.definition().volumeId())
+                .ifPresent(volume -> writer.detach(
+                        attachment,
+                        volume.definition().homeNodeId(),
+                        null,
+                        true,
+                        left.stream()
+                                .noneMatch(each -> each.definition()
+                                        .processType()
+                                        .equals(attachment.definition().processType()))));
+    }
+
+    private void attach(
+            VolumeAction.Attach attach,
+            List<Attachment> left,
+            Map<String, List<AttachmentDecider.Neighbour>> neighbours) {
+        Volume volume = attach.volume() == null ? made.get(attach.manifestName()) : attach.volume();
+        if (volume == null) {
+            return;
+        }
+        String holder = left.stream()
+                .filter(each -> each.definition().volumeId().equals(volume.id()))
+                .map(Attachment::id)
+                .findFirst()
+                .orElseGet(() -> elsewhere(volume));
+        List<AttachmentDecider.Neighbour> beside =
+                neighbours.computeIfAbsent(attach.processType(), process -> new ArrayList<>());
+        boolean attached = writer.attach(
+                draft.newId("att"),
+                env,
+                new AttachmentDefinition(
+                        volume.id(),
+                        attach.processType(),
+                        attach.mountPath(),
+                        attach.readOnly(),
+                        VolumeDefinition.MANIFEST,
+                        attach.manifestName()),
+                volume.definition().homeNodeId(),
+                new AttachmentDecider.Facts(
+                        true,
+                        deployed.replicas().getOrDefault(attach.processType(), 1),
+                        volume.state(),
+                        holder,
+                        beside));
+        if (attached) {
+            beside.add(new AttachmentDecider.Neighbour(
+                    volume.id(),
+                    volume.definition().homeNodeId(),
+                    volume.definition().fsUuid(),
+                    attach.mountPath()));
+        }
+    }
+
+    /** An attachment in another environment; those here are known. */
+    private @Nullable String elsewhere(Volume volume) {
+        Attachment attachment = volume.attachment();
+        return attachment == null || env.id().equals(attachment.row().envId()) ? null : attachment.id();
+    }
+}

@@ -1,0 +1,91 @@
+package dev.vt.control.storage.volume;
+
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.framework.resource.ReconcileReport;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.kernel.Problem;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Lets the bytes of deleted volumes go when their hold is over (ST8). Runs on its reconciler thread only. */
+final class HoldReconciler implements Reconciler {
+    private static final Duration PERIOD = Duration.ofMinutes(5);
+    private static final int MOST = 100;
+
+    private final Volumes volumes;
+    private final StateReader state;
+    private final SystemMutations system;
+    private final Supplier<ClusterConfig.Storage> config;
+    private final Clock clock;
+
+    HoldReconciler(
+            Volumes volumes,
+            StateReader state,
+            SystemMutations system,
+            Supplier<ClusterConfig.Storage> config,
+            Clock clock) {
+        this.volumes = volumes;
+        this.state = state;
+        this.system = system;
+        this.config = config;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "volume-hold";
+    }
+
+    @Override
+    public Duration period() {
+        return PERIOD;
+    }
+
+    @Override
+    public boolean wakesOn(String eventType) {
+        return eventType.startsWith("config.");
+    }
+
+    @Override
+    public ReconcileReport reconcile() {
+        List<String> due = state.read(handle -> handle.createQuery("""
+                        SELECT id FROM volumes WHERE deleted_at <= :until AND status NOT IN ('deleting', 'deleted')
+                        ORDER BY deleted_at, id LIMIT :most""")
+                .bind(
+                        "until",
+                        clock.instant().minus(config.get().undeleteWithin()).atOffset(ZoneOffset.UTC))
+                .bind("most", MOST)
+                .mapTo(String.class)
+                .list());
+        List<String> problems = new ArrayList<>();
+        int changed = 0;
+        for (String id : due) {
+            switch (system.asSystem(
+                    "storage",
+                    draft -> volumes.find(id).ifPresent(volume -> {
+                        draft.expect(volume.key(), volume.row().resourceVersion());
+                        draft.decided(
+                                VolumeDecider.decide(
+                                        volume.state(), new VolumeCommand.EndHold(), VolumeDecider.Facts.NONE),
+                                event -> new NewEvent(
+                                        volume.key(),
+                                        VolumeEventCodec.type(event),
+                                        volume.owner(),
+                                        VolumeEventCodec.payload(event)));
+                    }))) {
+                case SystemMutations.Outcome.Applied applied -> changed++;
+                case SystemMutations.Outcome.Unchanged unchanged -> {}
+                case SystemMutations.Outcome.Refused(Problem problem) ->
+                    problems.add(id + ": " + problem.code().code());
+            }
+        }
+        return new ReconcileReport(due.size(), changed, problems);
+    }
+}

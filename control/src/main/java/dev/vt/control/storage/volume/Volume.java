@@ -1,0 +1,116 @@
+package dev.vt.control.storage.volume;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.Owner;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A volume as the view shows it.
+ *
+ * @param generation the version of what is wanted of it: reports of its node do not move it
+ * @param made whether its node ever had it ready
+ * @param reasonCode why it is in this status, if there is anything to say
+ * @param attachment that holds it; null: none
+ */
+public record Volume(
+        AggregateRow row,
+        VolumeDefinition definition,
+        int generation,
+        boolean made,
+        VolumeStatus status,
+        @Nullable String reasonCode,
+        @Nullable String detail,
+        Instant statusSince,
+        @Nullable Attachment attachment) {
+    static Volume of(ResultSet row, @Nullable Attachment attachment) throws SQLException {
+        return new Volume(
+                AggregateRow.of(row),
+                new VolumeDefinition(
+                        row.getString("name"),
+                        row.getLong("size_bytes"),
+                        row.getString("filesystem"),
+                        row.getString("fs_uuid"),
+                        row.getString("pool"),
+                        row.getBoolean("backup_enabled"),
+                        row.getString("home_node_id"),
+                        row.getString("restore_id"),
+                        row.getString("managed_by"),
+                        row.getString("manifest_name")),
+                row.getInt("generation"),
+                row.getBoolean("made"),
+                VolumeStatus.of(row.getString("status")).orElseThrow(),
+                row.getString("reason_code"),
+                row.getString("detail"),
+                AggregateRow.instant(row, "status_since"),
+                attachment);
+    }
+
+    /** One that is made in the batch that asks. */
+    static Volume fresh(String id, Owner owner, VolumeDefinition definition, Instant now) {
+        return new Volume(
+                new AggregateRow(
+                        id, owner.orgId(), owner.projectId(), owner.appId(), owner.envId(), 0, now, now, null, 0),
+                definition,
+                0,
+                false,
+                VolumeStatus.CREATING,
+                null,
+                null,
+                now,
+                null);
+    }
+
+    public String id() {
+        return row.id();
+    }
+
+    public String name() {
+        return definition.name();
+    }
+
+    public AggregateKey key() {
+        return key(row.id());
+    }
+
+    public static AggregateKey key(String id) {
+        return new AggregateKey("volume", id);
+    }
+
+    /** Of the volume's events, and of what is made of it. */
+    public Owner owner() {
+        return new Owner(row.orgId(), row.projectId(), row.appId(), row.envId());
+    }
+
+    VolumeState state() {
+        return switch (status) {
+            case DELETED -> new VolumeState.Gone();
+            case DELETING -> new VolumeState.Deleting(definition);
+            case CREATING, AVAILABLE, ATTACHING, IN_USE, DETACHING, ERROR ->
+                row.deleted()
+                        ? new VolumeState.Held(definition, status, reasonCode)
+                        : new VolumeState.Live(definition, status, reasonCode);
+        };
+    }
+
+    /** @param hold how long a deleted volume's bytes are kept (ST8) */
+    ObjectNode json(Duration hold) {
+        ObjectNode out = row.json();
+        out.setAll(VolumeEventCodec.payload(new VolumeEvent.Created(definition)));
+        Instant deletedAt = row.deletedAt();
+        boolean held = state() instanceof VolumeState.Held;
+        out.put("status", held ? VolumeStatus.DELETING.word() : status.word());
+        out.put("reason_code", reasonCode).put("detail", detail);
+        out.put("status_since", statusSince.toString());
+        if (held && deletedAt != null) {
+            out.put("held_until", deletedAt.plus(hold).toString());
+        }
+        out.set("attachment", attachment == null ? null : attachment.json());
+        return out;
+    }
+}

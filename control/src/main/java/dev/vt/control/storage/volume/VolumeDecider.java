@@ -1,0 +1,253 @@
+package dev.vt.control.storage.volume;
+
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.storage.volume.VolumeCommand.Report;
+import dev.vt.control.storage.volume.VolumeState.Deleting;
+import dev.vt.control.storage.volume.VolumeState.Held;
+import dev.vt.control.storage.volume.VolumeState.Live;
+import dev.vt.kernel.Decision;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.manifest.Sizes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Pure: state, command and facts in, events or a refusal out. */
+final class VolumeDecider {
+    /** @param attachmentId the attachment that holds it; null: none */
+    record Facts(@Nullable String attachmentId) {
+        static final Facts NONE = new Facts(null);
+    }
+
+    /** Why a volume is freed without a hold: its backups go, too. */
+    static final String WITH_BACKUPS = "with_backups";
+
+    /** Why a volume has no bytes any more: nothing is left to hold, to free, or to hear of. */
+    static final String NODE_DELETED = "node_deleted";
+
+    /** What a node says of a volume whose device it does not have. */
+    static final String NOT_ON_NODE = "not_on_node";
+
+    private VolumeDecider() {}
+
+    static Decision<VolumeEvent> decide(VolumeState state, VolumeCommand command, Facts facts) {
+        return switch (command) {
+            case VolumeCommand.Create(VolumeDefinition volume) ->
+                state instanceof VolumeState.Absent
+                        ? sized(volume.sizeBytes(), new VolumeEvent.Created(volume))
+                        : Decision.refuse(ErrorCode.INVALID_STATE, "the volume exists");
+            case VolumeCommand.Update(String name, boolean backup) ->
+                state instanceof Live live ? update(live.volume(), name, backup) : Decision.refuse(absent(state));
+            case VolumeCommand.Resize(long size) ->
+                state instanceof Live live ? resize(live.volume(), size) : Decision.refuse(absent(state));
+            case VolumeCommand.Adopt(String nodeId, String pool) ->
+                state instanceof Live live ? adopt(live, nodeId, pool) : Decision.refuse(absent(state));
+            case VolumeCommand.Delete(boolean atOnce) -> delete(state, atOnce, facts);
+            case VolumeCommand.Undelete() -> undelete(state);
+            case VolumeCommand.EndHold() ->
+                state instanceof Held
+                        ? Decision.accept(new VolumeEvent.StatusChanged(VolumeStatus.DELETING, null, null))
+                        : Decision.unchanged();
+            case VolumeCommand.Lose() -> lose(state);
+            case Report report -> report(state, report);
+        };
+    }
+
+    /** Only what its own node cannot have any more: two nodes with one volume would be two writers. */
+    private static Decision<VolumeEvent> adopt(Live live, String nodeId, String pool) {
+        VolumeDefinition volume = live.volume();
+        if (volume.homeNodeId().equals(nodeId) && volume.pool().equals(pool)) {
+            return Decision.unchanged();
+        }
+        boolean away = live.status() == VolumeStatus.ERROR
+                && (NODE_DELETED.equals(live.reasonCode()) || NOT_ON_NODE.equals(live.reasonCode()));
+        return away
+                ? Decision.accept(new VolumeEvent.Adopted(nodeId, pool))
+                : Decision.refuse(Problem.of(
+                                ErrorCode.INVALID_STATE,
+                                "the volume's node " + volume.homeNodeId() + " may still use it")
+                        .withHint("if that node is gone for good: vt nodes delete " + volume.homeNodeId()
+                                + " --force; to move a volume: vt volumes move"));
+    }
+
+    /** What somebody has stays attached: a restored volume can take its place. */
+    private static Decision<VolumeEvent> lose(VolumeState state) {
+        return switch (state) {
+            case Live live ->
+                isLost(live)
+                        ? Decision.unchanged()
+                        : Decision.accept(new VolumeEvent.StatusChanged(
+                                VolumeStatus.ERROR, NODE_DELETED, "its node was deleted, and its bytes with it"));
+            case Held held -> Decision.accept(gone(null));
+            case Deleting deleting ->
+                Decision.accept(new VolumeEvent.StatusChanged(VolumeStatus.DELETED, NODE_DELETED, null));
+            case VolumeState.Absent absent -> Decision.unchanged();
+            case VolumeState.Gone gone -> Decision.unchanged();
+        };
+    }
+
+    private static boolean isLost(Live live) {
+        return live.status() == VolumeStatus.ERROR && NODE_DELETED.equals(live.reasonCode());
+    }
+
+    private static List<VolumeEvent> gone(@Nullable String why) {
+        return List.of(
+                new VolumeEvent.StatusChanged(VolumeStatus.DELETING, why, null),
+                new VolumeEvent.StatusChanged(VolumeStatus.DELETED, NODE_DELETED, null));
+    }
+
+    private static Problem absent(VolumeState state) {
+        return state instanceof VolumeState.Absent
+                ? Problem.of(ErrorCode.NOT_FOUND, "there is no such volume")
+                : Refusals.deletedProblem();
+    }
+
+    private static Decision<VolumeEvent> sized(long bytes, VolumeEvent event) {
+        return bytes < VolumeDefinition.MIN_BYTES
+                        || bytes > VolumeDefinition.MAX_BYTES
+                        || bytes % VolumeDefinition.STEP_BYTES != 0
+                ? Decision.refuse(ErrorCode.INVALID_ARGUMENT, "a volume has 1 GiB to 64 TiB, and a whole number of MiB")
+                : Decision.accept(event);
+    }
+
+    private static Decision<VolumeEvent> update(VolumeDefinition old, String name, boolean backup) {
+        return old.name().equals(name) && old.backupEnabled() == backup
+                ? Decision.unchanged()
+                : Decision.accept(new VolumeEvent.Updated(
+                        old.name().equals(name) ? null : name, old.backupEnabled() == backup ? null : backup));
+    }
+
+    private static Decision<VolumeEvent> resize(VolumeDefinition old, long size) {
+        if (size == old.sizeBytes()) {
+            return Decision.unchanged();
+        }
+        return size < old.sizeBytes()
+                ? Decision.refuse(shrinking(old.name(), old.sizeBytes()))
+                : sized(size, new VolumeEvent.Resized(size));
+    }
+
+    /** Also what a manifest with a smaller size is told (manifest.md M3). */
+    static Problem shrinking(String name, long sizeBytes) {
+        return Problem.of(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "volume " + name + " has " + Sizes.text(sizeBytes) + "; volumes never shrink")
+                .withHint("copy what you need to a new, smaller volume");
+    }
+
+    private static Decision<VolumeEvent> delete(VolumeState state, boolean atOnce, Facts facts) {
+        List<VolumeEvent> events = new ArrayList<>();
+        switch (state) {
+            case VolumeState.Absent() -> {
+                return Decision.refuse(absent(state));
+            }
+            case Live live -> {
+                String attachment = facts.attachmentId();
+                if (attachment != null) {
+                    return Decision.refuse(Problem.of(ErrorCode.VOLUME_IN_USE, "the volume is attached")
+                            .withHint("vt volumes detach " + attachment)
+                            .withDetails(Map.of("attachment_id", attachment)));
+                }
+                events.add(new VolumeEvent.Deleted());
+                if (isLost(live)) {
+                    events.addAll(gone(atOnce ? WITH_BACKUPS : null));
+                    return Decision.accept(events);
+                }
+            }
+            case Held held -> {}
+            case Deleting deleting -> {
+                return Decision.unchanged();
+            }
+            case VolumeState.Gone() -> {
+                return Decision.unchanged();
+            }
+        }
+        if (atOnce) {
+            events.add(new VolumeEvent.StatusChanged(VolumeStatus.DELETING, WITH_BACKUPS, null));
+        }
+        return Decision.accept(events);
+    }
+
+    private static Decision<VolumeEvent> undelete(VolumeState state) {
+        return switch (state) {
+            case VolumeState.Absent absent -> Decision.refuse(absent(state));
+            case Live live -> Decision.unchanged();
+            case Held held -> Decision.accept(new VolumeEvent.Undeleted());
+            case Deleting deleting -> Decision.refuse(held());
+            case VolumeState.Gone gone -> Decision.refuse(held());
+        };
+    }
+
+    private static Problem held() {
+        return Problem.of(ErrorCode.RESOURCE_DELETED, "the volume's bytes are not held any more")
+                .withHint("vt restores create --backup ID");
+    }
+
+    /** Nothing revives what is to be freed, and nothing is freed because a node says so. */
+    private static Decision<VolumeEvent> report(VolumeState state, Report report) {
+        return switch (state) {
+            case VolumeState.Absent absent -> Decision.refuse(absent(state));
+            case Live(var volume, VolumeStatus status, String reason) -> reported(status, reason, report);
+            case Held(var volume, VolumeStatus status, String reason) -> reported(status, reason, report);
+            case Deleting deleting ->
+                report.status() == VolumeStatus.DELETED
+                        ? Decision.accept(new VolumeEvent.StatusChanged(VolumeStatus.DELETED, null, null))
+                        : Decision.unchanged();
+            case VolumeState.Gone gone -> Decision.unchanged();
+        };
+    }
+
+    private static Decision<VolumeEvent> reported(VolumeStatus status, @Nullable String reason, Report report) {
+        return switch (report.status()) {
+            case CREATING, DELETING, DELETED -> Decision.unchanged();
+            case AVAILABLE, ATTACHING, IN_USE, DETACHING, ERROR ->
+                status == report.status() && Objects.equals(reason, report.reasonCode())
+                        ? Decision.unchanged()
+                        : Decision.accept(
+                                new VolumeEvent.StatusChanged(report.status(), report.reasonCode(), report.detail()));
+        };
+    }
+
+    static VolumeState evolve(VolumeState state, VolumeEvent event) {
+        return switch (event) {
+            case VolumeEvent.Created(VolumeDefinition volume) -> new Live(volume, VolumeStatus.CREATING, null);
+            case VolumeEvent.Updated(String name, Boolean backup) ->
+                state instanceof Live(VolumeDefinition old, VolumeStatus status, String reason)
+                        ? new Live(
+                                old.with(
+                                        Objects.requireNonNullElse(name, old.name()),
+                                        Objects.requireNonNullElse(backup, old.backupEnabled()),
+                                        old.sizeBytes()),
+                                status,
+                                reason)
+                        : state;
+            case VolumeEvent.Resized(long size) ->
+                state instanceof Live(VolumeDefinition old, VolumeStatus status, String reason)
+                        ? new Live(old.with(old.name(), old.backupEnabled(), size), status, reason)
+                        : state;
+            case VolumeEvent.Adopted(String node, String pool) ->
+                state instanceof Live live
+                        ? new Live(live.volume().at(node, pool), VolumeStatus.CREATING, null)
+                        : state;
+            case VolumeEvent.Deleted() ->
+                state instanceof Live(VolumeDefinition volume, VolumeStatus status, String reason)
+                        ? new Held(volume, status, reason)
+                        : state;
+            case VolumeEvent.Undeleted() ->
+                state instanceof Held(VolumeDefinition volume, VolumeStatus status, String reason)
+                        ? new Live(volume, status, reason)
+                        : state;
+            case VolumeEvent.StatusChanged(VolumeStatus status, String reason, String detail) ->
+                switch (state) {
+                    case Live(VolumeDefinition volume, var old, var why) -> new Live(volume, status, reason);
+                    case Held(VolumeDefinition volume, var old, var why) ->
+                        status == VolumeStatus.DELETING ? new Deleting(volume) : new Held(volume, status, reason);
+                    case Deleting deleting -> status == VolumeStatus.DELETED ? new VolumeState.Gone() : deleting;
+                    case VolumeState.Absent absent -> absent;
+                    case VolumeState.Gone gone -> gone;
+                };
+        };
+    }
+}

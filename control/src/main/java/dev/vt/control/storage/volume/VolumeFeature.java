@@ -1,0 +1,81 @@
+package dev.vt.control.storage.volume;
+
+import dev.vt.control.apps.desired.DesiredReleases;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.scale.Scales;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import dev.vt.control.framework.resource.Mutations;
+import dev.vt.control.framework.resource.Reconciler;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.EventSchemas;
+import dev.vt.eventlog.Projection;
+import java.time.Clock;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Registers the nouns. */
+public final class VolumeFeature implements Feature {
+    private final VolumeHandlers handlers;
+    private final AttachmentHandlers attachments;
+    private final PoolHandlers pools;
+    private final HoldReconciler hold;
+    private final Handover handover;
+
+    /** @param config as of now: what woke the reconciler may be newer than what a watch has seen */
+    public VolumeFeature(
+            Mutations mutations,
+            SystemMutations system,
+            StateReader state,
+            Envs envs,
+            Volumes volumes,
+            Instances instances,
+            DesiredReleases desired,
+            Scales scales,
+            Supplier<ClusterConfig.Storage> config,
+            Clock clock) {
+        this.handlers = new VolumeHandlers(mutations, state, envs, volumes, desired, scales);
+        AttachmentChanges changes = new AttachmentChanges(volumes, instances, handlers::facts);
+        this.attachments = new AttachmentHandlers(mutations, state, envs, volumes, changes);
+        this.handover = new Handover(volumes, envs, changes, handlers::wanted);
+        this.pools = new PoolHandlers(state, volumes);
+        this.hold = new HoldReconciler(volumes, state, system, config, clock);
+    }
+
+    /** For volumes that move. */
+    public Handover handover() {
+        return handover;
+    }
+
+    @Override
+    public String name() {
+        return "volume";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return Stream.of(handlers.endpoints(), attachments.endpoints(), pools.endpoints())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    @Override
+    public void registerEvents(EventSchemas.Builder schemas) {
+        schemas.resource(VolumeFeature.class, "volume.events.json");
+        schemas.resource(VolumeFeature.class, "attachment.events.json");
+    }
+
+    @Override
+    public List<Projection> coreProjections() {
+        return List.of(new VolumeProjection());
+    }
+
+    @Override
+    public List<Reconciler> reconcilers() {
+        return List.of(hold);
+    }
+}

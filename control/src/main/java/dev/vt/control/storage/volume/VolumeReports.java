@@ -1,0 +1,104 @@
+package dev.vt.control.storage.volume;
+
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.transport.machineapi.Sources.StatusIntake.Taken;
+import dev.vt.eventlog.Actor;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.kernel.Decision;
+import dev.vt.kernel.Problem;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What nodes say of volumes. Thread-safe. */
+public final class VolumeReports {
+    private static final Logger log = LoggerFactory.getLogger(VolumeReports.class);
+    private static final int MAX_DETAIL = 512;
+
+    private final Volumes volumes;
+    private final SystemMutations mutations;
+    private final BooleanSupplier leads;
+
+    /** @param leads whether this server appends by itself */
+    public VolumeReports(Volumes volumes, SystemMutations mutations, BooleanSupplier leads) {
+        this.volumes = volumes;
+        this.mutations = mutations;
+        this.leads = leads;
+    }
+
+    /**
+     * As of instances: a server that does not lead leaves it to the leader, and takes it there when told again.
+     *
+     * @param again whether this server was told before
+     */
+    public Taken report(
+            String nodeId,
+            String volumeId,
+            String statusWord,
+            @Nullable String reason,
+            @Nullable String detail,
+            boolean again) {
+        Optional<VolumeStatus> status = VolumeStatus.of(statusWord);
+        if (status.isEmpty()) {
+            // Sending it again would not help.
+            log.warn("unknown volume status from a node node={} volume={}", nodeId, volumeId);
+            return Taken.YES;
+        }
+        VolumeCommand.Report report = new VolumeCommand.Report(
+                status.get(), blank(reason) ? null : reason, blank(detail) ? null : cut(detail));
+        if (!leads.getAsBoolean() && !again) {
+            return isKnown(nodeId, volumeId, report) ? Taken.YES : Taken.LATER;
+        }
+        return switch (append(nodeId, volumeId, report)) {
+            case SystemMutations.Outcome.Applied applied -> {
+                log.info("volume reported volume={} node={} status={} reason={}", volumeId, nodeId, statusWord, reason);
+                yield Taken.YES;
+            }
+            case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
+            case SystemMutations.Outcome.Refused(Problem problem) -> {
+                log.warn(
+                        "volume report not appended volume={} node={} code={}",
+                        volumeId,
+                        nodeId,
+                        problem.code().code());
+                yield leads.getAsBoolean() ? Taken.FAILED : Taken.LATER;
+            }
+        };
+    }
+
+    private boolean isKnown(String nodeId, String volumeId, VolumeCommand.Report report) {
+        return volumes.find(volumeId)
+                .filter(volume -> volume.definition().homeNodeId().equals(nodeId)
+                        && VolumeDecider.decide(volume.state(), report, VolumeDecider.Facts.NONE)
+                                .equals(Decision.unchanged()))
+                .isPresent();
+    }
+
+    private SystemMutations.Outcome append(String nodeId, String volumeId, VolumeCommand.Report report) {
+        return mutations.run(new Actor("node", nodeId), draft -> {
+            Optional<Volume> known = volumes.find(volumeId)
+                    .filter(volume -> volume.definition().homeNodeId().equals(nodeId));
+            // Another node's volume, or none: nothing to learn from it.
+            known.ifPresent(volume -> {
+                draft.expect(volume.key(), volume.row().resourceVersion());
+                draft.decided(
+                        VolumeDecider.decide(volume.state(), report, VolumeDecider.Facts.NONE),
+                        event -> new NewEvent(
+                                volume.key(),
+                                VolumeEventCodec.type(event),
+                                volume.owner(),
+                                VolumeEventCodec.payload(event)));
+            });
+        });
+    }
+
+    private static boolean blank(@Nullable String text) {
+        return text == null || text.isEmpty();
+    }
+
+    private static @Nullable String cut(@Nullable String text) {
+        return text == null || text.length() <= MAX_DETAIL ? text : text.substring(0, MAX_DETAIL);
+    }
+}

@@ -1,0 +1,270 @@
+package dev.vt.control.storage.volume;
+
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.iam.quota.Dimension;
+import dev.vt.control.iam.quota.Quotas;
+import dev.vt.control.storage.volume.HomeNodePlanner.Choice;
+import dev.vt.control.storage.volume.HomeNodePlanner.Pool;
+import dev.vt.control.storage.volume.HomeNodePlanner.Wanted;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.manifest.Sizes;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes volume and attachment events of one org into one draft, and at the end the claims that follow from all of them
+ * together: what one detachment frees another attachment of the same batch may take. One thread.
+ */
+final class VolumeWriter {
+    private static final String NAME_SCOPE = "volume_name:";
+    private static final String PATH_SCOPE = "attachment_path";
+    static final String VOLUME_SCOPE = "attachment_volume";
+    private static final String HOME_SCOPE = "process_volume_home";
+    static final String TAKEN = "the volume moves to another node, or was attached meanwhile";
+
+    private final Volumes volumes;
+    private final Draft draft;
+    private final String orgId;
+    private final @Nullable String correlationId;
+    private final Map<Dimension, Long> more = new EnumMap<>(Dimension.class);
+    private final Map<String, Pool> pools = new TreeMap<>();
+    private final List<Runnable> releases = new ArrayList<>();
+    private final List<Runnable> claims = new ArrayList<>();
+    private @Nullable List<HomeNodePlanner.Candidate> candidates;
+
+    VolumeWriter(Volumes volumes, Draft draft, String orgId, @Nullable String correlationId) {
+        this.volumes = volumes;
+        this.draft = draft;
+        this.orgId = orgId;
+        this.correlationId = correlationId;
+    }
+
+    String orgId() {
+        return orgId;
+    }
+
+    /** Where so much may go, seen what this draft has placed already; refuses the draft if nowhere. */
+    Optional<Choice.Home> place(Wanted wanted) {
+        List<HomeNodePlanner.Candidate> now = candidates == null ? volumes.candidates() : candidates;
+        return switch (HomeNodePlanner.choose(now, wanted, volumes.limits())) {
+            case Choice.None(var problem) -> {
+                draft.refuse(problem);
+                yield Optional.empty();
+            }
+            case Choice.Home home -> {
+                candidates = now.stream()
+                        .map(node ->
+                                node.nodeId().equals(home.nodeId()) ? node.with(home.pool(), wanted.sizeBytes()) : node)
+                        .toList();
+                requirePool(home.nodeId(), home.pool());
+                yield Optional.of(home);
+            }
+        };
+    }
+
+    private void requirePool(String nodeId, Pool pool) {
+        pools.putIfAbsent(nodeId + "/" + pool.name(), pool);
+    }
+
+    /** Of a volume's file system: what it is decides it, so that making it again makes the same. */
+    static String fsUuid(String volumeId) {
+        return UUID.nameUUIDFromBytes(volumeId.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    /** @return whether there is something to append; so below */
+    boolean create(String id, Owner owner, VolumeDefinition volume) {
+        if (!volumes.supported()) {
+            draft.refuse(Volumes.unsupported());
+            return false;
+        }
+        AggregateKey key = Volume.key(id);
+        draft.expect(key, 0);
+        boolean created = decided(
+                key, owner, new VolumeState.Absent(), new VolumeCommand.Create(volume), VolumeDecider.Facts.NONE);
+        if (created) {
+            claims.add(() -> claimName(key, volume.name()));
+            count(Dimension.MAX_VOLUMES, 1);
+            count(Dimension.MAX_TOTAL_VOLUME_BYTES, volume.sizeBytes());
+        }
+        return created;
+    }
+
+    boolean update(Volume volume, String name, boolean backupEnabled) {
+        boolean changed = decided(volume, new VolumeCommand.Update(name, backupEnabled));
+        if (changed && !name.equals(volume.name())) {
+            releases.add(
+                    () -> draft.require(new Precondition.Release(NAME_SCOPE + orgId, volume.name(), volume.key())));
+            claims.add(() -> claimName(volume.key(), name));
+        }
+        return changed;
+    }
+
+    /** The claim of its process goes with it: the next instance runs there. */
+    boolean adopt(Volume volume, String nodeId, String pool) {
+        boolean changed = decided(volume, new VolumeCommand.Adopt(nodeId, pool));
+        Attachment attachment = volume.attachment();
+        if (changed && attachment != null) {
+            String process =
+                    attachment.row().envId() + "/" + attachment.definition().processType();
+            AggregateKey old = new AggregateKey("node", volume.definition().homeNodeId());
+            releases.add(() -> draft.require(new Precondition.Release(HOME_SCOPE, process, old)));
+            claims.add(() -> draft.require(
+                    new Precondition.Claim(HOME_SCOPE, process, new AggregateKey("node", nodeId)),
+                    ErrorCode.VOLUME_CONSTRAINTS_INVALID,
+                    "the process has volumes on another node"));
+        }
+        return changed;
+    }
+
+    boolean grow(Volume volume, long sizeBytes) {
+        boolean changed = decided(volume, new VolumeCommand.Resize(sizeBytes));
+        if (changed) {
+            long delta = sizeBytes - volume.definition().sizeBytes();
+            Optional<Pool> pool = volumes.pool(volume);
+            if (pool.isEmpty() || !HomeNodePlanner.takes(pool.get(), delta, volumes.limits())) {
+                draft.refuse(dev.vt.kernel.Problem.of(
+                        ErrorCode.POOL_LOW_SPACE,
+                        "the pool of volume " + volume.name() + " has no room for " + Sizes.text(delta) + " more"));
+                return false;
+            }
+            requirePool(volume.definition().homeNodeId(), pool.get());
+            count(Dimension.MAX_TOTAL_VOLUME_BYTES, delta);
+        }
+        return changed;
+    }
+
+    boolean delete(Volume volume, boolean atOnce) {
+        Attachment attachment = volume.attachment();
+        boolean changed = decided(
+                volume,
+                new VolumeCommand.Delete(atOnce),
+                new VolumeDecider.Facts(attachment == null ? null : attachment.id()));
+        if (changed) {
+            releases.add(() -> draft.require(new Precondition.ReleaseAll(volume.key())));
+            // Nobody attaches it meanwhile: the claim is taken and given up in the same batch.
+            claims.add(() -> draft.require(
+                            new Precondition.Claim(VOLUME_SCOPE, volume.id(), volume.key()),
+                            ErrorCode.VOLUME_IN_USE,
+                            TAKEN)
+                    .require(new Precondition.Release(VOLUME_SCOPE, volume.id(), volume.key())));
+        }
+        return changed;
+    }
+
+    boolean undelete(Volume volume) {
+        boolean changed = decided(volume, new VolumeCommand.Undelete());
+        if (changed) {
+            claims.add(() -> claimName(volume.key(), volume.name()));
+        }
+        return changed;
+    }
+
+    boolean decided(Volume volume, VolumeCommand command) {
+        return decided(volume, command, VolumeDecider.Facts.NONE);
+    }
+
+    private boolean decided(Volume volume, VolumeCommand command, VolumeDecider.Facts facts) {
+        draft.expect(volume.key(), volume.row().resourceVersion());
+        return decided(volume.key(), volume.owner(), volume.state(), command, facts);
+    }
+
+    private boolean decided(
+            AggregateKey key, Owner owner, VolumeState state, VolumeCommand command, VolumeDecider.Facts facts) {
+        return draft.decided(
+                VolumeDecider.decide(state, command, facts),
+                event -> event(key, owner, VolumeEventCodec.type(event), VolumeEventCodec.payload(event)));
+    }
+
+    private NewEvent event(
+            AggregateKey key, Owner owner, String type, com.fasterxml.jackson.databind.node.ObjectNode payload) {
+        NewEvent event = new NewEvent(key, type, owner, payload);
+        return correlationId == null ? event : event.correlatedWith(correlationId);
+    }
+
+    private void claimName(AggregateKey volume, String name) {
+        draft.require(
+                new Precondition.Claim(NAME_SCOPE + orgId, name, volume),
+                ErrorCode.NAME_TAKEN,
+                "the org has another volume named " + name);
+    }
+
+    /** @param homeNodeId of the volume */
+    boolean attach(String id, Env env, AttachmentDefinition wanted, String homeNodeId, AttachmentDecider.Facts facts) {
+        AggregateKey key = Attachment.key(id);
+        draft.expect(key, 0);
+        boolean attached = draft.decided(
+                AttachmentDecider.create(wanted, facts),
+                event ->
+                        event(key, env.owner(), AttachmentEventCodec.type(event), AttachmentEventCodec.payload(event)));
+        if (attached) {
+            String process = env.id() + "/" + wanted.processType();
+            claims.add(() -> draft.require(
+                            new Precondition.Claim(VOLUME_SCOPE, wanted.volumeId(), key),
+                            ErrorCode.VOLUME_IN_USE,
+                            TAKEN)
+                    .require(
+                            new Precondition.Claim(PATH_SCOPE, process + wanted.mountPath(), key),
+                            ErrorCode.CONCURRENT_UPDATE,
+                            "another volume was mounted at this path meanwhile")
+                    .require(
+                            new Precondition.Claim(HOME_SCOPE, process, new AggregateKey("node", homeNodeId)),
+                            ErrorCode.VOLUME_CONSTRAINTS_INVALID,
+                            "the process has volumes on another node"));
+            count(Dimension.MAX_VOLUME_ATTACHMENTS, 1);
+        }
+        return attached;
+    }
+
+    /**
+     * @param instanceId that may use the volume; null: none does
+     * @param last whether the process has no other volume: its next may be on another node
+     */
+    boolean detach(Attachment attachment, String homeNodeId, @Nullable String instanceId, boolean drain, boolean last) {
+        draft.expect(attachment.key(), attachment.row().resourceVersion());
+        boolean detached = draft.decided(
+                AttachmentDecider.delete(attachment.row().deleted(), instanceId, drain),
+                event -> event(
+                        attachment.key(),
+                        attachment.owner(),
+                        AttachmentEventCodec.type(event),
+                        AttachmentEventCodec.payload(event)));
+        if (detached) {
+            releases.add(() -> draft.require(new Precondition.ReleaseAll(attachment.key())));
+            if (last) {
+                String process =
+                        attachment.row().envId() + "/" + attachment.definition().processType();
+                releases.add(() -> draft.require(
+                        new Precondition.Release(HOME_SCOPE, process, new AggregateKey("node", homeNodeId))));
+            }
+            count(Dimension.MAX_VOLUME_ATTACHMENTS, -1);
+        }
+        return detached;
+    }
+
+    private void count(Dimension dimension, long delta) {
+        more.merge(dimension, delta, Long::sum);
+    }
+
+    /** Adds the claims; nothing may be written afterwards. */
+    void finish() {
+        releases.forEach(Runnable::run);
+        claims.forEach(Runnable::run);
+        pools.forEach((key, pool) -> draft.require(new Precondition.Row("pool_usage", key, pool.lastEventId())));
+        if (more.values().stream().anyMatch(delta -> delta > 0)) {
+            draft.require(Quotas.more(Objects.requireNonNull(orgId), more));
+        }
+    }
+}

@@ -1,0 +1,420 @@
+package dev.vt.control.storage.volume;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.Inventory;
+import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.NodeState;
+import dev.vt.control.fleet.node.Nodes;
+import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.Owner;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.manifest.EffectiveManifest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
+
+/** What other nouns may know of volumes, and how a deploy changes those it manages. Thread-safe. */
+public final class Volumes {
+    /** The feature level that knows volumes (S25). */
+    private static final int LEVEL = 2;
+
+    private final StateReader state;
+    private final Instances instances;
+    private final Heartbeats heartbeats;
+    private final Supplier<ClusterConfig.Storage> config;
+    private final IntSupplier featureLevel;
+    private final Recovery recovery;
+
+    public Volumes(
+            StateReader state,
+            Instances instances,
+            Heartbeats heartbeats,
+            Supplier<ClusterConfig.Storage> config,
+            IntSupplier featureLevel,
+            Recovery recovery) {
+        this.state = state;
+        this.instances = instances;
+        this.heartbeats = heartbeats;
+        this.config = config;
+        this.featureLevel = featureLevel;
+        this.recovery = recovery;
+    }
+
+    /** What a volume's backups are worth: how old the last one is, and how long it takes to have it back (storage.md §1). */
+    public interface Recovery {
+        ObjectNode of(Handle handle, String volumeId);
+    }
+
+    /** Whether every server understands volumes. */
+    boolean supported() {
+        return featureLevel.getAsInt() >= LEVEL;
+    }
+
+    static Problem unsupported() {
+        return Problem.of(ErrorCode.NOT_SUPPORTED, "not every server knows volumes yet")
+                .withHint("finish the upgrade of the servers");
+    }
+
+    /** Also one that was deleted. */
+    public Optional<Volume> find(OrgScope org, String id) {
+        return find(id).filter(volume -> org.orgId().equals(volume.row().orgId()));
+    }
+
+    public Optional<Volume> find(String id) {
+        return state.read(handle -> find(handle, id));
+    }
+
+    static Optional<Volume> find(Handle handle, String id) {
+        return handle.createQuery("SELECT * FROM volumes WHERE id = :id")
+                .bind("id", id)
+                .map((row, context) -> Volume.of(row, holder(handle, id)))
+                .findOne();
+    }
+
+    /**
+     * Where a volume is.
+     *
+     * @param usable whether an instance may be started with it
+     * @param moving whether none may run with it
+     */
+    public record Standing(String id, String homeNodeId, boolean usable, boolean moving) {}
+
+    /** Of the living ones that are attached; within the caller's transaction. */
+    public static List<Standing> attached(Handle handle) {
+        return handle.createQuery("""
+                        SELECT v.id, v.home_node_id, v.made AND v.status NOT IN ('error', 'creating'), a.held
+                        FROM volumes v JOIN attachments a ON a.volume_id = v.id AND a.deleted_at IS NULL
+                        WHERE v.deleted_at IS NULL ORDER BY v.id""")
+                .map((row, context) ->
+                        new Standing(row.getString(1), row.getString(2), row.getBoolean(3), row.getBoolean(4)))
+                .list();
+    }
+
+    private static @Nullable Attachment holder(Handle handle, String volumeId) {
+        return handle.createQuery("SELECT * FROM attachments WHERE volume_id = :volume AND deleted_at IS NULL")
+                .bind("volume", volumeId)
+                .map((row, context) -> Attachment.of(row))
+                .findOne()
+                .orElse(null);
+    }
+
+    static Volume of(Handle handle, java.sql.ResultSet row) throws java.sql.SQLException {
+        return Volume.of(row, holder(handle, row.getString("id")));
+    }
+
+    Optional<Attachment> attachment(OrgScope org, String id) {
+        return state.read(handle -> handle.createQuery("SELECT * FROM attachments WHERE org_id = :org AND id = :id")
+                .bind("org", org.orgId())
+                .bind("id", id)
+                .map((row, context) -> Attachment.of(row))
+                .findOne());
+    }
+
+    /** The living attachments of an environment, by id. */
+    List<Attachment> attachments(String envId) {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM attachments WHERE env_id = :env AND deleted_at IS NULL ORDER BY id")
+                .bind("env", envId)
+                .map((row, context) -> Attachment.of(row))
+                .list());
+    }
+
+    /** Process types of an environment that have volumes, and so at most one instance (ST5). */
+    public Set<String> processesWithVolumes(String envId) {
+        Set<String> out = new HashSet<>();
+        attachments(envId).forEach(attachment -> out.add(attachment.definition().processType()));
+        return out;
+    }
+
+    /** What a process type mounts, by volume id; within the caller's transaction, for core projections too. */
+    public static List<WorkloadSpec.Mount> mounts(Handle handle, String envId, String processType) {
+        return mounts(handle, envId).getOrDefault(envId + "/" + processType, List.of());
+    }
+
+    /**
+     * What process types mount, each by volume id, under {@code <env id>/<process type>}.
+     *
+     * @param envId of one environment; empty: of all
+     */
+    public static Map<String, List<WorkloadSpec.Mount>> mounts(Handle handle, String envId) {
+        Map<String, List<WorkloadSpec.Mount>> out = new HashMap<>();
+        handle.createQuery("""
+                        SELECT a.env_id, a.process_type, a.volume_id, a.mount_path, a.read_only, v.fs_uuid
+                        FROM attachments a JOIN volumes v ON v.id = a.volume_id
+                        WHERE a.deleted_at IS NULL AND (:env = '' OR a.env_id = :env)
+                        ORDER BY a.volume_id""")
+                .bind("env", envId)
+                .map((row, context) -> out.computeIfAbsent(
+                                row.getString(1) + "/" + row.getString(2), key -> new ArrayList<>())
+                        .add(new WorkloadSpec.Mount(
+                                row.getString(3), row.getString(4), row.getBoolean(5), row.getString(6))))
+                .list();
+        return out;
+    }
+
+    /** What a plan compares with; see {@link VolumePlanner}. */
+    public VolumePlanner.Present present(String envId) {
+        return state.read(handle -> new VolumePlanner.Present(
+                handle.createQuery("""
+                                SELECT * FROM volumes v WHERE v.deleted_at IS NULL
+                                  AND ((v.env_id = :env AND v.manifest_name IS NOT NULL)
+                                    OR EXISTS (SELECT 1 FROM attachments a
+                                      WHERE a.volume_id = v.id AND a.env_id = :env AND a.deleted_at IS NULL))
+                                ORDER BY v.id""")
+                        .bind("env", envId)
+                        .map((row, context) -> of(handle, row))
+                        .list(),
+                attachments(envId)));
+    }
+
+    /** Nodes and their pools as homes, by id. */
+    List<HomeNodePlanner.Candidate> candidates() {
+        return state.read(handle -> {
+            Map<String, long[]> used = new HashMap<>();
+            handle.createQuery("SELECT node_id, pool, allocated_bytes, last_event_id FROM pool_usage")
+                    .map((row, context) -> used.put(
+                            row.getString(1) + "/" + row.getString(2), new long[] {row.getLong(3), row.getLong(4)}))
+                    .list();
+            return Nodes.all(handle).stream().map(node -> candidate(node, used)).toList();
+        });
+    }
+
+    private HomeNodePlanner.Candidate candidate(Node node, Map<String, long[]> used) {
+        Inventory inventory = node.inventory();
+        Map<String, String> labels = new HashMap<>(node.labels());
+        labels.putIfAbsent("arch", inventory.arch());
+        List<HomeNodePlanner.Pool> pools = new ArrayList<>();
+        for (Inventory.Pool pool : inventory.pools()) {
+            long[] row = used.getOrDefault(node.id() + "/" + pool.name(), new long[2]);
+            pools.add(new HomeNodePlanner.Pool(
+                    pool.name(),
+                    pool.capacityBytes(),
+                    row[0],
+                    freeBytes(node.id(), pool.name()),
+                    pool.degraded() != null,
+                    row[1]));
+        }
+        return new HomeNodePlanner.Candidate(
+                node.id(),
+                node.state() == NodeState.Admission.ACTIVE && node.health() == NodeState.Health.ONLINE,
+                inventory.arch(),
+                labels,
+                node.allocatable().memoryBytes(),
+                pools);
+    }
+
+    /** As the node said last; null if it did not. */
+    private @Nullable Long freeBytes(String nodeId, String pool) {
+        return heartbeats
+                .last(nodeId)
+                .map(last -> last.observed().path("pools").path(pool).path("free_bytes"))
+                .filter(free -> free.isIntegralNumber())
+                .map(free -> free.asLong())
+                .orElse(null);
+    }
+
+    Optional<HomeNodePlanner.Pool> pool(Volume volume) {
+        return candidates().stream()
+                .filter(node -> node.nodeId().equals(volume.definition().homeNodeId()))
+                .flatMap(node -> node.pools().stream())
+                .filter(pool -> pool.name().equals(volume.definition().pool()))
+                .findFirst();
+    }
+
+    /** Whether a node can be asked for what is in one of its pools. */
+    boolean hasPool(String nodeId, String pool) {
+        return candidates().stream()
+                .filter(node -> node.nodeId().equals(nodeId) && node.acceptsWork())
+                .flatMap(node -> node.pools().stream())
+                .anyMatch(each -> each.name().equals(pool));
+    }
+
+    HomeNodePlanner.Limits limits() {
+        ClusterConfig.Storage now = config.get();
+        return new HomeNodePlanner.Limits(now.poolOvercommitPercent(), now.poolLowPercent());
+    }
+
+    ObjectNode json(Volume volume) {
+        return state.read(handle -> json(handle, volume));
+    }
+
+    ObjectNode json(Handle handle, Volume volume) {
+        ObjectNode out = volume.json(config.get().undeleteWithin());
+        out.set("recovery", recovery.of(handle, volume.id()));
+        return out;
+    }
+
+    ClusterConfig.Storage settings() {
+        return config.get();
+    }
+
+    /** An instance that may use the volume: not proven to have stopped; null: none. */
+    @Nullable
+    String user(String volumeId) {
+        return instances.holding(volumeId).orElse(null);
+    }
+
+    /** What a job on a volume needs of its place. */
+    public record Condition(boolean nodeOnline, boolean poolLow) {}
+
+    public Condition condition(Volume volume) {
+        Optional<HomeNodePlanner.Candidate> home = candidates().stream()
+                .filter(node -> node.nodeId().equals(volume.definition().homeNodeId()))
+                .findFirst();
+        boolean low = home.stream()
+                .flatMap(node -> node.pools().stream())
+                .filter(pool -> pool.name().equals(volume.definition().pool()))
+                .anyMatch(pool -> HomeNodePlanner.isLow(pool, limits()));
+        return new Condition(onlineHomes().contains(volume.definition().homeNodeId()), low);
+    }
+
+    /** Nodes that can be asked for work on the volumes that they have. One that drains or is degraded takes no new ones, and needs backups most. */
+    public Set<String> onlineHomes() {
+        return state.read(Nodes::all).stream()
+                .filter(node ->
+                        node.state() != NodeState.Admission.REVOKED && node.health() != NodeState.Health.OFFLINE)
+                .map(Node::id)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Those that want backups and have something to back up, by id. */
+    public List<Volume> backedUp() {
+        return state.read(handle -> handle.createQuery(
+                        "SELECT * FROM volumes WHERE backup_enabled AND made AND deleted_at IS NULL ORDER BY id")
+                .map((row, context) -> Volume.of(row, null))
+                .list());
+    }
+
+    /** A volume that the batch makes. */
+    public record Made(String volumeId, String nodeId) {}
+
+    /**
+     * Puts a volume that a restore fills into the draft; empty if the draft is refused.
+     *
+     * @param fsUuid of the file system that will be in it
+     * @param nodeId where it shall be; null: as for a blank one
+     */
+    public Optional<Made> forRestore(
+            Draft draft,
+            Owner owner,
+            String name,
+            long sizeBytes,
+            String fsUuid,
+            String restoreId,
+            @Nullable String nodeId) {
+        String id = draft.newId("vol");
+        VolumeWriter writer = new VolumeWriter(this, draft, Objects.requireNonNull(owner.orgId()), restoreId);
+        Optional<HomeNodePlanner.Choice.Home> home =
+                writer.place(new HomeNodePlanner.Wanted(sizeBytes, nodeId, List.of(), 0, List.of()));
+        Optional<Made> made = home.filter(found -> writer.create(
+                        id,
+                        owner,
+                        new VolumeDefinition(
+                                name,
+                                sizeBytes,
+                                VolumeDefinition.FILESYSTEM,
+                                fsUuid,
+                                found.pool().name(),
+                                true,
+                                found.nodeId(),
+                                restoreId,
+                                VolumeDefinition.API,
+                                null)))
+                .map(found -> new Made(id, found.nodeId()));
+        writer.finish();
+        return made;
+    }
+
+    /** A volume that its restore filled may be attached; its node says the same. */
+    public void filled(Draft draft, String volumeId, String restoreId) {
+        find(volumeId).filter(volume -> !volume.made()).ifPresent(volume -> {
+            VolumeWriter writer = new VolumeWriter(
+                    this, draft, Objects.requireNonNull(volume.row().orgId()), restoreId);
+            writer.decided(volume, new VolumeCommand.Report(VolumeStatus.AVAILABLE, null, null));
+            writer.finish();
+        });
+    }
+
+    /** Frees a volume that its restore did not fill. */
+    public void discard(Draft draft, String volumeId, String restoreId) {
+        find(volumeId).filter(volume -> !volume.made()).ifPresent(volume -> free(draft, volume, restoreId));
+    }
+
+    /** Frees what a restore made, which its node may have said to be there. */
+    public void free(Draft draft, String volumeId, String restoreId) {
+        find(volumeId).ifPresent(volume -> free(draft, volume, restoreId));
+    }
+
+    private void free(Draft draft, Volume volume, String restoreId) {
+        if (volume.attachment() != null) {
+            // Who took it deletes it: a refusal here would keep the restore from ending.
+            return;
+        }
+        VolumeWriter writer = new VolumeWriter(
+                this, draft, Objects.requireNonNull(volume.row().orgId()), restoreId);
+        writer.delete(volume, true);
+        writer.finish();
+    }
+
+    /** The other volumes of a process type. */
+    List<AttachmentDecider.Neighbour> neighbours(List<Attachment> of, String processType) {
+        List<AttachmentDecider.Neighbour> out = new ArrayList<>();
+        for (Attachment attachment : of) {
+            if (attachment.definition().processType().equals(processType)) {
+                find(attachment.definition().volumeId())
+                        .ifPresent(volume -> out.add(new AttachmentDecider.Neighbour(
+                                volume.id(),
+                                volume.definition().homeNodeId(),
+                                volume.definition().fsUuid(),
+                                attachment.definition().mountPath())));
+            }
+        }
+        return out;
+    }
+
+    /**
+     * What a deploy is for.
+     *
+     * @param architectures that its image has; empty: any
+     * @param replicas wanted, by process type
+     */
+    public record Deployed(
+            EffectiveManifest manifest, List<String> architectures, Map<String, Integer> replicas, String deployId) {
+        public Deployed {
+            architectures = List.copyOf(architectures);
+            replicas = Map.copyOf(replicas);
+        }
+    }
+
+    /** Puts what a plan decided into a draft: events and claims. */
+    public void apply(Draft draft, Env env, List<VolumeAction> actions, Deployed deployed) {
+        if (!actions.isEmpty()) {
+            new DeployedVolumes(this, draft, env, deployed, appName(env)).apply(actions);
+        }
+    }
+
+    private String appName(Env env) {
+        return state.read(handle -> handle.createQuery("SELECT name FROM apps WHERE id = :id")
+                .bind("id", env.row().appId())
+                .mapTo(String.class)
+                .one());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.vt.control.storage.volume;
+
+import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import java.util.List;
+
+/** The volumes of a node that is to be deleted (cluster.md D5). Thread-safe. */
+public final class VolumesOfNode implements NodeTenants {
+    /** Two events each fit into one batch with what else is in it. */
+    private static final int MOST = 50;
+
+    private final Volumes volumes;
+    private final StateReader state;
+
+    public VolumesOfNode(Volumes volumes, StateReader state) {
+        this.volumes = volumes;
+        this.state = state;
+    }
+
+    @Override
+    public List<String> on(Draft draft, String nodeId) {
+        // A volume that is made meanwhile changes its pool's row.
+        volumes.candidates().stream()
+                .filter(node -> node.nodeId().equals(nodeId))
+                .flatMap(node -> node.pools().stream())
+                .forEach(pool -> draft.require(
+                        new Precondition.Row("pool_usage", nodeId + "/" + pool.name(), pool.lastEventId())));
+        return there(nodeId);
+    }
+
+    /** What was lost before does not come back. */
+    private List<String> there(String nodeId) {
+        return state.read(handle -> handle.createQuery("""
+                        SELECT id FROM volumes WHERE home_node_id = :node AND status <> 'deleted'
+                          AND reason_code IS DISTINCT FROM :lost
+                        ORDER BY id LIMIT :limit""")
+                .bind("node", nodeId)
+                .bind("lost", VolumeDecider.NODE_DELETED)
+                .bind("limit", MOST + 1)
+                .mapTo(String.class)
+                .list());
+    }
+
+    @Override
+    public void lose(Draft draft, String nodeId) {
+        List<String> lost = there(nodeId);
+        if (lost.size() > MOST) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MOST + " volumes")
+                    .withHint("delete those that nobody needs: vt nodes impact"));
+            return;
+        }
+        lost.forEach(id -> volumes.find(id).ifPresent(volume -> {
+            draft.expect(volume.key(), volume.row().resourceVersion());
+            draft.decided(
+                    VolumeDecider.decide(volume.state(), new VolumeCommand.Lose(), VolumeDecider.Facts.NONE),
+                    event -> new NewEvent(
+                            volume.key(),
+                            VolumeEventCodec.type(event),
+                            volume.owner(),
+                            VolumeEventCodec.payload(event)));
+        }));
+    }
+}

@@ -1,0 +1,149 @@
+package dev.vt.control.transport.machineapi;
+
+import com.google.protobuf.ByteString;
+import dev.vt.api.proto.EnrollRequest;
+import dev.vt.api.proto.EnrollResponse;
+import dev.vt.api.proto.EnrollmentGrpc;
+import dev.vt.api.proto.RenewRequest;
+import dev.vt.api.proto.RenewResponse;
+import dev.vt.control.crypto.masterkey.MasterKeyProof;
+import dev.vt.control.fleet.enrollment.Enroller;
+import dev.vt.control.fleet.enrollment.EnrollmentRequest;
+import dev.vt.control.fleet.enrollment.Renewer;
+import dev.vt.control.fleet.node.OverlayAddresses;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import io.grpc.Context;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The only service without a client certificate; a bounded number of callers at a time. */
+final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
+    private static final Logger log = LoggerFactory.getLogger(EnrollmentService.class);
+    private static final int AT_ONCE = 4;
+    /** While a server starts, or a group has lost its leader, nobody is one for a moment. */
+    private static final Duration LEADER_WITHIN = Duration.ofSeconds(10);
+
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+
+    private final Enroller enroller;
+    private final Renewer renewer;
+    private final Admission admission;
+    private final Semaphore slots = new Semaphore(AT_ONCE);
+
+    EnrollmentService(Enroller enroller, Renewer renewer, Admission admission) {
+        this.enroller = enroller;
+        this.renewer = renewer;
+        this.admission = admission;
+    }
+
+    @Override
+    public void enroll(EnrollRequest request, StreamObserver<EnrollResponse> out) {
+        answer("enrollment", out, () -> admitted(request));
+    }
+
+    private EnrollResponse admitted(EnrollRequest request) throws CertificateEncodingException {
+        boolean passedOn = Peers.isPassedOn();
+        long deadline = System.nanoTime() + LEADER_WITHIN.toNanos();
+        while (true) {
+            if (passedOn || admission.isHere()) {
+                try {
+                    return response(enroller.enroll(parse(request)));
+                } catch (ProblemException e) {
+                    if (passedOn || e.problem().code() != ErrorCode.NO_LEADER) {
+                        throw e;
+                    }
+                }
+            } else {
+                Optional<EnrollResponse> answer = admission.elsewhere(request);
+                if (answer.isPresent()) {
+                    return answer.get();
+                }
+            }
+            if (System.nanoTime() > deadline || Context.current().isCancelled()) {
+                throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "no server leads at the moment, try again"));
+            }
+            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+        }
+    }
+
+    @Override
+    public void renew(RenewRequest request, StreamObserver<RenewResponse> out) {
+        answer(
+                "renewal",
+                out,
+                () -> RenewResponse.newBuilder()
+                        .setCertificateDer(ByteString.copyFrom(renewer.renew(
+                                        request.getCertificateDer().toByteArray(),
+                                        request.getCsrDer().toByteArray(),
+                                        request.getProof().toByteArray())
+                                .getEncoded()))
+                        .build());
+    }
+
+    private interface Work<O> {
+        O run() throws CertificateEncodingException;
+    }
+
+    private <O> void answer(String what, StreamObserver<O> out, Work<O> work) {
+        if (!slots.tryAcquire()) {
+            out.onError(GrpcProblems.exception(
+                    Problem.of(ErrorCode.RATE_LIMITED, "too many machines ask at once, try again")));
+            return;
+        }
+        try {
+            out.onNext(work.run());
+            out.onCompleted();
+        } catch (ProblemException e) {
+            log.info("{} refused code={}", what, e.problem().code().code());
+            out.onError(GrpcProblems.exception(e.problem()));
+        } catch (StatusRuntimeException e) {
+            log.info("{} refused by the leader status={}", what, e.getStatus().getCode());
+            out.onError(e);
+        } catch (RuntimeException | CertificateEncodingException e) {
+            log.error("{} failed", what, e);
+            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INTERNAL, "something went wrong in the server")));
+        } finally {
+            slots.release();
+        }
+    }
+
+    private static EnrollmentRequest parse(EnrollRequest request) {
+        return EnrollmentRequest.of(
+                request.getKind(),
+                request.getToken(),
+                request.getName(),
+                request.getCsrDer().toByteArray(),
+                request.getInventoryJson().toByteArray(),
+                request.getAgentVersion(),
+                request.getWireguardPublicKey(),
+                request.getAddressesList(),
+                request.getLabelsMap(),
+                new MasterKeyProof(
+                        request.getMasterKeyId(), request.getMasterKeyProof().toByteArray()));
+    }
+
+    private static EnrollResponse response(Enroller.Membership member) throws CertificateEncodingException {
+        EnrollResponse.Builder out = EnrollResponse.newBuilder()
+                .setId(member.id())
+                .setClusterId(member.clusterId())
+                .setCertificateDer(ByteString.copyFrom(member.certificate().getEncoded()));
+        for (X509Certificate authority : member.authorities()) {
+            out.addCaDer(ByteString.copyFrom(authority.getEncoded()));
+        }
+        String overlay = member.overlayIpv6();
+        if (overlay != null) {
+            out.setOverlayIpv6(overlay).setAddressBlock(OverlayAddresses.block(overlay));
+        }
+        return out.build();
+    }
+}

@@ -1,0 +1,129 @@
+package dev.vt.control.transport.machineapi;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dev.vt.api.proto.ExecFromNode;
+import dev.vt.api.proto.ExecToNode;
+import dev.vt.api.proto.FetchSecretsRequest;
+import dev.vt.api.proto.FetchSecretsResponse;
+import dev.vt.api.proto.FromNode;
+import dev.vt.api.proto.JobCredentialsRequest;
+import dev.vt.api.proto.JobCredentialsResponse;
+import dev.vt.api.proto.LogsFromNode;
+import dev.vt.api.proto.LogsToNode;
+import dev.vt.api.proto.NodePlaneGrpc;
+import dev.vt.api.proto.RegistryCredentialsRequest;
+import dev.vt.api.proto.RegistryCredentialsResponse;
+import dev.vt.api.proto.ToNode;
+import dev.vt.api.proto.TransferPiece;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Json;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The RPCs of nodes; each belongs to a noun that does the work. */
+final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
+    private static final Logger log = LoggerFactory.getLogger(NodePlaneService.class);
+
+    private final NodeStreams streams;
+    private final ExecDialBack execs;
+    private final LogDialBack logs;
+    private final Sources.SecretFiles secrets;
+    private final Sources.PullTokens pullTokens;
+    private final Sources.JobKeys jobKeys;
+    private final Transfers transfers;
+
+    NodePlaneService(
+            NodeStreams streams,
+            ExecDialBack execs,
+            LogDialBack logs,
+            Sources.SecretFiles secrets,
+            Sources.PullTokens pullTokens,
+            Sources.JobKeys jobKeys,
+            Transfers transfers) {
+        this.streams = streams;
+        this.execs = execs;
+        this.logs = logs;
+        this.secrets = secrets;
+        this.pullTokens = pullTokens;
+        this.jobKeys = jobKeys;
+        this.transfers = transfers;
+    }
+
+    @Override
+    public StreamObserver<FromNode> link(StreamObserver<ToNode> out) {
+        return streams.link(Peers.currentId(), out);
+    }
+
+    @Override
+    public StreamObserver<ExecFromNode> exec(StreamObserver<ExecToNode> out) {
+        return execs.attach(Peers.currentId(), (ServerCallStreamObserver<ExecToNode>) out);
+    }
+
+    @Override
+    public StreamObserver<LogsFromNode> logs(StreamObserver<LogsToNode> out) {
+        return logs.attach(Peers.currentId(), (ServerCallStreamObserver<LogsToNode>) out);
+    }
+
+    @Override
+    public StreamObserver<TransferPiece> transfer(StreamObserver<TransferPiece> out) {
+        return transfers.attach(Peers.currentId(), out);
+    }
+
+    @Override
+    public void fetchSecrets(FetchSecretsRequest request, StreamObserver<FetchSecretsResponse> out) {
+        String nodeId = Peers.currentId();
+        answer(out, () -> {
+            Optional<byte[]> file = secrets.open(nodeId, request.getInstanceId(), request.getVersionId());
+            return FetchSecretsResponse.newBuilder()
+                    // The message owns the array from here on: another copy would be another place to wipe.
+                    .setCanonicalFile(UnsafeByteOperations.unsafeWrap(file.orElseThrow(() -> new ProblemException(
+                            Problem.of(ErrorCode.FORBIDDEN, "this node holds no such instance now")))))
+                    .build();
+        });
+    }
+
+    @Override
+    public void registryCredentials(
+            RegistryCredentialsRequest request, StreamObserver<RegistryCredentialsResponse> out) {
+        String nodeId = Peers.currentId();
+        answer(out, () -> pullTokens.issue(nodeId, request));
+    }
+
+    @Override
+    public void jobCredentials(JobCredentialsRequest request, StreamObserver<JobCredentialsResponse> out) {
+        String nodeId = Peers.currentId();
+        answer(out, () -> {
+            Sources.JobKey key = jobKeys.open(nodeId, request.getJobId())
+                    .orElseThrow(() ->
+                            new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "this node has no such job now")));
+            return JobCredentialsResponse.newBuilder()
+                    // As above: the message owns the array.
+                    .setRepositoryPassword(UnsafeByteOperations.unsafeWrap(key.password()))
+                    .setStoreJson(ByteString.copyFrom(Json.bytes(key.store())))
+                    .build();
+        });
+    }
+
+    private static <O> void answer(StreamObserver<O> out, Supplier<O> work) {
+        O response;
+        try {
+            response = work.get();
+        } catch (ProblemException e) {
+            out.onError(GrpcProblems.exception(e.problem()));
+            return;
+        } catch (RuntimeException e) {
+            log.error("call of a node failed", e);
+            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INTERNAL, "something went wrong in the server")));
+            return;
+        }
+        out.onNext(response);
+        out.onCompleted();
+    }
+}

@@ -1,0 +1,333 @@
+package dev.vt.control.transport.machineapi;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import dev.vt.api.node.NodeNetwork;
+import dev.vt.api.node.NodePlan;
+import dev.vt.api.node.PlannedVm;
+import dev.vt.api.proto.FromNode;
+import dev.vt.api.proto.NodeHello;
+import dev.vt.api.proto.Plan;
+import dev.vt.api.proto.ToNode;
+import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.fleet.node.Inventories;
+import dev.vt.control.fleet.node.NodeEventCodec;
+import dev.vt.control.fleet.node.Nodes;
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.eventlog.StoredEvent;
+import dev.vt.kernel.IdSource;
+import dev.vt.kernel.Json;
+import dev.vt.kernel.Problem;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The long streams of agents: one per node (RT4). Thread-safe. */
+final class NodeStreams implements NodeLinks {
+    private static final Logger log = LoggerFactory.getLogger(NodeStreams.class);
+    private static final Duration HELLO_LIMIT = Duration.ofSeconds(10);
+    /** A stream of another boot is believed dead after this much silence (SC-9). */
+    private static final Duration DUPLICATE_SILENCE = Duration.ofSeconds(15);
+
+    private static final String VM_OPERATION_ENDED = "vm.operation_ended";
+
+    private final StateReader state;
+    private final Clusters clusters;
+    private final Nodes nodes;
+    private final Heartbeats heartbeats;
+    private final Sources.Assignments assignments;
+    private final Sources.Networks networks;
+    private final Sources.StatusIntake reports;
+    private final Sources.Storage storage;
+    private final Sources.StorageIntake storageReports;
+    private final Sources.Machines machines;
+    private final Sources.VmIntake machineReports;
+    private final AuthorityNotices notices;
+    private final Clock clock;
+    private final IdSource ids;
+    private final Map<String, NodeStream> streams = new ConcurrentHashMap<>();
+
+    NodeStreams(
+            StateReader state,
+            Clusters clusters,
+            Nodes nodes,
+            Heartbeats heartbeats,
+            Sources.Assignments assignments,
+            Sources.Networks networks,
+            Sources.StatusIntake reports,
+            Sources.Storage storage,
+            Sources.StorageIntake storageReports,
+            Sources.Machines machines,
+            Sources.VmIntake machineReports,
+            AuthorityNotices notices,
+            Clock clock,
+            IdSource ids) {
+        this.state = state;
+        this.clusters = clusters;
+        this.nodes = nodes;
+        this.heartbeats = heartbeats;
+        this.assignments = assignments;
+        this.networks = networks;
+        this.reports = reports;
+        this.storage = storage;
+        this.storageReports = storageReports;
+        this.machines = machines;
+        this.machineReports = machineReports;
+        this.notices = notices;
+        this.clock = clock;
+        this.ids = ids;
+    }
+
+    @Override
+    public boolean isConnected(String nodeId) {
+        return streams.containsKey(nodeId);
+    }
+
+    @Override
+    public boolean send(String nodeId, ToNode message) {
+        NodeStream stream = streams.get(nodeId);
+        return stream != null && stream.outlet().offer(message);
+    }
+
+    /** The RPC. */
+    StreamObserver<FromNode> link(String nodeId, StreamObserver<ToNode> responses) {
+        return DuplexStream.open("link-" + nodeId, responses, stream -> serve(nodeId, stream));
+    }
+
+    /** What an event means to the streams; called by the tail. */
+    void show(StoredEvent event) {
+        switch (event.type()) {
+            case "instance.allocated" -> due(event.payload().path("node_id").asText());
+            case "instance.status_changed" -> due(event.actor().id());
+            case "instance.desired_state_changed",
+                    "env.updated",
+                    "env.log_redaction_set",
+                    "secret_bundle.version_set" ->
+                streams.values().forEach(stream -> stream.outlet().snapshotDue());
+            case NodeEventCodec.STATE_CHANGED -> {
+                if (event.payload().path("state").asText().equals("revoked")) {
+                    end(event.aggregate().id(), "forbidden: the node is revoked");
+                }
+            }
+            case NodeEventCodec.DELETED -> end(event.aggregate().id(), "forbidden: the node was deleted");
+            default -> showStorage(event);
+        }
+        Sources.Networks.Concerned concerned = networks.concerned(event);
+        if (concerned.all()) {
+            streams.values().forEach(stream -> stream.outlet().snapshotDue());
+        } else {
+            concerned.nodeIds().forEach(this::due);
+        }
+    }
+
+    /** Plans that are the same as before are not sent. */
+    private void showStorage(StoredEvent event) {
+        if (event.type().equals(VM_OPERATION_ENDED)) {
+            // It may have moved, and stands still on two nodes until they hear where it is.
+            streams.values().forEach(stream -> stream.outlet().snapshotNow());
+            return;
+        }
+        switch (event.aggregate().type()) {
+            case "volume", "snapshot", "backup", "restore", "vm" -> {
+                if (event.actor().type().equals("node")) {
+                    due(event.actor().id());
+                } else {
+                    streams.values().forEach(stream -> stream.outlet().snapshotDue());
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private void end(String nodeId, String why) {
+        NodeStream stream = streams.get(nodeId);
+        if (stream != null) {
+            stream.end(Status.PERMISSION_DENIED.withDescription(why));
+        }
+    }
+
+    private void due(String nodeId) {
+        NodeStream stream = streams.get(nodeId);
+        if (stream != null) {
+            stream.outlet().snapshotDue();
+        }
+    }
+
+    private void serve(String nodeId, DuplexStream<FromNode, ToNode> stream) {
+        try {
+            FromNode first = stream.receive(HELLO_LIMIT);
+            if (first == null || !first.hasHello()) {
+                stream.fail(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello comes first"));
+                return;
+            }
+            NodeHello hello = first.getHello();
+            if (!hello.getNodeId().equals(nodeId)) {
+                stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: the certificate is another node's"));
+                return;
+            }
+            NodeStream link = new NodeStream(
+                    nodeId,
+                    hello.getHostBootId(),
+                    stream,
+                    heartbeats,
+                    reports,
+                    storageReports,
+                    machineReports,
+                    notices,
+                    clock);
+            link.use(new Outlet<>("link-" + nodeId, stream, new PlanSnapshots(nodeId, hello.getCursorEventId())));
+            if (!takePlace(link)) {
+                stream.fail(Status.ALREADY_EXISTS.withDescription(
+                        "node_duplicate: another machine is connected with this certificate"));
+                return;
+            }
+            try {
+                if (greet(hello, stream)) {
+                    log.info(
+                            "node connected node={} version={} cursor={}",
+                            nodeId,
+                            hello.getAgentVersion(),
+                            hello.getCursorEventId());
+                    link.run();
+                }
+            } finally {
+                streams.remove(nodeId, link);
+                link.outlet().stop();
+                log.info("node disconnected node={}", nodeId);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** The newer stream wins: the older is a connection that died unnoticed. Unless two machines share a certificate. */
+    private synchronized boolean takePlace(NodeStream link) {
+        NodeStream before = streams.get(link.nodeId());
+        if (before != null) {
+            boolean otherMachine = !before.hostBootId().isEmpty()
+                    && !link.hostBootId().isEmpty()
+                    && !before.hostBootId().equals(link.hostBootId());
+            boolean alive = heartbeats
+                    .last(link.nodeId())
+                    .map(last -> Duration.between(last.at(), clock.instant()).compareTo(DUPLICATE_SILENCE) < 0)
+                    .orElse(false);
+            if (otherMachine && alive) {
+                log.warn("two machines use one certificate, refusing the newer node={}", link.nodeId());
+                return false;
+            }
+            before.end(Status.ABORTED.withDescription("replaced by a newer stream"));
+        }
+        streams.put(link.nodeId(), link);
+        return true;
+    }
+
+    /** Confirms the enrollment and takes the node's description; false if the stream was refused. */
+    private boolean greet(NodeHello hello, DuplexStream<FromNode, ToNode> stream) {
+        String nodeId = hello.getNodeId();
+        heartbeats.heartbeat(nodeId, clock.instant(), hello.getCursorEventId(), Json.object());
+        if (hello.getCursorEventId() > state.head()) {
+            log.warn("node knows events that this server does not node={} cursor={}", nodeId, hello.getCursorEventId());
+        }
+        ObjectNode inventory;
+        try {
+            inventory = Inventories.parse(hello.getInventoryJson().toByteArray());
+        } catch (IllegalArgumentException e) {
+            stream.fail(
+                    Status.INVALID_ARGUMENT.withDescription("invalid_argument: inventory_json is not an inventory"));
+            return false;
+        }
+        SystemMutations.Outcome confirmed = nodes.confirm(nodeId);
+        SystemMutations.Outcome described = nodes.describe(nodeId, inventory, hello.getAgentVersion());
+        for (SystemMutations.Outcome outcome : List.of(confirmed, described)) {
+            // A server that does not lead cannot append; the leader hears the same hello.
+            if (outcome instanceof SystemMutations.Outcome.Refused(Problem problem)
+                    && !problem.code().retryable()) {
+                stream.fail(GrpcProblems.status(problem));
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Ends all streams, for a stop: agents dial again. */
+    void closeAll() {
+        streams.values().forEach(stream -> stream.end(Status.UNAVAILABLE.withDescription("the server is stopping")));
+    }
+
+    /** Builds the plans of one stream; used by its outlet's thread. */
+    private final class PlanSnapshots implements Supplier<Optional<ToNode>> {
+        private final String nodeId;
+        private final SentPlans<Content> sent;
+
+        /** All of a plan but its name and time. */
+        private record Content(
+                List<NodePlan.Assignment> instances,
+                Sources.Storage.Planned storage,
+                List<PlannedVm> vms,
+                @Nullable NodeNetwork network,
+                Map<String, Integer> logDays,
+                List<String> unredactedLogs,
+                List<NodePlan.LogForwarder> logForwarders,
+                @Nullable String kernelBundle) {}
+
+        PlanSnapshots(String nodeId, long nodeCursor) {
+            this.nodeId = nodeId;
+            this.sent = new SentPlans<>(nodeCursor);
+        }
+
+        @Override
+        public Optional<ToNode> get() {
+            // Read before the views: the plan may hold more than its cursor says, never less.
+            long cursor = state.head();
+            Content now = new Content(
+                    assignments.of(nodeId),
+                    storage.of(nodeId),
+                    machines.of(nodeId),
+                    networks.of(nodeId).orElse(null),
+                    assignments.logDays(),
+                    assignments.unredactedLogs(),
+                    assignments.logForwarders(),
+                    assignments.kernelBundle().orElse(null));
+            if (!sent.offer(now, cursor, state.head())) {
+                return Optional.empty();
+            }
+            NodePlan plan = new NodePlan(
+                    "v1",
+                    clusters.require().id(),
+                    nodeId,
+                    ids.next("plan"),
+                    cursor,
+                    clock.instant().toString(),
+                    now.instances(),
+                    false,
+                    now.storage().volumes(),
+                    now.storage().jobs(),
+                    now.vms(),
+                    now.network(),
+                    now.logDays(),
+                    now.unredactedLogs(),
+                    now.logForwarders(),
+                    now.kernelBundle());
+            log.debug(
+                    "plan sent node={} plan={} cursor={} instances={}",
+                    nodeId,
+                    plan.planId(),
+                    cursor,
+                    now.instances().size());
+            return Optional.of(ToNode.newBuilder()
+                    .setPlan(Plan.newBuilder().setPlanJson(ByteString.copyFrom(Json.bytes(plan))))
+                    .build());
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.vt.control.transport.machineapi;
+
+import dev.vt.api.proto.TransferPiece;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins the two nodes of a migration: what one says the other hears, at the pace of the slower. Nothing is kept here but the pieces on their way.
+ * Each stream's own virtual thread carries what it says. Thread-safe.
+ */
+final class Transfers {
+    private static final Duration FIRST = Duration.ofSeconds(10);
+    private static final Duration OTHER_COMES = Duration.ofSeconds(30);
+    /** A receiver may have to write a lot before it reads on. */
+    private static final Duration STALLED = Duration.ofMinutes(2);
+
+    /** By operation: where the first of two waits for the second. */
+    private final Map<String, Meeting> meetings = new ConcurrentHashMap<>();
+
+    private final BiPredicate<String, String> parties;
+
+    private record Meeting(
+            String nodeId,
+            DuplexStream<TransferPiece, TransferPiece> first,
+            CompletableFuture<DuplexStream<TransferPiece, TransferPiece>> second) {}
+
+    /** @param parties whether a node has a part in an operation now */
+    Transfers(BiPredicate<String, String> parties) {
+        this.parties = parties;
+    }
+
+    /** The RPC. */
+    StreamObserver<TransferPiece> attach(String nodeId, StreamObserver<TransferPiece> out) {
+        return DuplexStream.open("transfer-" + nodeId, out, stream -> {
+            try {
+                carry(nodeId, stream);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    private void carry(String nodeId, DuplexStream<TransferPiece, TransferPiece> stream) throws InterruptedException {
+        TransferPiece first = stream.receive(FIRST);
+        if (first == null || !first.hasOperationId() || !parties.test(nodeId, first.getOperationId())) {
+            stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: this node has no part in the operation"));
+            return;
+        }
+        DuplexStream<TransferPiece, TransferPiece> other = meet(nodeId, first.getOperationId(), stream);
+        if (other == null) {
+            stream.fail(Status.UNAVAILABLE.withDescription("unavailable: the other node did not come"));
+            return;
+        }
+        while (stream.isOpen()) {
+            TransferPiece piece = stream.receive(STALLED);
+            if (piece != null && !(other.awaitReady(STALLED) && other.send(piece))) {
+                stream.fail(Status.UNAVAILABLE.withDescription("unavailable: the other node is gone"));
+                return;
+            }
+        }
+        other.finish();
+    }
+
+    /** Null if the other does not come. */
+    private @Nullable DuplexStream<TransferPiece, TransferPiece> meet(
+            String nodeId, String operationId, DuplexStream<TransferPiece, TransferPiece> stream)
+            throws InterruptedException {
+        Meeting own = new Meeting(nodeId, stream, new CompletableFuture<>());
+        Meeting waiting = meetings.putIfAbsent(operationId, own);
+        if (waiting != null && !waiting.nodeId().equals(nodeId)) {
+            meetings.remove(operationId, waiting);
+            return waiting.second().complete(stream) ? waiting.first() : null;
+        }
+        if (waiting != null) {
+            // The same node again: its first stream is dead, or waits for nobody any more.
+            meetings.put(operationId, own);
+        }
+        try {
+            return own.second().get(OTHER_COMES.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            return own.second().cancel(false) ? null : own.second().getNow(null);
+        } finally {
+            meetings.remove(operationId, own);
+        }
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.ca;
-
-import org.jspecify.annotations.NullMarked;

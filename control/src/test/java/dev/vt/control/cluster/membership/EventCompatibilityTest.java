@@ -1,0 +1,131 @@
+package dev.vt.control.cluster.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.kernel.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * S23: servers of the last release read what this program writes. So an event of a closed level goes on saying what {@code events.lock}
+ * holds of it; an optional field may be added, all else needs a new version. {@code -Dvt.golden.write=true} writes the lock, when a release has closed its level.
+ */
+class EventCompatibilityTest {
+    private static final Path LOCK = Path.of("src/test/resources/events.lock");
+    private static final Path SCHEMAS = Path.of("src/main/resources");
+
+    private static Map<String, JsonNode> schemas() throws IOException {
+        Map<String, JsonNode> out = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(SCHEMAS)) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".events.json"))
+                    .toList()) {
+                Json.parse(Files.readAllBytes(file))
+                        .properties()
+                        .forEach(schema -> out.put(schema.getKey(), schema.getValue()));
+            }
+        }
+        return out;
+    }
+
+    /** One line per field, and one per value of an enumeration: who does not know a value cannot read the event. */
+    private static void describe(String path, JsonNode schema, Set<String> lines) {
+        lines.add(path + " is " + schema.path("type").toString());
+        schema.path("enum").forEach(value -> lines.add(path + " may be " + value));
+        Set<String> required = new TreeSet<>();
+        schema.path("required").forEach(name -> required.add(name.asText()));
+        schema.path("properties").properties().forEach(field -> {
+            String name = path + "." + field.getKey();
+            if (required.contains(field.getKey())) {
+                lines.add(name + " is required");
+            }
+            describe(name, field.getValue(), lines);
+        });
+        if (schema.has("items")) {
+            describe(path + "[]", schema.get("items"), lines);
+        }
+    }
+
+    private static Set<String> lines() throws IOException {
+        Map<String, JsonNode> schemas = schemas();
+        Set<String> lines = new TreeSet<>();
+        for (String event : FeatureLevels.closed()) {
+            assertThat(schemas).as("a type is never renamed or taken away").containsKey(event);
+            describe(event, Objects.requireNonNull(schemas.get(event)), lines);
+        }
+        return lines;
+    }
+
+    /** What an old reader would misread; pure, so that the rule itself is tested. */
+    private static Set<String> misread(Set<String> before, Set<String> now) {
+        Set<String> out = new TreeSet<>(before);
+        out.removeAll(now);
+        now.stream()
+                .filter(line -> !before.contains(line))
+                .filter(line ->
+                        line.contains(" may be ") || line.endsWith(" is required") && existed(parent(line), before))
+                .forEach(out::add);
+        return out;
+    }
+
+    private static String parent(String line) {
+        return line.substring(0, line.lastIndexOf('.'));
+    }
+
+    /** An old reader ignores a new optional object, whatever fields that object requires. */
+    private static boolean existed(String path, Set<String> before) {
+        return before.stream().anyMatch(line -> line.startsWith(path + " is "));
+    }
+
+    @Test
+    void whatIsClosedGoesOnSayingTheSame_S23() throws IOException {
+        Set<String> now = lines();
+        if (Boolean.getBoolean("vt.golden.write")) {
+            Files.write(LOCK, now);
+        }
+        assertThat(misread(new TreeSet<>(Files.readAllLines(LOCK)), now))
+                .as("make a new version of the event")
+                .isEmpty();
+    }
+
+    @Test
+    void onlyAnOptionalFieldMayBeAdded_S23() {
+        Set<String> before = new TreeSet<>();
+        describe(
+                "a.made@1",
+                Json.parse("{\"properties\": {\"x\": {\"enum\": [\"p\"]}}}".getBytes(StandardCharsets.UTF_8)),
+                before);
+        for (var change : Map.of(
+                        "{\"x\": {\"enum\": [\"p\"]}, \"y\": {\"type\": \"string\"}}", 0,
+                        "{\"x\": {\"enum\": [\"p\", \"q\"]}}", 1,
+                        "{\"x\": {\"type\": \"string\"}}", 2,
+                        "{\"x\": {\"enum\": [\"p\"]}, \"y\": {\"properties\": {\"z\": {}}, \"required\": [\"z\"]}}", 0,
+                        "{\"x\": {\"enum\": [\"p\"], \"properties\": {\"z\": {}}, \"required\": [\"z\"]}}", 1,
+                        "{}", 2)
+                .entrySet()) {
+            Set<String> now = new TreeSet<>();
+            describe(
+                    "a.made@1",
+                    Json.parse(("{\"properties\": " + change.getKey() + "}").getBytes(StandardCharsets.UTF_8)),
+                    now);
+            assertThat(misread(before, now)).as(change.getKey()).hasSize(change.getValue());
+        }
+        Set<String> required = new TreeSet<>();
+        describe(
+                "a.made@1",
+                Json.parse("{\"required\": [\"x\"], \"properties\": {\"x\": {\"enum\": [\"p\"]}}}"
+                        .getBytes(StandardCharsets.UTF_8)),
+                required);
+        assertThat(misread(before, required)).isEqualTo(Set.copyOf(List.of("a.made@1.x is required")));
+    }
+}

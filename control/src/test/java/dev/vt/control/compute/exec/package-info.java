@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.compute.exec;
+
+import org.jspecify.annotations.NullMarked;

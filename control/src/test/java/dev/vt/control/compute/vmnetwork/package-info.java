@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.compute.vmnetwork;
+
+import org.jspecify.annotations.NullMarked;

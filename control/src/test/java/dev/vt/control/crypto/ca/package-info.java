@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.crypto.ca;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,169 @@
+package dev.vt.control.crypto.masterkey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.vt.kernel.IdSource;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MasterKeyFileTest {
+    private static final byte[] CONTEXT = Sealing.context("test", "a");
+
+    private final AtomicInteger count = new AtomicInteger();
+    private final IdSource ids = prefix -> prefix + "_" + count.incrementAndGet();
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void wrapsAndUnwrapsAcrossRestarts() throws Exception {
+        Path file = directory.resolve("keys/master.json");
+        MasterKeyFile first = MasterKeyFile.createIfAbsent(file, ids, new SecureRandom());
+        byte[] wrapped = first.wrap("a data key".getBytes(StandardCharsets.UTF_8), CONTEXT);
+        MasterKeyFile second = MasterKeyFile.createIfAbsent(file, ids, new SecureRandom());
+        assertThat(second.unwrap(first.primaryKeyId(), wrapped, CONTEXT))
+                .asString()
+                .isEqualTo("a data key");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("r--------");
+        assertThat(second.toString()).isEqualTo("MasterKeyFile[primary=mk_1]");
+    }
+
+    private String command(int exit, String... words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
+        List<String> args = new ArrayList<>(List.of("keys"));
+        args.addAll(List.of(words));
+        assertThat(MasterKeyCommand.run(
+                        args.toArray(String[]::new),
+                        Path::toAbsolutePath,
+                        InputStream.nullInputStream(),
+                        print,
+                        print,
+                        ids,
+                        new SecureRandom()))
+                .as(out.toString(StandardCharsets.UTF_8))
+                .isEqualTo(exit);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    /** What an operator does on two servers; the old key opens what it wrapped all the time. */
+    @Test
+    void aKeyIsAddedTakenToAnotherServerAndUsed() {
+        Path one = directory.resolve("one");
+        Path two = directory.resolve("two");
+        MasterKeyFile before = MasterKeyFile.createIfAbsent(one, ids, new SecureRandom());
+        before.save(two);
+        byte[] wrapped = before.wrap(new byte[32], CONTEXT);
+        assertThat(command(0, "add", "--data-dir", one.toString())).isEqualTo("mk_2\n");
+        assertThat(command(0, "list", "--data-dir", one.toString())).isEqualTo("mk_1  primary\nmk_2\n");
+        command(4, "use", "mk_2", "--data-dir", two.toString());
+        assertThat(command(0, "add", "--from", one.toString(), "--data-dir", two.toString()))
+                .isEqualTo("mk_2\n");
+        command(0, "use", "mk_2", "--data-dir", one.toString());
+        MasterKeyFile now = MasterKeyFile.open(one);
+        assertThat(now.primaryKeyId()).isEqualTo("mk_2");
+        assertThat(now.unwrap("mk_1", wrapped, CONTEXT)).isEqualTo(new byte[32]);
+        assertThat(MasterKeyFile.open(two).unwrap("mk_2", now.wrap(new byte[32], CONTEXT), CONTEXT))
+                .isEqualTo(new byte[32]);
+        command(2, "forget", "--data-dir", one.toString());
+
+        String retired = directory.resolve("retired").toString();
+        command(2, "retire", "mk_2", "--to", retired, "--data-dir", one.toString());
+        command(4, "retire", "mk_7", "--to", retired, "--data-dir", one.toString());
+        command(5, "retire", "mk_1", "--to", two.toString(), "--data-dir", one.toString());
+        command(0, "retire", "mk_1", "--to", retired, "--data-dir", one.toString());
+        assertThat(command(0, "list", "--data-dir", one.toString())).isEqualTo("mk_2  primary\n");
+        assertThatThrownBy(() -> MasterKeyFile.open(one).unwrap("mk_1", wrapped, CONTEXT))
+                .isInstanceOf(MasterKeyUnavailableException.class);
+        command(0, "add", "--from", retired, "--data-dir", one.toString());
+        assertThat(MasterKeyFile.open(one).unwrap("mk_1", wrapped, CONTEXT)).isEqualTo(new byte[32]);
+        command(4, "list", "--data-dir", directory.resolve("none").toString());
+    }
+
+    @Test
+    void anotherContextOrKeyDoesNotOpen() {
+        MasterKeyFile one = MasterKeyFile.createIfAbsent(directory.resolve("one"), ids, new SecureRandom());
+        MasterKeyFile two =
+                MasterKeyFile.createIfAbsent(directory.resolve("two"), prefix -> "mk_1", new SecureRandom());
+        byte[] wrapped = one.wrap(new byte[32], CONTEXT);
+        assertThatThrownBy(() -> one.unwrap("mk_1", wrapped, Sealing.context("testa", "")))
+                .isInstanceOf(SealBrokenException.class);
+        assertThatThrownBy(() -> two.unwrap("mk_1", wrapped, CONTEXT)).isInstanceOf(SealBrokenException.class);
+        assertThatThrownBy(() -> one.unwrap("mk_9", wrapped, CONTEXT))
+                .isInstanceOf(MasterKeyUnavailableException.class);
+    }
+
+    @Test
+    void aFileThatOthersCanReadIsRefused() throws Exception {
+        Path file = directory.resolve("master");
+        MasterKeyFile.createIfAbsent(file, ids, new SecureRandom());
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
+        assertThatThrownBy(() -> MasterKeyFile.open(file))
+                .isInstanceOf(MasterKeyUnavailableException.class)
+                .hasMessageContaining("0400");
+    }
+
+    @Test
+    void aFileThatIsNoKeysetIsRefusedWithoutQuotingIt() throws Exception {
+        Path file = directory.resolve("master");
+        Files.writeString(file, "{\"keys\": hunter2");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
+        assertThatThrownBy(() -> MasterKeyFile.open(file))
+                .isInstanceOf(MasterKeyUnavailableException.class)
+                .hasNoCause()
+                .hasMessageNotContaining("hunter2");
+    }
+
+    /** What is on the disk afterwards says nothing of the keys; secrets.md §3 names such sources. */
+    @Test
+    void aProgramPrintsTheKeysOnceItHasShownThatItHasThem() throws Exception {
+        Path file = directory.resolve("master");
+        String dir = file.toString();
+        MasterKeyFile first = MasterKeyFile.createIfAbsent(file, ids, new SecureRandom());
+        byte[] wrapped = first.wrap(new byte[32], CONTEXT);
+        Path sealed = directory.resolve("sealed");
+        first.save(sealed);
+        Path other = directory.resolve("other");
+        MasterKeyFile.createIfAbsent(other, prefix -> "mk_1", new SecureRandom());
+
+        assertThat(command(3, "source", "--data-dir", dir, "--", "/bin/cat", other.toString()))
+                .contains("prints other master keys");
+        assertThat(command(3, "source", "--data-dir", dir, "--", "/bin/false")).contains("exit code 1");
+        assertThat(command(3, "source", "--data-dir", dir, "--", "/bin/echo", "hunter2"))
+                .doesNotContain("hunter2");
+        command(2, "source", "--data-dir", dir, "--", "cat", sealed.toString());
+        assertThat(Files.readString(file)).contains("keys");
+
+        command(0, "source", "--data-dir", dir, "--", "/bin/cat", sealed.toString());
+        assertThat(Files.readString(file)).isEqualTo("{\"command\":[\"/bin/cat\",\"" + sealed + "\"]}");
+        assertThat(MasterKeyFile.createIfAbsent(file, ids, new SecureRandom()).unwrap("mk_1", wrapped, CONTEXT))
+                .isEqualTo(new byte[32]);
+        command(5, "add", "--data-dir", dir);
+
+        command(0, "source", "file", "--data-dir", dir);
+        Files.delete(sealed);
+        assertThat(MasterKeyFile.open(file).unwrap("mk_1", wrapped, CONTEXT)).isEqualTo(new byte[32]);
+    }
+
+    @Test
+    void aProgramThatHangsIsEndedWithItsChildren() {
+        KeysetProgram hanging = new KeysetProgram(List.of("/bin/sh", "-c", "sleep 1000 & wait"));
+        assertThatThrownBy(() -> hanging.run(Duration.ofMillis(200)))
+                .isInstanceOf(MasterKeyUnavailableException.class)
+                .hasMessageContaining("/bin/sh");
+    }
+}

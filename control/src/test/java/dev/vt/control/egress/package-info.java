@@ -1,5 +1,0 @@
-/** Tests. */
-@NullMarked
-package dev.vt.control.egress;
-
-import org.jspecify.annotations.NullMarked;

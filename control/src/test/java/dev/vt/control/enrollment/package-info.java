@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.enrollment;
-
-import org.jspecify.annotations.NullMarked;

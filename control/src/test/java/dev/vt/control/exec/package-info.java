@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.exec;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,72 @@
+package dev.vt.control.fleet.edge;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.testing.TestMember;
+import dev.vt.control.testing.TestServer;
+import dev.vt.kernel.Decision;
+import dev.vt.kernel.Json;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** SC-4 for edges: a machine that enrolled counts once it has come. */
+class EdgeMonitorTest {
+    @RegisterExtension
+    final TestServer server = TestServer.still();
+
+    private JsonNode edge(String id) {
+        return server.operator().get("/v1/edges/" + id).json();
+    }
+
+    /** As the leader would now. */
+    private int monitored() {
+        Edges edges = new Edges(server.control().store(), server.control().system());
+        return new EdgeMonitor(edges, Clock.fixed(server.now(), ZoneOffset.UTC))
+                .reconcile()
+                .changed();
+    }
+
+    @Test
+    void anEdgeThatEnrolledAndNeverCameIsGivenUp_SC4() {
+        try (TestMember silent = TestMember.enrolled(server, "edge", "e1");
+                TestMember late = TestMember.enrolled(server, "edge", "e2")) {
+            assertThat(edge(silent.id()).path("state").asText()).isEqualTo("enrolled");
+            assertThat(edge(silent.id()).path("reason_code").isNull()).isTrue();
+            server.advance(Duration.ofMinutes(11));
+            assertThat(edge(silent.id()).path("reason_code").asText()).isEqualTo("enrolment_stuck");
+            assertThat(monitored()).isZero();
+
+            assertThat(Json.parse(late.follow().next().getTableJson().toByteArray())
+                            .has("withdrawn"))
+                    .as("it serves from its first table on")
+                    .isFalse();
+            assertThat(edge(late.id()).path("state").asText()).isEqualTo("active");
+
+            server.advance(Duration.ofMinutes(50));
+            assertThat(monitored()).isEqualTo(1);
+            assertThat(edge(silent.id()).path("state").asText()).isEqualTo("revoked");
+            assertThat(edge(late.id()).path("state").asText()).isEqualTo("active");
+            assertThat(monitored()).isZero();
+        }
+    }
+
+    /** What an older program has written is an edge that serves, whenever it came. */
+    @Test
+    void oneThatWasEnrolledBeforeThereWasThisStateIsActive_S23() {
+        EdgeEvent old = EdgeEventCodec.parse(
+                EdgeEventCodec.ENROLLED,
+                Json.parse("{\"name\":\"e\",\"addresses\":[],\"cert_fingerprint\":\"ab\"}"
+                        .getBytes(StandardCharsets.UTF_8)));
+        EdgeState state = EdgeDecider.evolve(new EdgeState.Absent(), old);
+        assertThat(state).isEqualTo(new EdgeState.Member(EdgeState.Admission.ACTIVE));
+        for (EdgeCommand command : List.of(new EdgeCommand.Confirm(), new EdgeCommand.GiveUp())) {
+            assertThat(EdgeDecider.decide(state, command)).isEqualTo(Decision.unchanged());
+        }
+    }
+}

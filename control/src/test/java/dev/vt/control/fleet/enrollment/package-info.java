@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.fleet.enrollment;
+
+import org.jspecify.annotations.NullMarked;

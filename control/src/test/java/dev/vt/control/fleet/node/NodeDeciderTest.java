@@ -1,0 +1,151 @@
+package dev.vt.control.fleet.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.vt.control.fleet.node.NodeState.Admission;
+import dev.vt.control.fleet.node.NodeState.Health;
+import dev.vt.control.testing.EventGoldens;
+import dev.vt.kernel.Decision;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Json;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class NodeDeciderTest {
+    /** What people may do, per state; the rest is refused. */
+    private static final Map<Admission, Set<Admission>> ALLOWED = Map.of(
+            Admission.ENROLLED, Set.of(Admission.ACTIVE, Admission.DISABLED, Admission.REVOKED),
+            Admission.ACTIVE, Set.of(Admission.DRAINING, Admission.DISABLED, Admission.REVOKED),
+            Admission.DRAINING, Set.of(Admission.ACTIVE, Admission.DISABLED, Admission.REVOKED),
+            Admission.DISABLED, Set.of(Admission.ACTIVE, Admission.REVOKED),
+            Admission.REVOKED, Set.of());
+
+    private static final OverlayKey KEY = new OverlayKey("a", 1, 1, null, null, Instant.EPOCH);
+
+    private static NodeState.Member member(Admission admission, Health health) {
+        return new NodeState.Member(admission, health, Json.object(), "1", Map.of(), false, KEY);
+    }
+
+    @Test
+    void everyTransitionByPeopleIsAllowedOrRefusedAsTheTableSays() {
+        for (Admission from : Admission.values()) {
+            for (Admission to : Admission.values()) {
+                Decision<NodeEvent> decision =
+                        NodeDecider.decide(member(from, Health.ONLINE), new NodeCommand.Admit(to, null, false));
+                if (from == to) {
+                    assertThat(decision).isEqualTo(Decision.unchanged());
+                } else if (ALLOWED.getOrDefault(from, Set.of()).contains(to)) {
+                    assertThat(decision).as(from + " to " + to).isInstanceOf(Decision.Accepted.class);
+                } else {
+                    assertThat(decision).as(from + " to " + to).isInstanceOf(Decision.Refused.class);
+                }
+            }
+        }
+    }
+
+    @Test
+    void aRevokedNodeIsNotObservedAnyMoreAndDescribesNothing() {
+        NodeState revoked = member(Admission.REVOKED, Health.ONLINE);
+        assertThat(NodeDecider.decide(revoked, new NodeCommand.Observe(Health.OFFLINE, "silent", Json.object())))
+                .isEqualTo(Decision.unchanged());
+        assertThat(NodeDecider.decide(revoked, new NodeCommand.Describe(Json.object(), "2")))
+                .isEqualTo(Decision.refuse(ErrorCode.FORBIDDEN, "the node is revoked"));
+    }
+
+    @Test
+    void onlyAnOfflineNodeIsFencedAndHearingItAgainEndsThatH3() {
+        assertThat(NodeDecider.decide(member(Admission.ACTIVE, Health.SUSPECT), new NodeCommand.Fence("usr_1")))
+                .isInstanceOf(Decision.Refused.class);
+        NodeState fenced = NodeDecider.evolve(member(Admission.ACTIVE, Health.OFFLINE), new NodeEvent.Fenced("usr_1"));
+        assertThat(((NodeState.Member) fenced).fenced()).isTrue();
+        NodeState back = NodeDecider.evolve(
+                fenced, new NodeEvent.StateChanged(Admission.ACTIVE, Health.ONLINE, Json.object(), "heartbeat", null));
+        assertThat(((NodeState.Member) back).fenced()).isFalse();
+    }
+
+    @Test
+    void aNodeGoesWithNothingOnItOrByForceOnceItIsSilent_D5() {
+        NodeState online = member(Admission.ACTIVE, Health.ONLINE);
+        NodeState offline = member(Admission.ACTIVE, Health.OFFLINE);
+
+        assertThat(NodeDecider.decide(online, new NodeCommand.Delete(List.of(), false)))
+                .isEqualTo(Decision.accept(new NodeEvent.Deleted(false)));
+        assertThat(code(NodeDecider.decide(offline, new NodeCommand.Delete(List.of("inst_1"), false))))
+                .isEqualTo(ErrorCode.IN_USE);
+        assertThat(code(NodeDecider.decide(online, new NodeCommand.Delete(List.of("inst_1"), true))))
+                .isEqualTo(ErrorCode.INVALID_STATE);
+        assertThat(NodeDecider.decide(offline, new NodeCommand.Delete(List.of("inst_1"), true)))
+                .isEqualTo(Decision.accept(new NodeEvent.Deleted(true)));
+    }
+
+    @Test
+    void aDeletedNodeIsAskedNothingAndDeletedAgainWithoutHarm_D5() {
+        NodeState gone = NodeDecider.evolve(member(Admission.ACTIVE, Health.ONLINE), new NodeEvent.Deleted(false));
+
+        assertThat(gone).isEqualTo(new NodeState.Gone());
+        assertThat(NodeDecider.decide(gone, new NodeCommand.Delete(List.of(), false)))
+                .isEqualTo(Decision.unchanged());
+        assertThat(code(NodeDecider.decide(gone, new NodeCommand.Admit(Admission.ACTIVE, null, false))))
+                .isEqualTo(ErrorCode.RESOURCE_DELETED);
+        assertThat(code(NodeDecider.decide(gone, new NodeCommand.Confirm()))).isEqualTo(ErrorCode.RESOURCE_DELETED);
+    }
+
+    @Test
+    void eventsOfKeysAreGoldenAndRoundTrip() {
+        Map.of(
+                        "overlay_key_requested",
+                        new NodeEvent.OverlayKeyRequested(2),
+                        "overlay_key_activated",
+                        new NodeEvent.OverlayKeyActivated(
+                                "BFsZ7AGbzW3MoUk7E5fqK9Pjo+d+FZoEa5tB8whGvS4=",
+                                2,
+                                Instant.parse("2030-01-02T03:04:05Z")))
+                .forEach((name, event) -> {
+                    EventGoldens.check(
+                            NodeFeature.class, "node", name, NodeEventCodec.type(event), NodeEventCodec.payload(event));
+                    assertThat(NodeEventCodec.parse(NodeEventCodec.type(event), NodeEventCodec.payload(event)))
+                            .isEqualTo(event);
+                });
+    }
+
+    @Test
+    void oneKeyIsChangedAtATime_O12() {
+        Instant now = Instant.parse("2030-01-01T00:00:00Z");
+        NodeState node = member(Admission.ACTIVE, Health.ONLINE);
+        NodeCommand rotate = new NodeCommand.RotateKey(now);
+
+        assertThat(NodeDecider.decide(node, new NodeCommand.ActivateKey("b", now)))
+                .as("nobody asked for it")
+                .isEqualTo(Decision.unchanged());
+        assertThat(NodeDecider.decide(node, rotate)).isEqualTo(Decision.accept(new NodeEvent.OverlayKeyRequested(2)));
+        NodeState asked = NodeDecider.evolve(node, new NodeEvent.OverlayKeyRequested(2));
+        assertThat(code(NodeDecider.decide(asked, rotate))).isEqualTo(ErrorCode.ROTATION_IN_PROGRESS);
+        assertThat(NodeDecider.decide(asked, new NodeCommand.ActivateKey("a", now)))
+                .as("the old one")
+                .isEqualTo(Decision.unchanged());
+        NodeEvent activated = new NodeEvent.OverlayKeyActivated("b", 2, now.plusSeconds(5));
+        assertThat(NodeDecider.decide(asked, new NodeCommand.ActivateKey("b", now.plusSeconds(5))))
+                .isEqualTo(Decision.accept(activated));
+        NodeState changed = NodeDecider.evolve(asked, activated);
+        assertThat(code(NodeDecider.decide(changed, rotate))).isEqualTo(ErrorCode.ROTATION_IN_PROGRESS);
+        assertThat(NodeDecider.decide(changed, new NodeCommand.RotateKey(now.plusSeconds(5))))
+                .isEqualTo(Decision.accept(new NodeEvent.OverlayKeyRequested(3)));
+        assertThat(code(NodeDecider.decide(member(Admission.REVOKED, Health.ONLINE), rotate)))
+                .isEqualTo(ErrorCode.INVALID_STATE);
+    }
+
+    private static ErrorCode code(Decision<NodeEvent> decision) {
+        return ((Decision.Refused<NodeEvent>) decision).problem().code();
+    }
+
+    @Test
+    void addressesAndBlocksFollowTheOrdinalA2() {
+        String address = OverlayAddresses.node("fd12:3456:789a::/48", 258);
+        assertThat(address).isEqualTo("fd12:3456:789a::102");
+        assertThat(OverlayAddresses.block(address)).isEqualTo("fd12:3456:789a:0:202::/80");
+        assertThat(OverlayAddresses.ordinal(address)).isEqualTo(258);
+    }
+}

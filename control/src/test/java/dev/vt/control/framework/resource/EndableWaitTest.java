@@ -1,0 +1,57 @@
+package dev.vt.control.framework.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class EndableWaitTest {
+    private final EndableWait wait = new EndableWait();
+
+    @Test
+    void endsAWaitThatIsOn() throws InterruptedException {
+        CountDownLatch waits = new CountDownLatch(1);
+        AtomicBoolean endedEarly = new AtomicBoolean();
+        Thread waiter = Thread.ofVirtual().start(() -> {
+            try {
+                wait.await(() -> {
+                    waits.countDown();
+                    new CountDownLatch(1).await();
+                    return 0;
+                });
+            } catch (InterruptedException e) {
+                endedEarly.set(!Thread.currentThread().isInterrupted());
+            }
+        });
+        waits.await();
+
+        wait.end();
+
+        assertThat(waiter.join(Duration.ofSeconds(10))).isTrue();
+        assertThat(endedEarly).isTrue();
+    }
+
+    @Test
+    void interruptsNothingButTheWait() throws InterruptedException {
+        assertThat(wait.<Integer>await(() -> {
+                    // Comes when the wait has its result already.
+                    wait.end();
+                    return 7;
+                }))
+                .isEqualTo(7);
+
+        assertThat(Thread.currentThread().isInterrupted()).isFalse();
+        wait.end();
+        assertThat(Thread.currentThread().isInterrupted()).isFalse();
+    }
+
+    @Test
+    void noWaitBeginsAfterTheEnd() {
+        wait.end();
+
+        assertThatThrownBy(() -> wait.await(() -> 7)).isInstanceOf(InterruptedException.class);
+    }
+}

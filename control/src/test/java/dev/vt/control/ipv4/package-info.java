@@ -1,5 +1,0 @@
-/** Tests. */
-@NullMarked
-package dev.vt.control.ipv4;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.log;
-
-import org.jspecify.annotations.NullMarked;

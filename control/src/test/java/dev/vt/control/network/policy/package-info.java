@@ -1,0 +1,5 @@
+/** Tests. */
+@NullMarked
+package dev.vt.control.network.policy;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.node;
-
-import org.jspecify.annotations.NullMarked;

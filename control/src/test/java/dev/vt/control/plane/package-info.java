@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.plane;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.rpc;
-
-import org.jspecify.annotations.NullMarked;

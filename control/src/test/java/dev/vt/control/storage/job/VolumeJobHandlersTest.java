@@ -1,0 +1,423 @@
+package dev.vt.control.storage.job;
+
+import static dev.vt.control.testing.TestNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.api.node.BackupStore;
+import dev.vt.api.node.PlannedVolume;
+import dev.vt.api.node.VolumeJob;
+import dev.vt.api.proto.JobCredentialsRequest;
+import dev.vt.api.proto.JobCredentialsResponse;
+import dev.vt.api.proto.JobStatus;
+import dev.vt.control.testing.LogCapture;
+import dev.vt.control.testing.Shop;
+import dev.vt.control.testing.TestNode;
+import dev.vt.control.testing.TestReply;
+import dev.vt.control.testing.TestServer;
+import dev.vt.kernel.Json;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Snapshots, backups and restores over HTTP and the link of a node; the test plays the node's part of each job. */
+class VolumeJobHandlersTest {
+    @RegisterExtension
+    final TestServer server = new TestServer();
+
+    private static final AtomicInteger NAMES = new AtomicInteger();
+    private static final long GIB = 1L << 30;
+    private static final String SHA = "9c1e6f4d0b7a2c58e3f1d6b9a4870c25f3e8d1b6a7c09542e6f81b3d7a5c0e94";
+
+    private Shop shop;
+    private TestNode node;
+    private String volume;
+
+    @BeforeEach
+    void make() {
+        shop = Shop.on(server);
+        node = TestNode.on(server, "worker-" + NAMES.incrementAndGet());
+        await(
+                "active",
+                () -> server.operator()
+                        .get("/v1/nodes/" + node.id())
+                        .json()
+                        .path("state")
+                        .asText()
+                        .equals("active"));
+        volume = shop.client()
+                .post(
+                        shop.org() + "/volumes",
+                        Json.object()
+                                .put("name", "data")
+                                .put("size_bytes", 2 * GIB)
+                                .put("backup_enabled", false))
+                .id();
+        await("made", () -> get("/volumes/" + volume).path("status").asText().equals("available"));
+    }
+
+    @AfterEach
+    void leave() {
+        node.close();
+    }
+
+    private JsonNode get(String path) {
+        return shop.client().get(shop.org() + path).json();
+    }
+
+    private void store() {
+        ObjectNode document = Json.object();
+        document.putObject("document").putObject("backup").putArray("stores").add("main=dir:/srv/vt-backups");
+        TestReply set = server.operator().ifMatch(0).put("/v1/cluster/config", document);
+        assertThat(set.status()).as(set.toString()).isEqualTo(200);
+    }
+
+    private TestReply snapshot() {
+        return shop.client().post(shop.org() + "/volumes/" + volume + "/snapshots", Json.object());
+    }
+
+    private TestReply backup() {
+        return shop.client().post(shop.org() + "/volumes/" + volume + "/backups", Json.object());
+    }
+
+    private Optional<VolumeJob> job(String id) {
+        return Objects.requireNonNull(node.plan()).jobs().stream()
+                .filter(job -> job.jobId().equals(id))
+                .findFirst();
+    }
+
+    private Optional<VolumeJob> job(VolumeJob.Kind kind) {
+        return Objects.requireNonNull(node.plan()).jobs().stream()
+                .filter(job -> job.kind() == kind)
+                .findFirst();
+    }
+
+    private VolumeJob planned(String id) {
+        await("job " + id, () -> job(id).isPresent());
+        return job(id).orElseThrow();
+    }
+
+    private void finish(String id, String status, String reason) {
+        node.reportJob(JobStatus.newBuilder()
+                .setJobId(id)
+                .setStatus(status)
+                .setReasonCode(reason)
+                .setConsistency(id.startsWith("snap_") ? "crash" : "")
+                .setSizeBytes(2 * GIB)
+                .setPlaintextSha256(id.startsWith("snap_") ? "" : SHA));
+        await("job " + id + " ended", () -> job(id).isEmpty());
+    }
+
+    @Test
+    void aSnapshotIsAJobOfTheHomeNodeAndStays() {
+        TestReply begun = snapshot();
+        assertThat(begun.status()).as(begun.toString()).isEqualTo(202);
+        VolumeJob job = planned(begun.id());
+        assertThat(job.kind()).isEqualTo(VolumeJob.Kind.SNAPSHOT);
+        assertThat(snapshot().code()).isEqualTo("snapshot_in_progress");
+        finish(begun.id(), "succeeded", "");
+        assertThat(get("/snapshots/" + begun.id()).path("consistency").asText()).isEqualTo("crash");
+        await(
+                "kept on the node",
+                () -> Objects.requireNonNull(node.plan())
+                        .volumes()
+                        .getFirst()
+                        .snapshots()
+                        .equals(List.of(begun.id())));
+
+        for (int i = 0; i < 2; i++) {
+            String more = snapshot().id();
+            planned(more);
+            finish(more, "succeeded", "");
+        }
+        assertThat(snapshot().code()).isEqualTo("quota_exceeded");
+        assertThat(shop.client().delete(shop.org() + "/snapshots/" + begun.id()).status())
+                .isEqualTo(200);
+        await(
+                "freed",
+                () -> !Objects.requireNonNull(node.plan())
+                        .volumes()
+                        .getFirst()
+                        .snapshots()
+                        .contains(begun.id()));
+    }
+
+    @Test
+    void aFailedSnapshotFreesTheWay() {
+        String first = snapshot().id();
+        planned(first);
+        finish(first, "failed", "driver_error");
+        assertThat(get("/snapshots/" + first).path("reason_code").asText()).isEqualTo("driver_error");
+        assertThat(snapshot().status()).isEqualTo(202);
+    }
+
+    @Test
+    void withoutAStoreThereIsNoBackup() {
+        assertThat(backup().code()).isEqualTo("not_supported");
+    }
+
+    /** The whole way: snapshot, transfer, restore to a new volume that nobody gets before it is verified. */
+    @Test
+    void aBackupIsRestoredToANewVolume() {
+        store();
+        TestReply begun = backup();
+        assertThat(begun.status()).as(begun.toString()).isEqualTo(202);
+        String snapshotId = begun.json().at("/resource/snapshot_id").asText();
+        planned(snapshotId);
+        assertThat(job(begun.id())).as("nothing to read yet").isEmpty();
+        assertThatThrownBy(() -> credentials(node, begun.id())).isInstanceOf(StatusRuntimeException.class);
+        finish(snapshotId, "succeeded", "");
+
+        VolumeJob transfer = planned(begun.id());
+        assertThat(transfer.snapshotId()).isEqualTo(snapshotId);
+        assertThat(transfer.repository()).endsWith("/" + volume);
+        JobCredentialsResponse key = credentials(node, begun.id());
+        assertThat(key.getRepositoryPassword().size()).isEqualTo(64);
+        BackupStore store = Json.read(key.getStoreJson().toByteArray(), BackupStore.class);
+        assertThat(store.path()).isEqualTo("/srv/vt-backups");
+        assertThat(restore(begun.id()).code()).isEqualTo("backup_not_usable");
+        finish(begun.id(), "succeeded", "");
+        assertThat(get("/backups/" + begun.id()).path("status").asText()).isEqualTo("succeeded");
+        assertThat(shop.client().get(shop.org() + "/snapshots/" + snapshotId).code())
+                .as("the backup's snapshot goes with it")
+                .isEqualTo("resource_deleted");
+
+        TestReply restoring = restore(begun.id());
+        assertThat(restoring.status()).as(restoring.toString()).isEqualTo(202);
+        String made = restoring.json().at("/resource/new_volume_id").asText();
+        VolumeJob fill = planned(restoring.id());
+        assertThat(fill.plaintextSha256()).isEqualTo(SHA);
+        assertThat(fill.volumeId()).isEqualTo(made);
+        assertThat(plannedVolume(made).desired()).isEqualTo(PlannedVolume.Desired.RESTORE);
+        assertThat(plannedVolume(made).fsUuid())
+                .as("the file system is the origin's")
+                .isEqualTo(get("/volumes/" + volume).path("fs_uuid").asText());
+        assertThat(credentials(node, restoring.id()).getRepositoryPassword()).isEqualTo(key.getRepositoryPassword());
+        finish(restoring.id(), "succeeded", "");
+        await("usable", () -> get("/volumes/" + made).path("status").asText().equals("available"));
+        assertThatThrownBy(() -> credentials(node, restoring.id())).isInstanceOf(StatusRuntimeException.class);
+
+        for (String line : List.of(
+                "vt_snapshot_seconds_count{result=\"succeeded\"} 1",
+                "vt_backup_seconds_count{result=\"succeeded\"} 1",
+                "vt_restore_seconds_count{result=\"succeeded\"} 1",
+                "vt_backup_bytes_total{what=\"read\"} 2.147483648E9")) {
+            await(line, () -> server.operator().get("/metrics").toString().contains(line));
+        }
+    }
+
+    private PlannedVolume plannedVolume(String id) {
+        return Objects.requireNonNull(node.plan()).volumes().stream()
+                .filter(each -> each.volumeId().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private TestReply restore(String backupId) {
+        return shop.client().post(shop.org() + "/restores", Json.object().put("backup_id", backupId));
+    }
+
+    private static JobCredentialsResponse credentials(TestNode of, String jobId) {
+        return of.member()
+                .node()
+                .jobCredentials(
+                        JobCredentialsRequest.newBuilder().setJobId(jobId).build());
+    }
+
+    private String backedUp() {
+        TestReply begun = backup();
+        String snapshotId = begun.json().at("/resource/snapshot_id").asText();
+        planned(snapshotId);
+        finish(snapshotId, "succeeded", "");
+        planned(begun.id());
+        finish(begun.id(), "succeeded", "");
+        return begun.id();
+    }
+
+    @Test
+    void aFailedRestoreLeavesNoVolume_ST19() {
+        store();
+        TestReply restoring = restore(backedUp());
+        String made = restoring.json().at("/resource/new_volume_id").asText();
+        planned(restoring.id());
+        finish(restoring.id(), "failed", "integrity_check_failed");
+        assertThat(get("/restores/" + restoring.id()).path("reason_code").asText())
+                .isEqualTo("integrity_check_failed");
+        await(
+                "gone",
+                () -> shop.client().get(shop.org() + "/volumes/" + made).code().equals("resource_deleted"));
+    }
+
+    @Test
+    void aDrillIsARestoreThatLeavesNoVolume_ST18() {
+        store();
+        backedUp();
+        server.advance(Duration.ofHours(25));
+        // By such a clock the node seems silent, and takes no new volume: the drill begins when it is back.
+        await("suspect", () -> {
+            server.advance(Duration.ofMinutes(1));
+            return server.operator()
+                    .get("/v1/nodes/" + node.id())
+                    .json()
+                    .path("health")
+                    .asText()
+                    .equals("suspect");
+        });
+        backedUp();
+        await("begun", () -> get("/restores").path("items").size() == 1);
+        JsonNode drill = get("/restores").at("/items/0");
+        String made = drill.path("new_volume_id").asText();
+        assertThat(drill.path("new_volume_name").asText()).startsWith("drill-");
+        planned(drill.path("id").asText());
+        finish(drill.path("id").asText(), "succeeded", "");
+        await(
+                "gone",
+                () -> shop.client().get(shop.org() + "/volumes/" + made).code().equals("resource_deleted"));
+        assertThat(get("/restores/" + drill.path("id").asText()).path("status").asText())
+                .isEqualTo("succeeded");
+        await(
+                "counted",
+                () -> server.operator()
+                        .get("/metrics")
+                        .toString()
+                        .contains("vt_restores{reason=\"\",result=\"succeeded\"} 1"));
+    }
+
+    @Test
+    void whoAsksGetsADrillAtOnce_ST18() {
+        store();
+        String backup = backedUp();
+        TestReply begun = shop.client().post(shop.org() + "/backups/" + backup + "/verify", Json.object());
+        assertThat(begun.status()).isEqualTo(202);
+        String made = begun.json().at("/resource/new_volume_id").asText();
+        planned(begun.id());
+        finish(begun.id(), "succeeded", "");
+        await(
+                "gone",
+                () -> shop.client().get(shop.org() + "/volumes/" + made).code().equals("resource_deleted"));
+    }
+
+    @Test
+    void whenItsSnapshotFailsTheBackupHasFailed() {
+        store();
+        TestReply begun = backup();
+        String snapshotId = begun.json().at("/resource/snapshot_id").asText();
+        planned(snapshotId);
+        finish(snapshotId, "failed", "pool_low_space");
+        assertThat(get("/backups/" + begun.id()).path("reason_code").asText()).isEqualTo("snapshot_missing");
+    }
+
+    @Test
+    void volumesAreBackedUpByThemselves_ST16() {
+        shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
+        store();
+        await(
+                "begun",
+                () -> get("/volumes/" + volume + "/backups").path("items").size() == 1);
+        JsonNode begun = get("/volumes/" + volume + "/backups").at("/items/0");
+        assertThat(begun.path("cause").asText()).isEqualTo("schedule");
+        planned(begun.path("snapshot_id").asText());
+        finish(begun.path("snapshot_id").asText(), "succeeded", "");
+        String id = begun.path("id").asText();
+        assertThat(planned(id).obsolete()).isEmpty();
+    }
+
+    @Test
+    void theDailyBackupFreesWhatWasPrunedAndNobodyReads_ST17() {
+        store();
+        String unread = backedUp();
+        String read = backedUp();
+        backedUp();
+        server.advance(Duration.ofHours(2));
+        restore(read);
+        shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
+        ObjectNode document = Json.object();
+        document.putObject("document")
+                .putObject("backup")
+                .put("volume_keep_last", 1)
+                .put("volume_every_hours", 1)
+                .putArray("stores")
+                .add("main=dir:/srv/vt-backups");
+        TestReply set = server.operator().ifMatch(1).put("/v1/cluster/config", document);
+        assertThat(set.status()).as(set.toString()).isEqualTo(200);
+        await("due", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
+        await(
+                "pruned",
+                () -> get("/volumes/" + volume + "/backups").path("items").size() == 2);
+        finish(job(VolumeJob.Kind.SNAPSHOT).orElseThrow().jobId(), "succeeded", "");
+        assertThat(job(VolumeJob.Kind.BACKUP).orElseThrow().obsolete()).containsExactly(unread);
+    }
+
+    @Test
+    void aNodeThatDrainsStillMakesBackups_ST16() {
+        assertThat(server.operator()
+                        .post("/v1/nodes/" + node.id() + "/drain", Json.object())
+                        .status())
+                .isEqualTo(200);
+        shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
+        store();
+        await("begun", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
+    }
+
+    /** The password goes to the node that runs the job, and nowhere else (ST12). */
+    @Test
+    void thePasswordIsInNoEventAnswerLogOrMetricAndNoOtherNodeGetsIt_ST12() {
+        store();
+        try (LogCapture logs = LogCapture.begin();
+                TestNode other = TestNode.on(server, "worker-" + NAMES.incrementAndGet())) {
+            TestReply begun = backup();
+            String snapshotId = begun.json().at("/resource/snapshot_id").asText();
+            planned(snapshotId);
+            finish(snapshotId, "succeeded", "");
+            planned(begun.id());
+            byte[] password =
+                    credentials(node, begun.id()).getRepositoryPassword().toByteArray();
+            assertThatThrownBy(() -> credentials(other, begun.id())).isInstanceOf(StatusRuntimeException.class);
+            finish(begun.id(), "succeeded", "");
+            String hex = new String(password, java.nio.charset.StandardCharsets.US_ASCII);
+            String raw = Base64.getEncoder()
+                    .encodeToString(java.util.HexFormat.of().parseHex(hex))
+                    .substring(0, 40);
+            String seen = server.everyColumn()
+                    + logs.text()
+                    + server.operator().get("/metrics").toString()
+                    + get("/backups/" + begun.id())
+                    + begun;
+            assertThat(seen).doesNotContain(hex).doesNotContain(raw).contains(begun.id());
+        }
+    }
+
+    @Test
+    void theImpactOfANodeSaysWhatWouldBeLost() {
+        JsonNode before = server.operator()
+                .get("/v1/nodes/" + node.id() + "/impact")
+                .json()
+                .at("/volumes/0");
+        assertThat(before.path("volume_id").asText()).isEqualTo(volume);
+        assertThat(before.path("loss_seconds").isNull())
+                .as("nothing is backed up")
+                .isTrue();
+        store();
+        String backup = backedUp();
+        JsonNode after = server.operator()
+                .get("/v1/nodes/" + node.id() + "/impact")
+                .json()
+                .at("/volumes/0");
+        assertThat(after.path("last_backup_id").asText()).isEqualTo(backup);
+        assertThat(after.path("loss_seconds").asLong()).isLessThan(3600);
+        assertThat(server.operator()
+                        .get("/v1/nodes/node_00000000000000000000000000/impact")
+                        .code())
+                .isEqualTo("not_found");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.storage.move;
+
+import org.jspecify.annotations.NullMarked;

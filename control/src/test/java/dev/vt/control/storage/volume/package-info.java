@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.storage.volume;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.control.transport.grpc;
+
+import org.jspecify.annotations.NullMarked;

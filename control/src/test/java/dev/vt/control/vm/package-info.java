@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.vm;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.vmnetwork;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.volume;
-
-import org.jspecify.annotations.NullMarked;

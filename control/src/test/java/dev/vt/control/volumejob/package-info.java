@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.volumejob;
-
-import org.jspecify.annotations.NullMarked;

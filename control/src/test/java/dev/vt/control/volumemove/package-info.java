@@ -1,4 +1,0 @@
-@NullMarked
-package dev.vt.control.volumemove;
-
-import org.jspecify.annotations.NullMarked;
