@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
-/** Looks at a command line before it is parsed. */
+/** Inspects and reorders command-line arguments before picocli parses them. */
 final class Arguments {
     private static final Set<String> WITH_VALUE = Set.of(
             "--org",
@@ -26,7 +26,7 @@ final class Arguments {
         return WITH_VALUE.contains(globalFlag);
     }
 
-    /** Global flags may stand before the command; it takes them behind: {@code vt --org acme apps list}. */
+    /** Moves global flags that precede the command to after it, so that {@code vt --org acme apps list} parses. */
     static String[] flagsLast(String[] args) {
         List<String> flags = new ArrayList<>();
         int next = 0;
@@ -52,7 +52,10 @@ final class Arguments {
         return all.toArray(String[]::new);
     }
 
-    /** Whether errors of this command line are for a program, even if it cannot be parsed. */
+    /**
+     * Returns whether JSON output was requested. Works on a command line that does not parse, so that its error is JSON
+     * too.
+     */
     static boolean wantJson(String[] args) {
         for (int i = 0; i < args.length && !args[i].equals("--"); i++) {
             boolean spelled = args[i].equals("--format") && i + 1 < args.length && args[i + 1].equals("json");

@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Runs one command line and gives its exit code (cli.md §7). */
+/** The entry point of the CLI: runs one command line and returns its exit code. */
 public final class Cli {
     private Cli() {}
 
@@ -42,7 +42,7 @@ public final class Cli {
         return exit;
     }
 
-    /** Only those that a command line with this first word can mean. */
+    /** Builds only the part of the command tree that a command line with this first word needs. */
     static CommandLine commands(Shell shell, String first) {
         if (!first.isEmpty()) {
             CommandLine root = new CommandTree(shell, first).build();
@@ -68,7 +68,9 @@ public final class Cli {
         return error.exitCode();
     }
 
-    /** A misuse explains itself by the command's help, and by the nearest known word. */
+    /**
+     * Converts a parse error to a usage error that suggests the closest known name and points to the command's help.
+     */
     private static CliError misuse(ParameterException e) {
         CommandLine line = e.getCommandLine();
         String message = String.valueOf(e.getMessage());
@@ -78,13 +80,13 @@ public final class Cli {
             String word = unmatched.getUnmatched().getFirst();
             Set<String> known = new TreeSet<>(line.getSubcommands().keySet());
             known.addAll(line.getCommandSpec().optionsMap().keySet());
-            message = "'" + word + "' is not known to " + line.getCommandSpec().qualifiedName()
+            message = "'" + word + "' is not a command or flag of " + line.getCommandSpec().qualifiedName()
                     + dev.vt.kernel.NearestName.of(word, known)
                             .map(near -> "; did you mean '" + near + "'?")
                             .orElse("");
         } else if (line.getCommandSpec().userObject() instanceof CommandTree.Group
                 || line.getCommandSpec().userObject() instanceof CommandTree.Root) {
-            message = line.getCommandSpec().qualifiedName() + " needs one of: "
+            message = line.getCommandSpec().qualifiedName() + " requires a subcommand: "
                     + String.join(", ", new TreeSet<>(line.getSubcommands().keySet()));
         }
         return CliError.usage("invalid_argument", message.lines().findFirst().orElse(message), fix);
@@ -95,7 +97,7 @@ public final class Cli {
             case CliException known -> known.error();
             case ParameterException misuse -> misuse(misuse);
             case NoSuchFileException absent ->
-                CliError.usage("invalid_argument", "there is no file " + absent.getFile(), "check the path");
+                CliError.usage("invalid_argument", "file not found: " + absent.getFile(), "check the path");
             case IOException io ->
                 CliError.of("failure", 1, "failure", io.getClass().getSimpleName() + ": " + io.getMessage(), null);
             case InterruptedException interrupted -> CliError.interrupted();
@@ -104,8 +106,8 @@ public final class Cli {
                         "internal",
                         7,
                         "internal",
-                        "a defect in vt: " + e.getClass().getName() + ": " + e.getMessage(),
-                        "report it with the command and --debug");
+                        "internal error in vt: " + e.getClass().getName() + ": " + e.getMessage(),
+                        "report this bug, with the command and its --debug output");
         };
     }
 }

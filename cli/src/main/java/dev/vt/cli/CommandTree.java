@@ -121,7 +121,7 @@ final class CommandTree {
         @Option(
                 names = {"-h", "--help"},
                 usageHelp = true,
-                description = "show this help")
+                description = "Show this help")
         @SuppressWarnings("UnusedVariable")
         private boolean help;
     }
@@ -131,7 +131,7 @@ final class CommandTree {
         @Option(
                 names = {"-h", "--help"},
                 usageHelp = true,
-                description = "show this help")
+                description = "Show this help")
         @SuppressWarnings("UnusedVariable")
         private boolean help;
     }

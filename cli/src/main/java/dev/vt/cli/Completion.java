@@ -20,12 +20,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What may stand at the end of a command line, for the scripts of {@code vt completion} (C15): commands, flags, their values, and
- * names and ids that the server or the last answer of it knows. Silent on every error, and never longer than
- * {@link #LIMIT} at the server.
+ * Computes shell completions for the scripts that {@code vt completion} prints: commands, flags, flag values, and
+ * resource names and IDs from the server or the cache. Ignores all errors, and waits at most {@link #SERVER_TIMEOUT}
+ * for the server.
  */
 final class Completion {
-    /** The hidden first word: {@code vt __complete envs describe p}. */
+    /** The hidden command that requests completions: {@code vt __complete envs describe p}. */
     static final String WORD = "__complete";
 
     private static final Duration LIMIT = Duration.ofMillis(200);
@@ -49,7 +49,7 @@ final class Completion {
         this.command = Cli.commands(shell, first);
     }
 
-    /** @param words all but the program's name; the last is the one to complete */
+    /** @param words the arguments after the program name; the last one is completed */
     static int run(Shell shell, List<String> words) {
         try {
             Completion completion = new Completion(shell, words);
@@ -58,13 +58,13 @@ final class Completion {
                     .filter(candidate -> candidate.startsWith(completion.prefix))
                     .forEach(shell.out()::println);
         } catch (RuntimeException unknown) {
-            // The shell of somebody who is typing is no place for an error.
+            // An error message would corrupt the line that the user is typing.
         }
         shell.out().flush();
         return 0;
     }
 
-    /** Goes down the tree; gives the flag whose value is being typed, or an empty text. */
+    /** Descends the command tree. Returns the flag whose value is being completed, or an empty string. */
     private String walk() {
         for (int i = 0; i < before.size(); i++) {
             String word = before.get(i);
@@ -189,7 +189,7 @@ final class Completion {
                         .toList());
     }
 
-    /** Names where a kind has them, else what people call one, and its id. */
+    /** Returns the names of the resources of a type, or their IDs if they have no name. Omits stopped ones. */
     private List<String> names(Kind kind) {
         return remote(kind.plural(), session -> {
             List<String> names = new ArrayList<>();
@@ -208,7 +208,7 @@ final class Completion {
         List<String> ask(Session session);
     }
 
-    /** Asks the server for a moment; what it said last time is better than nothing. */
+    /** Queries the server with a short timeout, and falls back to the cached result. */
     private List<String> remote(String what, Question question) {
         Session session = Session.inHurry(shell, globals(), LIMIT);
         CompletionCache cache = new CompletionCache(shell, session, what);
@@ -221,7 +221,7 @@ final class Completion {
             try {
                 answer.set(question.ask(session));
             } catch (RuntimeException unknown) {
-                // As in run.
+                // Completion ignores errors.
             }
         });
         try {
@@ -238,7 +238,7 @@ final class Completion {
         return names;
     }
 
-    /** The target flags of what has been typed so far. */
+    /** Returns the target flags typed so far. */
     private Globals globals() {
         Globals globals = new Globals();
         for (int i = 0; i < before.size(); i++) {

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The last names that the server gave for one question about one target, below the cache directory (C13). */
+/** Caches the completions of one query for one target in the user's cache directory. */
 final class CompletionCache {
     private static final Duration LIFE = Duration.ofSeconds(15);
 
@@ -24,7 +24,7 @@ final class CompletionCache {
                 .resolve(what + "-" + Integer.toHexString(target.hashCode()));
     }
 
-    /** Young enough to be used unasked. */
+    /** Returns the cached names if they are recent enough to use without querying the server. */
     Optional<List<String>> fresh() {
         try {
             Duration age = Duration.between(
@@ -48,7 +48,7 @@ final class CompletionCache {
             Files.createDirectories(file.getParent());
             Files.write(file, names);
         } catch (IOException readOnly) {
-            // The next time costs a call again.
+            // Without a cache, the next completion queries the server again.
         }
     }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt cluster authority …}: who signs the certificates of servers, nodes and edges, and how that changes. */
+/** {@code vt cluster authority}: shows and rotates the CA that signs the certificates of servers, nodes and edges. */
 public final class AuthorityCommands {
     private static final String PATH = "/v1/cluster/authority";
     private static final List<Receipt.Next> NEXT = List.of(
@@ -20,14 +20,14 @@ public final class AuthorityCommands {
 
     private AuthorityCommands() {}
 
-    @Command(name = "show", description = "show the authority and, while it changes, who is awaited")
+    @Command(name = "show", description = "Show the cluster CA and, during a rotation, the pending members")
     public static final class Show extends VtCommand {
-        @Option(names = "--pem", description = "print only the certificates to trust, for --ca-file")
+        @Option(names = "--pem", description = "Print only the trusted certificates, for use with --ca-file")
         private boolean pem;
 
         @Override
         protected int run(Session session) {
-            Doc authority = session.api().get(PATH, "reading the authority");
+            Doc authority = session.api().get(PATH, "reading the cluster CA");
             if (pem) {
                 session.out().print(authority.str("certificates"));
                 return 0;
@@ -53,19 +53,19 @@ public final class AuthorityCommands {
         }
     }
 
-    @Command(name = "rotate", description = "make another authority; it is trusted everywhere first, then it issues")
+    @Command(name = "rotate", description = "Start a CA rotation; the new CA issues certificates once all members trust it")
     public static final class Rotate extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc answer = session.change("POST", PATH + "/rotate", null, "making another authority");
-            new Receipt("another authority is trusted, too", "", answer, session.idempotencyKey(), NEXT).print(session);
+            Doc answer = session.change("POST", PATH + "/rotate", null, "starting a CA rotation");
+            new Receipt("started a CA rotation; the old and the new CA are both trusted", "", answer, session.idempotencyKey(), NEXT).print(session);
             return 0;
         }
     }
 
-    @Command(name = "advance", description = "take the next step of the change now")
+    @Command(name = "advance", description = "Advance the CA rotation to its next step now")
     public static final class Advance extends VtCommand {
-        @Option(names = "--force", description = "leave behind who is awaited: they must join again")
+        @Option(names = "--force", description = "Do not wait for pending members; they must enroll again")
         private boolean force;
 
         @Override
@@ -73,12 +73,12 @@ public final class AuthorityCommands {
             if (force) {
                 String cluster =
                         session.api().get("/v1/cluster", "reading the cluster").str("name");
-                Confirm.typing(session, cluster, "cut off every member that is still awaited");
+                Confirm.typing(session, cluster, "cut off all pending members");
             }
             Doc answer = session.change(
-                    "POST", PATH + "/advance", Map.of("force", force), "taking the next step of the change");
+                    "POST", PATH + "/advance", Map.of("force", force), "advancing the CA rotation");
             new Receipt(
-                            "the change of the authority is at: "
+                            "advanced the CA rotation to step "
                                     + answer.get("resource").str("step"),
                             "",
                             answer,

@@ -14,11 +14,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt cluster backups}: backups of the control plane, kept by its servers (cluster.md B1). */
+/** {@code vt cluster backups}: manages the control plane backups that the servers store. */
 public final class BackupCommands {
     private BackupCommands() {}
 
-    @Command(name = "list", description = "list backups of the control plane, and on which server their files are")
+    @Command(name = "list", description = "List control plane backups and the server that stores each")
     public static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -39,9 +39,9 @@ public final class BackupCommands {
         }
     }
 
-    @Command(name = "create", description = "back the control plane up; the leader keeps the file")
+    @Command(name = "create", description = "Back up the control plane; the leader stores the file")
     public static final class Create extends VtCommand {
-        @Option(names = "--note", paramLabel = "TEXT", description = "for whoever reads the list")
+        @Option(names = "--note", paramLabel = "TEXT", description = "Note to show in the backup list")
         private @Nullable String note;
 
         @Override
@@ -50,9 +50,9 @@ public final class BackupCommands {
                     "POST",
                     "/v1/cluster/backups",
                     note == null ? Map.of() : Map.of("note", note),
-                    "asking for a backup of the control plane");
+                    "requesting a control plane backup");
             new Receipt(
-                            "asked for a backup of the control plane",
+                            "requested a control plane backup",
                             "",
                             answer,
                             session.idempotencyKey(),
@@ -64,10 +64,10 @@ public final class BackupCommands {
 
     @Command(
             name = "verify",
-            description = "replay a backup beside everything and compare, on the server that has its file")
+            description = "Verify a backup by replaying it separately on the server that stores it")
     @SuppressWarnings("NullAway.Init")
     public static final class Verify extends VtCommand {
-        @Parameters(paramLabel = "BACKUP", description = "id; see vt cluster backups list")
+        @Parameters(paramLabel = "BACKUP", description = "Backup ID; see vt cluster backups list")
         private String id;
 
         @Override

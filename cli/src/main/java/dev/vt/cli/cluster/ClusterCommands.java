@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt cluster …}: what the log and its views say of themselves. */
+/** {@code vt cluster}: shows the cluster's status and servers, and verifies and rebuilds the views of the event log. */
 public final class ClusterCommands {
     private ClusterCommands() {}
 
-    @Command(name = "status", description = "show the cluster at a glance: name, leader, newest event")
+    @Command(name = "status", description = "Show the cluster's name, leader and latest event")
     public static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -30,7 +30,7 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(name = "views", description = "list the tables that are made from the log, and how far they are")
+    @Command(name = "views", description = "List the views built from the event log and the last event applied to each")
     public static final class Views extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -45,15 +45,15 @@ public final class ClusterCommands {
         }
     }
 
-    /** Codes of what is wrong, separated by commas; empty if nothing is. */
+    /** Returns the server's condition codes, comma-separated; empty if it is healthy. */
     static String conditions(Doc server) {
         return server.list("conditions").stream().map(one -> one.str("code")).collect(Collectors.joining(","));
     }
 
-    @Command(name = "rebuild", description = "drop a view and make it again from the log")
+    @Command(name = "rebuild", description = "Drop a view and rebuild it from the event log")
     @SuppressWarnings("NullAway.Init")
     public static final class Rebuild extends VtCommand {
-        @Parameters(paramLabel = "VIEW", description = "see vt cluster views")
+        @Parameters(paramLabel = "VIEW", description = "View name; see vt cluster views")
         private String view;
 
         @Override
@@ -68,8 +68,7 @@ public final class ClusterCommands {
         }
     }
 
-    /** Control-plane members. */
-    @Command(name = "servers", description = "list the servers of the control plane")
+    @Command(name = "servers", description = "List the control plane servers")
     public static final class Servers extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -93,7 +92,7 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(name = "verify", description = "make everything again from the log beside what is there, and compare")
+    @Command(name = "verify", description = "Replay the event log separately and compare the result with the live views")
     public static final class Verify extends VtCommand {
         @Override
         protected int run(Session session) {

@@ -23,7 +23,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt config …}: one document for the whole cluster (cluster.md §4). What {@code get} prints, {@code set} takes. */
+/**
+ * {@code vt config}: manages the cluster configuration, a single versioned JSON document. {@code set --file} accepts
+ * the output of {@code get}.
+ */
 @SuppressWarnings("NullAway.Init")
 public final class ConfigCommands {
     static final String CONFIG = "/v1/cluster/config";
@@ -31,7 +34,7 @@ public final class ConfigCommands {
 
     private ConfigCommands() {}
 
-    @Command(name = "get", description = "print the document in force, with every key")
+    @Command(name = "get", description = "Print the active configuration, including defaults")
     public static final class Get extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -48,36 +51,31 @@ public final class ConfigCommands {
 
     @Command(
             name = "set",
-            description = {
-                "change keys, or replace the document: keys that a file leaves out take their default",
-                "",
-                "vt config set detection.suspect_after_seconds=20",
-                "vt config set 'logs.forwarders=[\"otel=https://otel.example.com/v1/logs\"]'"
-            })
+            description = "Change configuration keys, or replace the whole configuration")
     public static final class Set extends VtCommand {
         @Parameters(
                 arity = "0..*",
                 paramLabel = "KEY=VALUE",
-                description = "changes this key and leaves the others; a list is written as JSON")
+                description = "Key to change; other keys keep their values. Write a list as JSON")
         private List<String> keys = new ArrayList<>();
 
-        @Option(names = "--file", paramLabel = "FILE", description = "the whole document as JSON; - reads stdin")
+        @Option(names = "--file", paramLabel = "FILE", description = "JSON file with the whole configuration, or - for stdin; omitted keys are reset to their defaults")
         private @Nullable String file;
 
         @Option(
                 names = "--if-revision",
                 paramLabel = "N",
-                description = "the revision that was read; another one is refused. A file needs it")
+                description = "Fail unless this is the current revision; required with --file")
         private @Nullable Long revision;
 
-        @Option(names = "--comment", paramLabel = "TEXT", description = "kept in the revision")
+        @Option(names = "--comment", paramLabel = "TEXT", description = "Comment to store with the revision")
         private @Nullable String comment;
 
         @Override
         protected int run(Session session) {
             if ((file == null) == keys.isEmpty() || (file != null && revision == null)) {
                 throw new CliException(CliError.usage(
-                        "invalid_argument", "give KEY=VALUE, or --file with --if-revision", "vt config set --help"));
+                        "invalid_argument", "specify KEY=VALUE, or --file with --if-revision", "vt config set --help"));
             }
             Doc now = file == null ? session.api().get(CONFIG, "reading the configuration") : Doc.NULL;
             Map<String, Object> body = new LinkedHashMap<>();
@@ -93,7 +91,7 @@ public final class ConfigCommands {
         }
     }
 
-    /** @param keys {@code section.key=value}; whether there are such keys the server knows */
+    /** @param keys assignments of the form {@code section.key=value}; the server validates the key names */
     static Map<String, Object> changed(Doc document, List<String> keys) {
         Map<String, Object> out = new LinkedHashMap<>(document.members());
         for (String each : keys) {
@@ -101,7 +99,7 @@ public final class ConfigCommands {
             int dot = each.indexOf('.');
             if (dot < 1 || equals < dot + 2) {
                 throw new CliException(CliError.usage(
-                        "invalid_argument", "a key is written SECTION.KEY=VALUE", "vt config get shows all keys"));
+                        "invalid_argument", "expected SECTION.KEY=VALUE", "vt config get shows all keys"));
             }
             String section = each.substring(0, dot);
             Map<String, Object> members = new LinkedHashMap<>(new Doc(out.get(section)).members());
@@ -111,7 +109,7 @@ public final class ConfigCommands {
         return out;
     }
 
-    /** JSON where it is some, and else a word. */
+    /** Parses the text as JSON if possible, and otherwise returns it as a string. */
     private static @Nullable Object value(String text) {
         if (text.isEmpty()) {
             return text;
@@ -123,9 +121,9 @@ public final class ConfigCommands {
         }
     }
 
-    @Command(name = "validate", description = "show what a document would change, or all that is wrong with it")
+    @Command(name = "validate", description = "Validate a configuration file and show what it would change")
     public static final class Validate extends VtCommand {
-        @Option(names = "--file", required = true, paramLabel = "FILE", description = "JSON; - reads stdin")
+        @Option(names = "--file", required = true, paramLabel = "FILE", description = "JSON file, or - for stdin")
         private String file;
 
         @Override
@@ -152,7 +150,7 @@ public final class ConfigCommands {
         }
     }
 
-    @Command(name = "versions", description = "list every revision")
+    @Command(name = "versions", description = "List the configuration revisions")
     public static final class Versions extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -181,16 +179,16 @@ public final class ConfigCommands {
         }
     }
 
-    @Command(name = "diff", description = "show what differs between two revisions; 0 is the defaults")
+    @Command(name = "diff", description = "Compare two revisions; revision 0 is the defaults")
     public static final class Diff extends VtCommand {
         @Parameters(
                 index = "0",
                 arity = "0..1",
                 paramLabel = "FROM",
-                description = "default: the one before the newest")
+                description = "Old revision (default: the one before the latest)")
         private @Nullable Long from;
 
-        @Parameters(index = "1", arity = "0..1", paramLabel = "TO", description = "default: the newest")
+        @Parameters(index = "1", arity = "0..1", paramLabel = "TO", description = "New revision (default: the latest)")
         private @Nullable Long to;
 
         @Override
@@ -214,19 +212,19 @@ public final class ConfigCommands {
         }
     }
 
-    @Command(name = "rollback", description = "make the content of an old revision a new one")
+    @Command(name = "rollback", description = "Restore an earlier configuration as a new revision")
     public static final class Rollback extends VtCommand {
-        @Parameters(paramLabel = "REVISION", description = "whose content is wanted again")
+        @Parameters(paramLabel = "REVISION", description = "Revision to restore")
         private long wanted;
 
         @Option(
                 names = "--if-revision",
                 required = true,
                 paramLabel = "N",
-                description = "the revision that was read; another one is refused")
+                description = "Fail unless this is the current revision")
         private long revision;
 
-        @Option(names = "--comment", paramLabel = "TEXT", description = "kept in the revision")
+        @Option(names = "--comment", paramLabel = "TEXT", description = "Comment to store with the revision")
         private @Nullable String comment;
 
         @Override
@@ -249,11 +247,11 @@ public final class ConfigCommands {
         }
     }
 
-    @Command(name = "status", description = "which revision is in force where, and what waits for a restart")
+    @Command(name = "status", description = "Show the active revision of each component, and changes that need a restart")
     public static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc status = session.api().get(CONFIG + "/status", "reading the configuration's status");
+            Doc status = session.api().get(CONFIG + "/status", "reading the configuration status");
             if (session.globals().isJson()) {
                 session.print("vt.config_status/v1", "item", status);
                 return 0;
@@ -286,7 +284,7 @@ public final class ConfigCommands {
                 return document;
             }
         } catch (java.nio.file.NoSuchFileException e) {
-            throw new CliException(CliError.usage("invalid_argument", "there is no file " + file, "check the path"));
+            throw new CliException(CliError.usage("invalid_argument", "file not found: " + file, "check the path"));
         } catch (IOException e) {
             throw new CliException(notJson(file));
         }
@@ -294,7 +292,7 @@ public final class ConfigCommands {
     }
 
     private static CliError notJson(String file) {
-        return CliError.usage("malformed_body", file + " does not hold one JSON object", "vt config get");
+        return CliError.usage("malformed_body", file + " does not contain a JSON object", "vt config get");
     }
 
     private static void printAdvice(Session session, Doc holder) {

@@ -16,7 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt kernel …}: the bundle that new guests boot (runtime.md RT18). Two keys of the configuration, and what nodes say. */
+/**
+ * {@code vt kernel}: selects the kernel bundle that new guests boot. It edits the configuration keys
+ * {@code kernel.bundle} and {@code kernel.fallback}, and reads the bundle states that nodes report.
+ */
 @SuppressWarnings("NullAway.Init")
 public final class KernelCommands {
     private KernelCommands() {}
@@ -31,7 +34,7 @@ public final class KernelCommands {
 
     @Command(
             name = "list",
-            description = "list the bundles of each node, and how the default booted in the last ten minutes")
+            description = "List each node's kernel bundles, with boot counts of the default for the last 10 minutes")
     public static final class ListBundles extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -84,14 +87,14 @@ public final class KernelCommands {
 
     @Command(
             name = "set-default",
-            description = "let new guests boot another bundle; the last one comes back if too many of them fail")
+            description = "Set the default kernel bundle; it is rolled back automatically if too many boots fail")
     public static final class SetDefault extends VtCommand {
         @Parameters(
                 paramLabel = "BUNDLE",
-                description = "its name; own: on each node the one that its agent was started with")
+                description = "Bundle name, or 'own' for the bundle that each node's agent was started with")
         private String name;
 
-        @Option(names = "--force", description = "though not all nodes can boot it; these boot their own")
+        @Option(names = "--force", description = "Proceed even if some nodes cannot boot the bundle; those nodes use their own")
         private boolean force;
 
         @Override
@@ -108,7 +111,7 @@ public final class KernelCommands {
                         CliError.usage(
                                 "invalid_argument",
                                 "not all nodes can boot " + name + "; " + Text.safe(String.join(", ", lacking)),
-                                "put it beside their --kernel-bundle, and the key that signed it into kernel-keys of their --data-dir; or add --force"));
+                                "on those nodes, put the bundle next to --kernel-bundle and its signing key in kernel-keys under --data-dir; or add --force"));
             }
             Doc now = config(session);
             String last = now.str("document.kernel.bundle");
@@ -116,7 +119,7 @@ public final class KernelCommands {
         }
     }
 
-    @Command(name = "rollback", description = "let new guests boot the bundle that was the default before")
+    @Command(name = "rollback", description = "Restore the previous default kernel bundle")
     public static final class Rollback extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -138,7 +141,7 @@ public final class KernelCommands {
                         session.idempotencyKey(),
                         "changing the default kernel bundle");
         new Receipt(
-                        "the default kernel bundle is " + bundle + "; guests that run keep theirs",
+                        "the default kernel bundle is " + bundle + "; running guests are not affected",
                         "",
                         answer,
                         session.idempotencyKey(),

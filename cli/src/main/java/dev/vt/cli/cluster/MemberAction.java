@@ -15,20 +15,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code drain}, {@code activate}, {@code disable}, {@code revoke} of a node or an edge, {@code fence} of a node. */
-@Command(description = "change the state of a node or an edge")
+/** Drains, activates, disables or revokes a node or an edge, or fences a node. */
+@Command(description = "Change the state of a node or an edge")
 @SuppressWarnings("NullAway.Init")
 public final class MemberAction extends VtCommand {
     private final Kind kind;
     private final String action;
 
-    @Parameters(paramLabel = "ID", description = "name or id")
+    @Parameters(paramLabel = "ID", description = "Name or ID")
     private String id;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "why; kept in the event")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the event")
     private @Nullable String reason;
 
-    @Option(names = "--force", description = "also stop what cannot move")
+    @Option(names = "--force", description = "Also stop workloads that cannot be moved")
     private boolean force;
 
     /** For {@code --help}. */
@@ -82,7 +82,7 @@ public final class MemberAction extends VtCommand {
 
     private String past() {
         return switch (action) {
-            case "drain" -> "started to drain";
+            case "drain" -> "started draining";
             case "fence" -> "fenced";
             case "activate" -> "activated";
             case "disable" -> "disabled";

@@ -12,14 +12,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt nodes delete} (cluster.md D5). */
-@Command(name = "delete", description = "take a node that runs nothing out of the cluster for good")
+/** {@code vt nodes delete}: permanently removes a node from the cluster. */
+@Command(name = "delete", description = "Permanently remove an empty node from the cluster")
 @SuppressWarnings("NullAway.Init")
 public final class NodeDeleteCommand extends VtCommand {
-    @Parameters(paramLabel = "ID", description = "name or id")
+    @Parameters(paramLabel = "ID", description = "Name or ID")
     private String id;
 
-    @Option(names = "--force", description = "also if it has instances or volumes, which are lost; it must be offline")
+    @Option(names = "--force", description = "Delete an offline node even if it has instances or volumes; they are lost")
     private boolean force;
 
     @Override

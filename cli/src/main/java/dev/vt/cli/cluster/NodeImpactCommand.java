@@ -11,17 +11,17 @@ import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt nodes impact}: which volumes are on a node, and what would be lost with it. */
-@Command(name = "impact", description = "show which volumes are on a node, and what would be lost with it")
+/** {@code vt nodes impact}: lists a node's volumes and the data that would be lost if the node failed. */
+@Command(name = "impact", description = "List a node's volumes and the data that would be lost if it failed")
 @SuppressWarnings("NullAway.Init")
 public final class NodeImpactCommand extends VtCommand {
-    @Parameters(paramLabel = "NODE", description = "name or id")
+    @Parameters(paramLabel = "NODE", description = "Node name or ID")
     private String id;
 
     @Override
     protected int run(Session session) {
         Doc node = DescribeCommand.find(session, Kind.NODE, id);
-        Doc impact = session.api().get("/v1/nodes/" + node.str("id") + "/impact", "reading what node " + id + " holds");
+        Doc impact = session.api().get("/v1/nodes/" + node.str("id") + "/impact", "reading the volumes of node " + id);
         if (session.globals().isJson()) {
             session.print("vt.node_impact/v1", "item", impact);
             return 0;

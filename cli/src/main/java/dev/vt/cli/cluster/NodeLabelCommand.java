@@ -14,13 +14,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt nodes label NODE zone=a old-}: sets labels, and removes those that end in a dash. */
-@Command(name = "label", description = "set labels of a node; placement may ask for them")
+@Command(name = "label", description = "Set or remove node labels, which placement constraints can match")
 @SuppressWarnings("NullAway.Init")
 public final class NodeLabelCommand extends VtCommand {
-    @Parameters(index = "0", paramLabel = "NODE", description = "name or id")
+    @Parameters(index = "0", paramLabel = "NODE", description = "Node name or ID")
     private String id;
 
-    @Parameters(index = "1..*", arity = "1..*", paramLabel = "LABEL", description = "KEY=VALUE sets, KEY- removes")
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "LABEL", description = "KEY=VALUE to set a label, KEY- to remove it")
     private List<String> labels;
 
     @Override
@@ -33,7 +33,7 @@ public final class NodeLabelCommand extends VtCommand {
             } else if (equals < 0 && label.length() > 1 && label.endsWith("-")) {
                 wanted.put(label.substring(0, label.length() - 1), null);
             } else {
-                throw usage("write KEY=VALUE or KEY-, not '" + label + "'");
+                throw usage("expected KEY=VALUE or KEY-, got '" + label + "'");
             }
         }
         Doc node = DescribeCommand.find(session, Kind.NODE, id);

@@ -10,11 +10,11 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt nodes rotate-key}: another WireGuard key; the node makes it itself. */
-@Command(name = "rotate-key", description = "change the key of a node in the overlay; connections go on")
+/** {@code vt nodes rotate-key}: asks a node to generate a new WireGuard key. */
+@Command(name = "rotate-key", description = "Rotate a node's WireGuard key without dropping connections")
 @SuppressWarnings("NullAway.Init")
 public final class NodeRotateKeyCommand extends VtCommand {
-    @Parameters(paramLabel = "NODE", description = "name or id")
+    @Parameters(paramLabel = "NODE", description = "Node name or ID")
     private String id;
 
     @Override
@@ -24,9 +24,9 @@ public final class NodeRotateKeyCommand extends VtCommand {
                 "POST",
                 "/v1/nodes/" + node.str("id") + "/rotate-key",
                 null,
-                "changing the key of node " + node.str("name"));
+                "rotating the key of node " + node.str("name"));
         new Receipt(
-                        "node " + node.str("name") + " makes another key",
+                        "node " + node.str("name") + " is rotating its key",
                         "",
                         answer,
                         session.idempotencyKey(),

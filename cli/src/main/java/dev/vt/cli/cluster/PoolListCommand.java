@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 
-/** {@code vt pools list}. */
-@Command(name = "list", description = "show the storage pools of all nodes, and how full they are")
+/** {@code vt pools list}: lists the storage pools of all nodes. */
+@Command(name = "list", description = "List the storage pools of all nodes and their usage")
 public final class PoolListCommand extends VtCommand {
     @Override
     protected int run(Session session) {
@@ -35,7 +35,7 @@ public final class PoolListCommand extends VtCommand {
         return 0;
     }
 
-    /** Rounded: no disk has a whole number of them. */
+    /** Formats a size in GiB, rounded to one decimal place. */
     private static String gibibytes(Doc pool, String name) {
         return pool.get(name).isNull()
                 ? ""

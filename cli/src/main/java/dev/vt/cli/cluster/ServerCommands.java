@@ -14,19 +14,25 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Members of the control plane: {@code vt cluster promote|demote|remove|transfer-leadership}, {@code vt server status|leave}. */
+/**
+ * Commands that manage control plane servers: {@code vt cluster
+ * promote|demote|remove|zone|snapshot|transfer-leadership} and {@code vt server status|leave}.
+ */
 public final class ServerCommands {
     private static final List<Receipt.Next> NEXT = List.of(new Receipt.Next("look", "vt cluster servers"));
 
     private ServerCommands() {}
 
-    /** {@code promote}, {@code demote}, {@code remove}: the server says what is wanted, the group follows. */
-    @Command(description = "change what a server is in the cluster")
+    /**
+     * Promotes, demotes or removes a server. The API records the desired membership, and the Raft group converges to
+     * it.
+     */
+    @Command(description = "Change a server's membership")
     @SuppressWarnings("NullAway.Init")
     public static final class Change extends VtCommand {
         private final String action;
 
-        @Parameters(paramLabel = "SERVER", description = "name or id; see vt cluster servers")
+        @Parameters(paramLabel = "SERVER", description = "Server name or ID; see vt cluster servers")
         private String server;
 
         public Change(String action) {
@@ -65,13 +71,13 @@ public final class ServerCommands {
         }
     }
 
-    @Command(name = "zone", description = "say in which zone a server is; votes are spread over zones")
+    @Command(name = "zone", description = "Set a server's zone; voters are spread across zones")
     @SuppressWarnings("NullAway.Init")
     public static final class Zone extends VtCommand {
-        @Parameters(index = "0", paramLabel = "SERVER", description = "name or id; see vt cluster servers")
+        @Parameters(index = "0", paramLabel = "SERVER", description = "Server name or ID; see vt cluster servers")
         private String server;
 
-        @Parameters(index = "1", paramLabel = "ZONE", description = "for example rack-1; '' takes it back")
+        @Parameters(index = "1", paramLabel = "ZONE", description = "Zone name, for example rack-1; '' clears it")
         private String zone;
 
         @Override
@@ -90,10 +96,10 @@ public final class ServerCommands {
 
     @Command(
             name = "transfer-leadership",
-            description = "let another voter lead; without a name, the first that is online")
+            description = "Transfer Raft leadership to another voter")
     @SuppressWarnings("NullAway.Init")
     public static final class TransferLeadership extends VtCommand {
-        @Parameters(paramLabel = "SERVER", arity = "0..1", description = "name or id; see vt cluster servers")
+        @Parameters(paramLabel = "SERVER", arity = "0..1", description = "Server name or ID (default: the first other voter that is online)")
         private @Nullable String server;
 
         @Override
@@ -112,7 +118,7 @@ public final class ServerCommands {
 
         private static Doc another(Session session) {
             String leader = session.api()
-                    .get("/v1/cluster", "asking the server for its cluster")
+                    .get("/v1/cluster", "reading the cluster")
                     .str("leader_id");
             return session.api().list("/v1/servers", "listing servers").stream()
                     .filter(item -> !item.str("id").equals(leader))
@@ -123,7 +129,7 @@ public final class ServerCommands {
                             "server_not_voter",
                             5,
                             "server_not_voter",
-                            "no other server has a vote and is online",
+                            "no other voter is online",
                             "vt cluster servers")));
         }
     }
@@ -137,11 +143,11 @@ public final class ServerCommands {
                         "not_found", 4, "not_found", "there is no server '" + nameOrId + "'", "vt cluster servers")));
     }
 
-    @Command(name = "status", description = "show what the server that answers is in its cluster")
+    @Command(name = "status", description = "Show the membership and state of the connected server")
     public static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc cluster = session.api().get("/v1/cluster", "asking the server for its cluster");
+            Doc cluster = session.api().get("/v1/cluster", "reading the cluster");
             Doc self = self(session, cluster);
             boolean leads = cluster.str("leader_id").equals(self.str("id"));
             Map<String, Object> item = new LinkedHashMap<>();
@@ -165,11 +171,11 @@ public final class ServerCommands {
 
     @Command(
             name = "snapshot",
-            description = "let the server that answers fix its state and purge its Raft log behind it")
+            description = "Take a Raft snapshot on the connected server and truncate its Raft log")
     public static final class Snapshot extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc self = self(session, session.api().get("/v1/cluster", "asking the server for its cluster"));
+            Doc self = self(session, session.api().get("/v1/cluster", "reading the cluster"));
             Doc taken = session.change(
                     "POST",
                     "/v1/servers/" + self.str("id") + "/snapshot",
@@ -188,21 +194,21 @@ public final class ServerCommands {
 
     @Command(
             name = "leave",
-            description = "let the server that answers go: it hands leadership over, leaves the group, and stops")
+            description = "Remove the connected server from the cluster: it transfers leadership, leaves and stops")
     public static final class Leave extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc self = self(session, session.api().get("/v1/cluster", "asking the server for its cluster"));
+            Doc self = self(session, session.api().get("/v1/cluster", "reading the cluster"));
             String name = self.str("name");
-            Confirm.typing(session, name, "let server " + name + " leave its cluster");
+            Confirm.typing(session, name, "remove server " + name + " from its cluster");
             Doc answer = session.change(
-                    "POST", "/v1/servers/" + self.str("id") + "/leave", null, "letting server " + name + " leave");
-            new Receipt("server " + name + " leaves", "", answer, session.idempotencyKey(), List.of()).print(session);
+                    "POST", "/v1/servers/" + self.str("id") + "/leave", null, "removing server " + name + " from its cluster");
+            new Receipt("server " + name + " is leaving the cluster", "", answer, session.idempotencyKey(), List.of()).print(session);
             return 0;
         }
     }
 
     private static Doc self(Session session, Doc cluster) {
-        return session.api().get("/v1/servers/" + cluster.str("server_id"), "asking the server for itself");
+        return session.api().get("/v1/servers/" + cluster.str("server_id"), "reading the server");
     }
 }

@@ -11,17 +11,17 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt tokens create}: a single-use enrollment token, printed once. */
-@Command(name = "create", description = "create a token with which one machine joins; it is printed once")
+/** {@code vt tokens create}: creates a single-use enrollment token and prints it once. */
+@Command(name = "create", description = "Create a single-use token that enrolls one machine; it is printed only once")
 @SuppressWarnings("NullAway.Init")
 public final class TokenCreateCommand extends VtCommand {
-    @Option(names = "--kind", required = true, paramLabel = "KIND", description = "node, edge or server")
+    @Option(names = "--kind", required = true, paramLabel = "KIND", description = "Kind of machine: node, edge or server")
     private String kind;
 
-    @Option(names = "--expires", paramLabel = "DURATION", description = "default 1h, at most 24h", defaultValue = "1h")
+    @Option(names = "--expires", paramLabel = "DURATION", description = "Token lifetime, at most 24h (default: 1h)", defaultValue = "1h")
     private String expires;
 
-    @Option(names = "--label", paramLabel = "K=V", description = "label of the node to come; repeat for more")
+    @Option(names = "--label", paramLabel = "K=V", description = "Label for the new node; repeatable")
     private Map<String, String> labels = Map.of();
 
     @Override
@@ -47,13 +47,16 @@ public final class TokenCreateCommand extends VtCommand {
         return 0;
     }
 
-    /** What the machine runs, with the fingerprint by which it knows the cluster before it sends the token. */
+    /**
+     * Returns the enrollment command. For nodes and edges it includes the CA fingerprint, with which the machine
+     * authenticates the cluster before it sends the token.
+     */
     private String joining(Session session) {
         if (kind.equals("server")) {
             return "vt server join --token-file FILE --server HOST:PORT --ca ca.pem --master-key master.key --name NAME --data-dir DIR";
         }
         String fingerprint = session.api()
-                .get("/v1/cluster", "reading the authority's fingerprint")
+                .get("/v1/cluster", "reading the CA fingerprint")
                 .str("ca_fingerprint");
         return "vt " + (kind.equals("edge") ? "edge" : "agent")
                 + " enroll --token-file FILE --server HOST:PORT --ca-file sha256:" + fingerprint

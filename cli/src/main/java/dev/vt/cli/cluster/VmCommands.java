@@ -24,26 +24,26 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt vms}: virtual machines that people own. */
+/** {@code vt vms}: creates, changes and controls standalone VMs. */
 public final class VmCommands {
     private static final String PATH = "/v1/vms";
     private static final BigDecimal MILLIS = BigDecimal.valueOf(1000);
 
     private VmCommands() {}
 
-    /** How large a VM is. */
+    /** The flags that set a VM's CPU, memory and disk size. */
     @SuppressWarnings("NullAway.Init")
     static final class Size {
-        @Option(names = "--cpu", paramLabel = "CORES", description = "for example 2 or 0.5")
+        @Option(names = "--cpu", paramLabel = "CORES", description = "CPU cores, for example 2 or 0.5")
         private @Nullable BigDecimal cpu;
 
-        @Option(names = "--memory", paramLabel = "SIZE", description = "for example 2Gi or 512Mi")
+        @Option(names = "--memory", paramLabel = "SIZE", description = "Memory size, for example 2Gi or 512Mi")
         private @Nullable String memory;
 
-        @Option(names = "--disk", paramLabel = "SIZE", description = "for what it writes; only grows")
+        @Option(names = "--disk", paramLabel = "SIZE", description = "Size of the writable disk; it can only grow")
         private @Nullable String disk;
 
-        /** Only what was given. */
+        /** Returns only the values that were specified. */
         Map<String, Object> body() {
             Map<String, Object> body = new LinkedHashMap<>();
             if (cpu != null) {
@@ -64,8 +64,8 @@ public final class VmCommands {
             } catch (IllegalArgumentException e) {
                 throw new CliException(CliError.usage(
                         "invalid_argument",
-                        option + " takes a number and Mi or Gi, not '" + text + "'",
-                        "write for example 2Gi or 512Mi"));
+                        option + " must be a number followed by Mi or Gi, got '" + text + "'",
+                        "use a size such as 2Gi or 512Mi"));
             }
         }
     }
@@ -83,63 +83,62 @@ public final class VmCommands {
         return new Receipt.Next("wait", "vt wait vm " + vm + " --for " + status);
     }
 
-    /** Makes a VM. */
-    @Command(name = "create", description = "make a VM from an OCI image or a template")
+    @Command(name = "create", description = "Create a VM from an OCI image or a template")
     @SuppressWarnings("NullAway.Init")
     public static final class Create extends VtCommand {
-        @Parameters(index = "0", paramLabel = "NAME", description = "unique; other VMs find it as NAME.vm")
+        @Parameters(index = "0", paramLabel = "NAME", description = "Unique VM name; other VMs resolve it as NAME.vm")
         private String name;
 
         @Parameters(
                 index = "1..*",
                 arity = "0..*",
                 paramLabel = "-- CMD",
-                description = "what it runs instead of the image's command")
+                description = "Command to run instead of the image's command")
         private List<String> command = List.of();
 
         @Option(
                 names = "--image",
                 paramLabel = "IMAGE",
-                description = "for example registry.example.com/db:17; what the tag names now is kept")
+                description = "OCI image, for example registry.example.com/db:17; the tag is pinned to its current digest")
         private @Nullable String image;
 
         @Option(
                 names = "--firmware",
                 paramLabel = "bios|uefi",
-                description = "the image holds a disk with a system of its own: boot that")
+                description = "Boot the disk image inside the OCI image with this firmware")
         private @Nullable String firmware;
 
         @Option(
                 names = "--ssh-key",
                 paramLabel = "FILE",
-                description = "public keys that the system on that disk lets in, for example ~/.ssh/id_ed25519.pub")
+                description = "File of SSH public keys to authorize in a --firmware VM, for example ~/.ssh/id_ed25519.pub")
         private @Nullable Path sshKeys;
 
         @Option(
                 names = "--template",
                 paramLabel = "TEMPLATE",
-                description = "name or id; instead of an image. What is not given is as the template has it")
+                description = "Template name or ID, instead of --image; it supplies defaults for the other flags")
         private @Nullable String template;
 
         @Mixin
         private Size size;
 
-        @Option(names = "--driver", paramLabel = "DRIVER", description = "firecracker or qemu; else any")
+        @Option(names = "--driver", paramLabel = "DRIVER", description = "Hypervisor: firecracker or qemu (default: any)")
         private @Nullable String driver;
 
-        @Option(names = "--label", paramLabel = "K=V", description = "repeat for more")
+        @Option(names = "--label", paramLabel = "K=V", description = "Label to set; repeatable")
         private Map<String, String> labels = Map.of();
 
-        @Option(names = "--protect", description = "it cannot be deleted until it is unprotected")
+        @Option(names = "--protect", description = "Protect the VM from deletion")
         private boolean protect;
 
-        @Option(names = "--start", description = "also start it")
+        @Option(names = "--start", description = "Start the VM after creating it")
         private boolean start;
 
         @Override
         protected int run(Session session) throws IOException {
             if ((image == null) == (template == null)) {
-                throw usage("give --image or --template, and not both");
+                throw usage("specify exactly one of --image and --template");
             }
             Map<String, Object> body = new LinkedHashMap<>(Map.of("name", name));
             if (image != null) {
@@ -176,15 +175,15 @@ public final class VmCommands {
         }
     }
 
-    /** One a line, as in {@code authorized_keys}. */
+    /** Reads one key per line, as in {@code authorized_keys}. */
     private static List<String> publicKeys(Session session, Path file) throws IOException {
         List<String> lines =
                 Files.readAllLines(session.shell().workingDirectory().resolve(file));
         if (lines.stream().anyMatch(line -> line.contains("PRIVATE KEY"))) {
             throw new CliException(CliError.usage(
                     "invalid_argument",
-                    "--ssh-key: " + file + " is a private key, which stays here",
-                    "give the file that ends with .pub"));
+                    "--ssh-key: " + file + " is a private key; it was not sent",
+                    "use the public key file, which ends in .pub"));
         }
         return lines.stream()
                 .map(String::strip)
@@ -192,25 +191,27 @@ public final class VmCommands {
                 .toList();
     }
 
-    /** What may change at any time, of a VM and of a template. */
+    /**
+     * The flags for the name, labels and deletion protection of a VM or template, which can be changed in any state.
+     */
     @SuppressWarnings("NullAway.Init")
     static final class Anytime {
-        @Option(names = "--name", paramLabel = "NAME", description = "new name")
+        @Option(names = "--name", paramLabel = "NAME", description = "New name")
         private @Nullable String name;
 
-        @Option(names = "--label", paramLabel = "K=V", description = "set a label; K= removes it")
+        @Option(names = "--label", paramLabel = "K=V", description = "Set a label, or remove it with K=; repeatable")
         private Map<String, String> labels = Map.of();
 
-        @Option(names = "--protect", description = "it cannot be deleted")
+        @Option(names = "--protect", description = "Enable deletion protection")
         private boolean protect;
 
-        @Option(names = "--unprotect", description = "it can be deleted again")
+        @Option(names = "--unprotect", description = "Disable deletion protection")
         private boolean unprotect;
 
         void add(Map<String, Object> body) {
             if (protect && unprotect) {
                 throw new CliException(CliError.usage(
-                        "invalid_argument", "--protect or --unprotect, not both", "leave one of them out"));
+                        "invalid_argument", "--protect and --unprotect are mutually exclusive", "remove one of them"));
             }
             if (!labels.isEmpty()) {
                 Map<String, @Nullable Object> wanted = new LinkedHashMap<>();
@@ -223,11 +224,10 @@ public final class VmCommands {
         }
     }
 
-    /** Changes a template. */
-    @Command(name = "update", description = "change a template; its disk never changes")
+    @Command(name = "update", description = "Change a template's name, labels or protection; its disk is immutable")
     @SuppressWarnings("NullAway.Init")
     public static final class UpdateTemplate extends VtCommand {
-        @Parameters(paramLabel = "TEMPLATE", description = "name or id")
+        @Parameters(paramLabel = "TEMPLATE", description = "Template name or ID")
         private String id;
 
         @Mixin
@@ -241,7 +241,7 @@ public final class VmCommands {
             }
             more.add(body);
             if (body.isEmpty()) {
-                throw usage("nothing to change: give for example --name, --label or --protect");
+                throw usage("nothing to change: specify a flag such as --name, --label or --protect");
             }
             Doc template = DescribeCommand.find(session, Kind.TEMPLATE, id);
             Doc answer =
@@ -250,14 +250,13 @@ public final class VmCommands {
         }
     }
 
-    /** Changes a VM. */
-    @Command(name = "update", description = "change a VM; command and size only while it is stopped")
+    @Command(name = "update", description = "Change a VM; stop it first to change its command or size")
     @SuppressWarnings("NullAway.Init")
     public static final class Update extends VtCommand {
-        @Parameters(index = "0", paramLabel = "VM", description = "name or id")
+        @Parameters(index = "0", paramLabel = "VM", description = "VM name or ID")
         private String id;
 
-        @Parameters(index = "1..*", arity = "0..*", paramLabel = "-- CMD", description = "what it runs from now on")
+        @Parameters(index = "1..*", arity = "0..*", paramLabel = "-- CMD", description = "New command to run")
         private List<String> command = List.of();
 
         @Mixin
@@ -280,7 +279,7 @@ public final class VmCommands {
             }
             more.add(body);
             if (body.isEmpty()) {
-                throw usage("nothing to change: give for example --memory, --label or --protect");
+                throw usage("nothing to change: specify a flag such as --memory, --label or --protect");
             }
             Doc vm = DescribeCommand.find(session, Kind.VM, id);
             Doc answer = session.change("PATCH", PATH + "/" + vm.str("id"), body, "changing VM " + id);
@@ -288,14 +287,13 @@ public final class VmCommands {
         }
     }
 
-    /** Deletes a VM. */
-    @Command(name = "delete", description = "delete a VM and its disk")
+    @Command(name = "delete", description = "Delete a VM and its disk")
     @SuppressWarnings("NullAway.Init")
     public static final class Delete extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "name or id")
+        @Parameters(paramLabel = "VM", description = "VM name or ID")
         private String id;
 
-        @Option(names = "--force", description = "also while it runs")
+        @Option(names = "--force", description = "Delete the VM even if it is running")
         private boolean force;
 
         @Override
@@ -309,13 +307,13 @@ public final class VmCommands {
         }
     }
 
-    /** {@code start}, {@code reboot}, {@code pause} and {@code resume}. */
-    @Command(description = "change what a VM does")
+    /** Starts, reboots, pauses or resumes a VM. */
+    @Command(description = "Change the run state of a VM")
     @SuppressWarnings("NullAway.Init")
     public static final class Act extends VtCommand {
         private final String action;
 
-        @Parameters(paramLabel = "VM", description = "name or id")
+        @Parameters(paramLabel = "VM", description = "VM name or ID")
         private String id;
 
         public Act(String action) {
@@ -338,17 +336,16 @@ public final class VmCommands {
         }
     }
 
-    /** Stops a VM. */
-    @Command(name = "stop", description = "stop a VM; its disk stays")
+    @Command(name = "stop", description = "Stop a VM and keep its disk")
     @SuppressWarnings("NullAway.Init")
     public static final class Stop extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "name or id")
+        @Parameters(paramLabel = "VM", description = "VM name or ID")
         private String id;
 
         @Option(
                 names = "--grace",
                 paramLabel = "DURATION",
-                description = "how long it may take before it is ended; default 30s")
+                description = "Time to wait for shutdown before killing the VM (default: 30s)")
         private @Nullable String grace;
 
         @Override
@@ -360,7 +357,7 @@ public final class VmCommands {
         }
     }
 
-    /** What was asked for; the VM follows. */
+    /** Returns the action's present participle, because the VM changes state after the request returns. */
     private static String said(String action) {
         return switch (action) {
             case "start" -> "starting";

@@ -18,7 +18,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What is done with disks of VMs: snapshots, clones, templates, and the operations that these are. */
+/**
+ * Commands that operate on VM disks: snapshot, revert, clone, migrate, create a template, and cancel such an operation.
+ */
 public final class VmDiskCommands {
     private VmDiskCommands() {}
 
@@ -26,7 +28,7 @@ public final class VmDiskCommands {
         return "/v1/vms/" + vm.str("id");
     }
 
-    /** It goes on by itself, unless there was nothing to do. */
+    /** Prints the receipt of an asynchronous operation. Suggests {@code vt wait} if an operation was started. */
     private static int begun(Session session, String sentence, Doc answer, Receipt.Next... more) {
         String operation = answer.str("receipt.ids.operation");
         List<Receipt.Next> next = new ArrayList<>();
@@ -49,14 +51,13 @@ public final class VmDiskCommands {
         return session.api().list(path(vm) + "/snapshots", "listing snapshots of VM " + vm.str("name"));
     }
 
-    /** Keeps a disk as it is now. */
-    @Command(name = "snapshot", description = "keep a VM's disk as it is now")
+    @Command(name = "snapshot", description = "Take a snapshot of a VM's disk")
     @SuppressWarnings("NullAway.Init")
     public static final class Snapshot extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "name or id")
+        @Parameters(paramLabel = "VM", description = "VM name or ID")
         private String id;
 
-        @Option(names = "--note", paramLabel = "TEXT", description = "what it is for")
+        @Option(names = "--note", paramLabel = "TEXT", description = "Note to store with the snapshot")
         private @Nullable String note;
 
         @Override
@@ -64,21 +65,20 @@ public final class VmDiskCommands {
             Doc vm = DescribeCommand.find(session, Kind.VM, id);
             String name = vm.str("name");
             Map<String, Object> body = note == null ? Map.of() : Map.of("note", note);
-            Doc answer = session.change("POST", path(vm) + "/snapshots", body, "making a snapshot of VM " + name);
+            Doc answer = session.change("POST", path(vm) + "/snapshots", body, "taking a snapshot of VM " + name);
             return begun(
                     session,
-                    "began a snapshot of VM " + name,
+                    "started a snapshot of VM " + name,
                     answer,
                     new Receipt.Next(
                             "revert", "vt vms revert " + name + " --to " + answer.str("receipt.ids.snapshot")));
         }
     }
 
-    /** Lists snapshots. */
-    @Command(name = "snapshots", description = "list the snapshots of a VM")
+    @Command(name = "snapshots", description = "List the snapshots of a VM")
     @SuppressWarnings("NullAway.Init")
     public static final class Snapshots extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "name or id")
+        @Parameters(paramLabel = "VM", description = "VM name or ID")
         private String id;
 
         @Override
@@ -99,14 +99,13 @@ public final class VmDiskCommands {
         }
     }
 
-    /** Deletes a snapshot. */
-    @Command(name = "delete-snapshot", description = "delete a snapshot of a VM")
+    @Command(name = "delete-snapshot", description = "Delete a snapshot of a VM")
     @SuppressWarnings("NullAway.Init")
     public static final class DeleteSnapshot extends VtCommand {
-        @Parameters(index = "0", paramLabel = "VM", description = "name or id")
+        @Parameters(index = "0", paramLabel = "VM", description = "VM name or ID")
         private String id;
 
-        @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "its id")
+        @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "Snapshot ID")
         private String snapshot;
 
         @Override
@@ -123,14 +122,13 @@ public final class VmDiskCommands {
         }
     }
 
-    /** Gives a VM the disk of a snapshot. */
-    @Command(name = "revert", description = "give a stopped VM the disk of a snapshot; what it wrote since is lost")
+    @Command(name = "revert", description = "Revert a stopped VM's disk to a snapshot; later writes are lost")
     @SuppressWarnings("NullAway.Init")
     public static final class Revert extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "name or id")
+        @Parameters(paramLabel = "VM", description = "VM name or ID")
         private String id;
 
-        @Option(names = "--to", paramLabel = "SNAPSHOT", description = "its id; default the newest")
+        @Option(names = "--to", paramLabel = "SNAPSHOT", description = "Snapshot ID (default: the latest)")
         private @Nullable String snapshot;
 
         @Override
@@ -152,20 +150,19 @@ public final class VmDiskCommands {
         }
     }
 
-    /** Makes a VM like another. */
-    @Command(name = "clone", description = "make another VM with a VM's disk")
+    @Command(name = "clone", description = "Create a VM from a copy of another VM's disk")
     @SuppressWarnings("NullAway.Init")
     public static final class Clone extends VtCommand {
-        @Parameters(index = "0", paramLabel = "VM", description = "name or id")
+        @Parameters(index = "0", paramLabel = "VM", description = "VM name or ID")
         private String id;
 
-        @Parameters(index = "1", paramLabel = "NAME", description = "of the new one")
+        @Parameters(index = "1", paramLabel = "NAME", description = "Name of the new VM")
         private String name;
 
-        @Option(names = "--from", paramLabel = "SNAPSHOT", description = "its id; default the disk as it is now")
+        @Option(names = "--from", paramLabel = "SNAPSHOT", description = "ID of the snapshot to clone (default: the current disk)")
         private @Nullable String snapshot;
 
-        @Option(names = "--start", description = "also start it")
+        @Option(names = "--start", description = "Start the new VM")
         private boolean start;
 
         @Override
@@ -185,14 +182,13 @@ public final class VmDiskCommands {
         }
     }
 
-    /** Moves a VM. */
-    @Command(name = "migrate", description = "move a VM with its disk and address to another node")
+    @Command(name = "migrate", description = "Move a VM to another node, keeping its disk and address")
     @SuppressWarnings("NullAway.Init")
     public static final class Migrate extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "name or id")
+        @Parameters(paramLabel = "VM", description = "VM name or ID")
         private String id;
 
-        @Option(names = "--to", paramLabel = "NODE", required = true, description = "name or id")
+        @Option(names = "--to", paramLabel = "NODE", required = true, description = "Node name or ID")
         private String node;
 
         @Override
@@ -210,14 +206,13 @@ public final class VmDiskCommands {
         }
     }
 
-    /** Makes a template. */
-    @Command(name = "create", description = "make a template of a VM, with its disk as it is now")
+    @Command(name = "create", description = "Create a template from a VM's current disk")
     @SuppressWarnings("NullAway.Init")
     public static final class CreateTemplate extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "unique among templates")
+        @Parameters(paramLabel = "NAME", description = "Unique template name")
         private String name;
 
-        @Option(names = "--from", paramLabel = "VM", required = true, description = "name or id")
+        @Option(names = "--from", paramLabel = "VM", required = true, description = "VM name or ID")
         private String vm;
 
         @Override
@@ -227,27 +222,26 @@ public final class VmDiskCommands {
                     "POST",
                     "/v1/templates",
                     Map.of("name", name, "vm_id", source.str("id")),
-                    "making template " + name);
+                    "creating template " + name);
             return begun(
                     session,
-                    "making template " + name + " of VM " + source.str("name"),
+                    "creating template " + name + " from VM " + source.str("name"),
                     answer,
                     new Receipt.Next("use", "vt vms create NAME --template " + name));
         }
     }
 
-    /** Ends an operation. */
-    @Command(name = "cancel", description = "end an operation; what it would have made is not there")
+    @Command(name = "cancel", description = "Cancel an operation and discard its partial result")
     @SuppressWarnings("NullAway.Init")
     public static final class Cancel extends VtCommand {
-        @Parameters(paramLabel = "ID", description = "of the operation")
+        @Parameters(paramLabel = "ID", description = "Operation ID")
         private String id;
 
         @Override
         protected int run(Session session) {
-            Doc answer = session.change("POST", "/v1/operations/" + id + "/cancel", null, "ending operation " + id);
+            Doc answer = session.change("POST", "/v1/operations/" + id + "/cancel", null, "cancelling operation " + id);
             Receipt.Next list = new Receipt.Next("list", "vt operations list");
-            new Receipt("ended operation " + id, "", answer, session.idempotencyKey(), List.of(list)).print(session);
+            new Receipt("cancelled operation " + id, "", answer, session.idempotencyKey(), List.of(list)).print(session);
             return 0;
         }
     }

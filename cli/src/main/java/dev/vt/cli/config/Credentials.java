@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code credentials.json}: one sign-in per server, mode 0600, refused if others can read it (C13). */
+/**
+ * The credential store, {@code credentials.json}, with one entry per server. The file has mode 0600 and is rejected if
+ * other users can read or write it.
+ */
 public final class Credentials {
     private static final Set<PosixFilePermission> FORBIDDEN = Set.of(
             PosixFilePermission.GROUP_READ,
@@ -44,7 +47,7 @@ public final class Credentials {
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
             if (mode.stream().anyMatch(FORBIDDEN::contains)) {
                 throw new CliException(
-                        CliError.of("auth", 3, "not_logged_in", file + " can be read by others", "chmod 600 " + file));
+                        CliError.of("auth", 3, "not_logged_in", file + " is accessible to other users", "chmod 600 " + file));
             }
             Doc doc = JsonReader.read(Files.readAllBytes(file));
             return new Credentials(file, new TreeMap<>(doc.get("servers").members()));
@@ -56,13 +59,16 @@ public final class Credentials {
         }
     }
 
-    /** A token for the server as it is kept; one of a sign-in by browser may have ended ({@code core.SignIn} renews it). */
+    /**
+     * Returns the stored token for a server. A token from a browser sign-in may have expired; {@code core.SignIn}
+     * refreshes it.
+     */
     public Optional<String> token(String server) {
         Doc kept = entry(server);
         return kept.get("token").text().or(() -> kept.get("access_token").text());
     }
 
-    /** What is kept for a server: {@code token}, or a pair that is renewed. */
+    /** Returns the entry for a server: either {@code token}, or an access token and a refresh token. */
     public Doc entry(String server) {
         return new Doc(tokens.get(server));
     }
@@ -72,7 +78,7 @@ public final class Credentials {
         save();
     }
 
-    /** Runs alone among the processes of this user; waits for them. */
+    /** Runs {@code work} under a file lock shared by all of this user's vt processes. Blocks until the lock is free. */
     public static <T extends @Nullable Object> T locked(Path directory, Supplier<T> work) {
         Path file = directory.resolve("credentials.lock");
         try {

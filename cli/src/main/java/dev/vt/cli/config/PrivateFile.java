@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Files that only their owner reads: mode 0600, replaced by rename. */
+/** Writes files with mode 0600, replacing them atomically. */
 final class PrivateFile {
     private PrivateFile() {}
 

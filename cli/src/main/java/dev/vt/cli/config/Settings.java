@@ -18,10 +18,10 @@ import org.tomlj.TomlParseResult;
 import org.tomlj.TomlTable;
 
 /**
- * {@code config.toml}: the current context and what each context names.
+ * The client settings in {@code config.toml}: the contexts and the name of the current one.
  *
- * <p>Files in the form that {@link #save} writes are read line by line; anything else goes to the TOML parser, whose class
- * loading costs more than a whole call.
+ * <p>A file in the format that {@link #save} writes is read line by line. Any other file goes to the TOML parser, which
+ * takes longer to load than an API call takes.
  */
 public final class Settings {
     private final Path file;

@@ -1,4 +1,4 @@
-/** Settings, contexts and credentials on disk (C13). */
+/** The client's files: settings, contexts and credentials. */
 @NullMarked
 package dev.vt.cli.config;
 

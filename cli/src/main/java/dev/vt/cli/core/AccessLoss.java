@@ -5,19 +5,19 @@ import dev.vt.kernel.ErrorCode;
 import java.util.Optional;
 
 /**
- * Why the server ended a stream or session whose caller no longer has access.
+ * The reason the server closed a stream or session after its caller lost access.
  *
- * @param code with which the server would refuse the same request now
+ * @param code the error code with which the server would now reject the same request
  */
 public record AccessLoss(ErrorCode code) {
-    /** Empty for an end after which another connection may work, such as a restart of the server. */
+    /** Returns empty if the reason is not a loss of access and reconnecting may work, as after a server restart. */
     public static Optional<AccessLoss> of(String reason) {
         return ErrorCode.of(reason)
                 .filter(code -> code.category() == ErrorCategory.AUTH || code.category() == ErrorCategory.NOT_FOUND)
                 .map(AccessLoss::new);
     }
 
-    /** @param what completes "… ended", for example {@code the stream} */
+    /** @param what the subject of the message, for example {@code the stream} */
     public CliError error(String what) {
         return CliError.of(
                 code.category() == ErrorCategory.AUTH ? "auth" : "not_found",

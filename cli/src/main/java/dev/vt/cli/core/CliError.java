@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a command ended without doing what it was asked (cli.md §7).
+ * The error with which a command fails: its message, stable code, exit code and suggested fix.
  *
- * @param category the name of the exit code's row, for example {@code conflict}
- * @param code of api.md §5 or one of the client's own
- * @param fix one command or change
- * @param details as the server sent them
+ * @param category the name of the exit code, for example {@code conflict}
+ * @param code an API error code, or one defined by the CLI
+ * @param fix a command to run or a change to make
+ * @param details the details object from the server
  */
 public record CliError(
         String category,
@@ -41,15 +41,15 @@ public record CliError(
     }
 
     public static CliError network(String message) {
-        return of("transient", 6, "network", message, "check that the server runs: vt doctor");
+        return of("transient", 6, "network", message, "check that the server is running: vt doctor");
     }
 
-    /** Ctrl-C (exit 130): what the server was asked before goes on. */
+    /** The error for Ctrl-C (exit code 130). Requests that the server already accepted are not cancelled. */
     public static CliError interrupted() {
         return of("interrupted", 130, "interrupted", "interrupted", null);
     }
 
-    /** From a problem document (api.md §5). An unknown code keeps its text and gets the category of the HTTP status. */
+    /** Converts an API problem document. For an unknown error code, the HTTP status determines the category. */
     public static CliError fromProblem(int status, Doc problem, String activity) {
         String code = problem.str("code").isEmpty() ? "internal" : problem.str("code");
         int exit = ErrorCode.of(code).map(known -> known.category().exitCode()).orElse(exitFor(status));
@@ -58,7 +58,7 @@ public record CliError(
                 categoryName(exit),
                 exit,
                 code,
-                problem.str("detail").isEmpty() ? "the server answered " + status : problem.str("detail"),
+                problem.str("detail").isEmpty() ? "the server returned HTTP status " + status : problem.str("detail"),
                 activity.isEmpty() ? null : activity,
                 why(code, problem.get("details")),
                 problem.get("hint").text().orElse(null),
@@ -68,20 +68,20 @@ public record CliError(
                 problem.get("details").isNull() ? new Doc(Map.of()) : problem.get("details"));
     }
 
-    /** The facts behind the codes whose details say more than the message. */
+    /** Formats the details of the error codes whose details add to the message. */
     private static @Nullable String why(String code, Doc details) {
         return switch (code) {
             case "quota_exceeded" ->
                 details.str("dimension") + ": limit " + details.str("limit") + ", in use "
-                        + details.str("current_usage") + ", asked for " + details.str("requested_delta");
+                        + details.str("current_usage") + ", requested " + details.str("requested_delta");
             case "version_conflict" ->
                 details.str("current_version").isEmpty()
                         ? null
-                        : "it is at version " + details.str("current_version") + " by now";
+                        : "the current version is " + details.str("current_version");
             case "unknown_process_type" -> known("the process types are ", details.list("process_types"));
             case "insufficient_scope" ->
                 details.str("scope").isEmpty() ? null : "the token lacks the scope " + details.str("scope");
-            case "label_not_allowed" -> known("allowed are ", details.list("allowed"));
+            case "label_not_allowed" -> known("allowed labels: ", details.list("allowed"));
             default -> null;
         };
     }
@@ -107,7 +107,7 @@ public record CliError(
                 category, exitCode, code, message, activity, why, fix, retryAfterSeconds, retryable, requestId, more);
     }
 
-    /** The same failure of {@code exec}, which keeps category and code but ends with 125 (C10). */
+    /** Returns this error with exit code 125, which distinguishes a failure of vt from one of the remote command. */
     public CliError asExecFailure() {
         return new CliError(
                 category,

@@ -1,6 +1,6 @@
 package dev.vt.cli.core;
 
-/** Ends a command with an error that is printed once, by the outermost frame. */
+/** Aborts a command with a {@link CliError}, which the entry point prints once. */
 public final class CliException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

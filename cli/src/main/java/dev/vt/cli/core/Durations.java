@@ -2,7 +2,7 @@ package dev.vt.cli.core;
 
 import java.time.Duration;
 
-/** Durations as people write them: {@code 30s 5m 2h 7d} (cli.md §2). */
+/** Parses durations such as {@code 30s}, {@code 5m}, {@code 2h} and {@code 7d}. */
 public final class Durations {
     private Durations() {}
 
@@ -19,7 +19,7 @@ public final class Durations {
         }
         throw new CliException(CliError.usage(
                 "invalid_argument",
-                flag + " takes a number and a unit, not '" + text + "'",
-                "write for example 30s, 5m, 2h or 7d"));
+                flag + " must be a number followed by a unit, got '" + text + "'",
+                "use a duration such as 30s, 5m, 2h or 7d"));
     }
 }

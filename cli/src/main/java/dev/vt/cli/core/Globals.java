@@ -4,71 +4,71 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags every command takes (cli.md §2). */
+/** The global flags, which every command accepts. */
 @SuppressWarnings("NullAway.Init")
 public final class Globals {
-    @Option(names = "--org", paramLabel = "NAME", description = "org: name or id")
+    @Option(names = "--org", paramLabel = "NAME", description = "Organization name or ID")
     public @Nullable String org;
 
-    @Option(names = "--project", paramLabel = "NAME", description = "project: name or id")
+    @Option(names = "--project", paramLabel = "NAME", description = "Project name or ID")
     public @Nullable String project;
 
-    @Option(names = "--app", paramLabel = "NAME", description = "app: name or id")
+    @Option(names = "--app", paramLabel = "NAME", description = "App name or ID")
     public @Nullable String app;
 
-    @Option(names = "--env", paramLabel = "NAME", description = "environment: name or id")
+    @Option(names = "--env", paramLabel = "NAME", description = "Environment name or ID")
     public @Nullable String env;
 
-    @Option(names = "--context", paramLabel = "NAME", description = "named target to use, see vt context")
+    @Option(names = "--context", paramLabel = "NAME", description = "Context to use; see vt context")
     public @Nullable String context;
 
     @Option(
             names = "--server",
             paramLabel = "URL",
-            description = "address of the API, for example https://vt.example.com; several with commas")
+            description = "API URL, or several separated by commas")
     public @Nullable String server;
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "table, json or ids", defaultValue = "table")
+    @Option(names = "--format", paramLabel = "FORMAT", description = "Output format: table, json or ids (default: table)", defaultValue = "table")
     public String format = "table";
 
-    @Option(names = "--json", description = "same as --format json")
+    @Option(names = "--json", description = "Same as --format json")
     public boolean json;
 
-    @Option(names = "--no-color", description = "print without colour")
+    @Option(names = "--no-color", description = "Disable colored output")
     public boolean noColor;
 
-    @Option(names = "--no-input", description = "never ask; fail instead")
+    @Option(names = "--no-input", description = "Fail instead of prompting")
     public boolean noInput;
 
-    @Option(names = "--yes", description = "confirm without asking")
+    @Option(names = "--yes", description = "Skip confirmation prompts")
     public boolean yes;
 
     @Option(
             names = "--idempotency-key",
             paramLabel = "KEY",
-            description = "repeat a command with the same key and it happens once")
+            description = "Key that makes the command safe to retry: it takes effect only once")
     public @Nullable String idempotencyKey;
 
-    @Option(names = "--timeout", paramLabel = "DURATION", description = "longest silence of one call, default 30s")
+    @Option(names = "--timeout", paramLabel = "DURATION", description = "Read timeout of each API request (default: 30s)")
     public @Nullable String timeout;
 
-    @Option(names = "--verbose", description = "say where each part of the target came from")
+    @Option(names = "--verbose", description = "Show where the org, project, app and environment were taken from")
     public boolean verbose;
 
-    @Option(names = "--debug", description = "print each call to standard error, without headers and bodies")
+    @Option(names = "--debug", description = "Log API requests to stderr, without headers or bodies")
     public boolean debug;
 
-    /** @throws CliException for values that no command takes */
+    /** @throws CliException if a flag has an invalid value */
     void check() {
         if (!List.of("table", "json", "ids").contains(format)) {
             throw new CliException(CliError.usage(
-                    "invalid_argument", "there is no format '" + format + "'", "use --format table, json or ids"));
+                    "invalid_argument", "unknown output format '" + format + "'", "use --format table, json or ids"));
         }
         if (idempotencyKey != null && !idempotencyKey.matches("[A-Za-z0-9._:-]{8,120}")) {
             throw new CliException(CliError.usage(
                     "invalid_argument",
-                    "--idempotency-key takes 8 to 120 of A-Z a-z 0-9 . _ : -",
-                    "use for example a UUID"));
+                    "--idempotency-key must be 8 to 120 characters from A-Z a-z 0-9 . _ : -",
+                    "use a UUID, for example"));
         }
     }
 

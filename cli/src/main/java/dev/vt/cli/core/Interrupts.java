@@ -9,14 +9,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ctrl-C as a command sees it. The signal's thread calls {@link #raise}; the command's thread wakes from its pause or loses the
- * connection it reads from, and ends in order. Blocking reads of sockets ignore {@link Thread#interrupt()}, hence this.
+ * Delivers Ctrl-C to a running command. The signal handler's thread calls {@link #raise}, which wakes the command's
+ * thread from a pause and closes the connections it reads from, so that it can exit cleanly. {@link Thread#interrupt()}
+ * is not enough, because blocking socket reads ignore it.
  */
 public final class Interrupts {
     private final CountDownLatch raised = new CountDownLatch(1);
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
 
-    /** Called by the thread that serves the signal; more than once does nothing more. */
+    /** Signals Ctrl-C. Called by the signal handler's thread; idempotent. */
     public void raise() {
         raised.countDown();
         open.forEach(Interrupts::close);
@@ -26,7 +27,7 @@ public final class Interrupts {
         return raised.getCount() == 0;
     }
 
-    /** @return false if Ctrl-C came before or during the pause */
+    /** @return false if the user pressed Ctrl-C before or during the pause */
     public boolean pause(Duration length) {
         try {
             return !raised.await(length.toMillis(), TimeUnit.MILLISECONDS);
@@ -36,7 +37,7 @@ public final class Interrupts {
         }
     }
 
-    /** Closes the connection when Ctrl-C comes; {@link #forget} ends that. */
+    /** Closes the connection on Ctrl-C, unless {@link #forget} is called first. */
     public void watch(Closeable connection) {
         open.add(connection);
         if (raised()) {
@@ -52,7 +53,7 @@ public final class Interrupts {
         try {
             connection.close();
         } catch (IOException closedAlready) {
-            // The reader of this connection finds out by itself.
+            // The reader of the connection reports the error.
         }
     }
 }

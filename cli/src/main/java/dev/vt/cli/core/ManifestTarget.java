@@ -13,15 +13,18 @@ import org.tomlj.TomlParseError;
 import org.tomlj.TomlParseResult;
 
 /**
- * {@code app.name} and {@code app.project} of a manifest, and nothing else of it. The usual form is read line by line; any other
- * goes to the TOML parser, whose class loading costs more than a whole call (C21).
+ * Reads only {@code app.name} and {@code app.project} from a manifest. The usual syntax is read line by line. Anything
+ * else goes to the TOML parser, which takes longer to load than an API call takes.
  */
 final class ManifestTarget {
     private static final Pattern PLAIN = Pattern.compile("(name|project)\\s*=\\s*\"([^\"\\\\]*)\"\\s*(#.*)?");
 
     private ManifestTarget() {}
 
-    /** @return empty if there is no manifest, or none that can be read: the commands that need it say what is wrong with it */
+    /**
+     * @return an empty map if the manifest is missing or unreadable; the commands that need the manifest report the
+     *     error
+     */
     static Map<String, String> read(Path file) {
         try {
             String text = Files.readString(file);

@@ -11,7 +11,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** One invocation: the world, the flags, and what follows from both. Parts are made when first asked for. */
+/**
+ * The context of one command invocation: its shell, global flags, settings, API client and target. Each is created on
+ * first use.
+ */
 public final class Session {
     public static final String DEFAULT_SERVER = "http://127.0.0.1:8440";
 
@@ -32,7 +35,7 @@ public final class Session {
         this.idempotencyKey = given == null ? shell.keys().get() : given;
     }
 
-    /** A session whose calls are made once and give up after {@code limit}: completion must not keep anybody waiting. */
+    /** Creates a session whose requests are not retried and time out after {@code limit}, for shell completion. */
     public static Session inHurry(Shell shell, Globals globals, Duration limit) {
         Session session = new Session(shell, globals);
         session.limit = limit;
@@ -55,12 +58,12 @@ public final class Session {
         return shell.err();
     }
 
-    /** One per invocation, kept across its own retries (C5). */
+    /** Returns the invocation's idempotency key, which stays the same across retries. */
     public String idempotencyKey() {
         return idempotencyKey;
     }
 
-    /** A key for the n-th call of one invocation. */
+    /** Returns a derived key, for an invocation that makes several changes. */
     public String idempotencyKey(String part) {
         return idempotencyKey + "." + part;
     }
@@ -72,13 +75,13 @@ public final class Session {
         return settings;
     }
 
-    /** The name of the context in force, whether or not it exists. */
+    /** Returns the name of the active context, whether or not it exists. */
     public Optional<String> contextName() {
         return firstSet(
                 globals.context, shell.env().get("VT_CONTEXT"), settings().current());
     }
 
-    /** The fields of the context in force; empty if there is none. */
+    /** Returns the fields of the active context; empty if there is none. */
     public Map<String, String> context() {
         String name = firstSet(globals.context, shell.env().get("VT_CONTEXT")).orElse(null);
         Optional<Map<String, String>> context = settings().context(name);
@@ -89,7 +92,7 @@ public final class Session {
         return context.orElse(Map.of());
     }
 
-    /** By which the control plane is known; with several servers the first of them. */
+    /** Returns the URL that identifies the control plane: the first one if several are configured. */
     public String server() {
         return servers().first();
     }
@@ -113,12 +116,12 @@ public final class Session {
         return text == null ? Duration.ofSeconds(30) : Durations.parse("--timeout", text);
     }
 
-    /** The token for the server in force, renewed if need be; empty if nobody signed in. */
+    /** Returns the token for the server, refreshed if necessary; empty if the user is not signed in. */
     public Optional<String> token() {
         return new SignIn(this, server()).token();
     }
 
-    /** The client with the token of this server. */
+    /** Returns the authenticated API client. */
     public ApiClient api() {
         if (api == null) {
             String server = server();
@@ -130,18 +133,18 @@ public final class Session {
         return api;
     }
 
-    /** A client for calls that need no token. */
+    /** Returns a client for requests that need no token. */
     public ApiClient publicApi() {
         return client(null);
     }
 
-    /** A client with this token, or without one. */
+    /** Returns a client that sends the given token, if any. */
     public ApiClient client(@Nullable String token) {
         return new ApiClient(new ApiClient.Connection(
                 servers(), token, timeout(), trust(), globals.debug ? shell.err() : null, shell.interrupts()));
     }
 
-    /** Says what is about to be changed, before the first change (cli.md §2). */
+    /** Prints the target to stderr before the first change. */
     private void announce() {
         if (!announced && !globals.isJson()) {
             String label = target().label();
@@ -153,7 +156,7 @@ public final class Session {
     }
 
     /**
-     * A mutation with this invocation's key.
+     * Sends a mutation with this invocation's idempotency key.
      *
      * @param body a Map or Doc, or null for none
      */
@@ -161,12 +164,12 @@ public final class Session {
         return api().mutate(method, path, body, idempotencyKey, activity);
     }
 
-    /** @return false if Ctrl-C came before or during the pause */
+    /** @return false if the user pressed Ctrl-C before or during the pause */
     public boolean pause(Duration length) {
         return shell.interrupts().pause(length);
     }
 
-    /** The width tables must keep to; 0 if nobody looks. */
+    /** Returns the maximum table width; 0 (unlimited) if stdout is not a terminal. */
     public int width() {
         return shell.terminals().out() ? shell.terminals().width() : 0;
     }
@@ -200,7 +203,7 @@ public final class Session {
         out().print(dev.vt.cli.json.JsonWriter.document(Map.of("schema", schema, member, value)));
     }
 
-    /** The items of a list answer as JSON, ids or through the table printer. */
+    /** Prints a list in the requested format: as JSON, as IDs, or by running {@code table}. */
     public void printList(String kind, java.util.List<Doc> items, Runnable table) {
         if (globals.isJson()) {
             print("vt." + kind + "/v1", "items", items);

@@ -8,14 +8,15 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The world a command runs in; tests hand in a made-up one.
+ * The process environment of a command: standard streams, variables, working directory and clock. Tests supply a fake
+ * one.
  *
- * @param out data only
- * @param err progress, prompts, warnings, errors
+ * @param out results only
+ * @param err progress, prompts, warnings and errors
  * @param env environment variables
- * @param keys fresh idempotency keys
+ * @param keys generates idempotency keys
  * @param terminals which of the standard streams are terminals
- * @param interrupts Ctrl-C
+ * @param interrupts delivers Ctrl-C
  */
 public record Shell(
         PrintStream out,

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which token a call carries (C12): {@code VT_TOKEN}, else one for {@code VT_CLIENT_ID} and {@code VT_CLIENT_SECRET}, else what
- * {@code vt auth login} left. Access tokens are renewed a minute before they end, by one process at a time.
+ * Selects the token for API requests. In order of precedence: {@code VT_TOKEN}, a token obtained with
+ * {@code VT_CLIENT_ID} and {@code VT_CLIENT_SECRET}, or the one stored by {@code vt auth login}. Access tokens are
+ * refreshed one minute before they expire, by one process at a time.
  */
 public final class SignIn {
     private static final Duration EARLY = Duration.ofMinutes(1);
@@ -58,8 +59,9 @@ public final class SignIn {
     }
 
     /**
-     * Under the file's lock: whoever waited finds what the other got. The nonce is written first, so that a retry after a crash
-     * asks for the same pair and is not taken for a thief (A19).
+     * Refreshes the token under the file lock; a process that waited for the lock uses the token that the other one
+     * stored. The nonce is saved first, so that a retry after a crash gets the same token pair and the server does not
+     * treat it as reuse of a stolen refresh token.
      */
     private String refresh() {
         return Credentials.locked(directory, () -> {
@@ -94,12 +96,12 @@ public final class SignIn {
         }
     }
 
-    /** The server wants at least sixteen characters. */
+    /** The server requires a nonce of at least 16 characters. */
     private static String padded(String nonce) {
         return nonce.length() >= 16 ? nonce : nonce + "-".repeat(16 - nonce.length());
     }
 
-    /** What the file keeps of an answer of the token endpoints. */
+    /** Extracts the fields to store from a token response. */
     public static Map<String, Object> pair(Doc answer) {
         Map<String, Object> out = new LinkedHashMap<>();
         out.put("access_token", answer.str("access_token"));
@@ -108,7 +110,10 @@ public final class SignIn {
         return out;
     }
 
-    /** A token of the client lives for a quarter of an hour; it is kept beside the sign-ins, so that a script asks once. */
+    /**
+     * Returns a client-credentials token. It is valid for 15 minutes and is cached in the credential store, so that a
+     * script requests it only once.
+     */
     private String ofClient(String clientId, String secret) {
         String name = server + "#" + clientId;
         return Credentials.locked(directory, () -> {
@@ -128,7 +133,7 @@ public final class SignIn {
         });
     }
 
-    /** Tells the server that a sign-in has ended; an access token or its refresh token will do. */
+    /** Revokes the session of a browser sign-in. Does nothing for a personal token. */
     public static void revoke(ApiClient api, Doc kept) {
         String token = kept.str("refresh_token").isEmpty() ? kept.str("token") : kept.str("refresh_token");
         if (!token.isEmpty() && !kept.str("refresh_token").isEmpty()) {

@@ -10,8 +10,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command is about (cli.md §2): per field the flag, then {@code VT_*}, then the manifest of the working directory (app
- * and project only), then the context. Nothing is guessed. Names are turned into ids by asking the server, once.
+ * The org, project, app and environment that a command acts on. Each comes from the first of: its flag, its
+ * {@code VT_*} variable, the manifest in the working directory (app and project only), and the context. There are no
+ * defaults. Each name is resolved through the server at most once.
  */
 public final class Target {
     private final Session session;
@@ -29,7 +30,7 @@ public final class Target {
         return find(field) != null;
     }
 
-    /** What names the target, resolved or not: {@code org=acme app=shop}. */
+    /** Returns the target as specified, without resolving it: {@code org=acme app=shop}. */
     public String given() {
         StringBuilder out = new StringBuilder();
         for (String field : List.of("org", "project", "app", "env")) {
@@ -39,7 +40,7 @@ public final class Target {
         return out.toString().strip();
     }
 
-    /** Whether an environment can be found: by its id alone, or by its name and an app. */
+    /** Returns whether an environment is specified, either by ID or by name together with an app. */
     public boolean hasEnv() {
         Found env = find("env");
         return env != null && (isId(env.value()) || has("app"));
@@ -95,7 +96,7 @@ public final class Target {
         return env == null ? out.toString() : out + "@" + env.str("name");
     }
 
-    /** What a resolved child says it belongs to: the app of an environment that was given by id, the project of an app. */
+    /** Derives a field from a resolved child: the app of an environment specified by ID, or the project of an app. */
     private @Nullable Doc parent(String field) {
         Doc child = resolved.get(field.equals("app") ? "env" : "app");
         if (child == null && field.equals("project")) {
@@ -109,7 +110,7 @@ public final class Target {
         return doc;
     }
 
-    /** Asks for an id directly, and looks for a name in the collection. */
+    /** Fetches a resource by ID, or looks up its name in the collection. */
     private Doc resolve(String field, Supplier<String> collection, Supplier<String> items) {
         Doc known = resolved.get(field);
         if (known != null) {
@@ -119,7 +120,7 @@ public final class Target {
         if (found == null) {
             throw new CliException(CliError.usage(
                     "target_missing",
-                    "which " + field + "? Nothing names one",
+                    "no " + field + " specified",
                     "add --" + field + " NAME, or set VT_" + field.toUpperCase(Locale.ROOT)));
         }
         Doc doc = isId(found.value())
@@ -132,7 +133,7 @@ public final class Target {
         return doc;
     }
 
-    /** Finds one resource by id or name; an ambiguous name lists its candidates. */
+    /** Finds a resource by ID or name. The error for an ambiguous name lists the candidates. */
     public static Doc lookUp(ApiClient api, String kind, String nameOrId, String collection) {
         boolean isId = isId(nameOrId);
         List<Doc> items = api.list(
@@ -160,7 +161,7 @@ public final class Target {
             String ids = String.join(
                     ", ", matching.stream().map(item -> item.str("id")).toList());
             throw new CliException(CliError.usage(
-                    "invalid_argument", kind + " '" + nameOrId + "' is ambiguous: " + ids, "name one of these ids"));
+                    "invalid_argument", kind + " '" + nameOrId + "' is ambiguous: " + ids, "use one of these IDs"));
         }
         return matching.getFirst();
     }

@@ -11,7 +11,7 @@ import java.security.cert.CertificateFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Trust in one certificate authority, for servers that use the cluster's own. */
+/** Creates TLS contexts that trust a CA file, for servers with a certificate from the cluster CA. */
 public final class Trust {
     private Trust() {}
 
@@ -34,7 +34,7 @@ public final class Trust {
             throw new CliException(CliError.usage(
                     "tls_untrusted",
                     "cannot use the CA file " + file + ": " + e.getMessage(),
-                    "give a PEM file with --ca-file"));
+                    "specify a PEM file with --ca-file"));
         }
     }
 }

@@ -8,7 +8,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A leaf of the command tree: its options are fields, its work is {@link #run(Session)}. */
+/**
+ * The base class of CLI commands. A subclass declares its flags as picocli fields and implements {@link #run(Session)}.
+ */
 @SuppressWarnings("NullAway.Init")
 public abstract class VtCommand implements Callable<Integer> {
     @Mixin
@@ -17,7 +19,7 @@ public abstract class VtCommand implements Callable<Integer> {
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "show this help")
+            description = "Show this help")
     @SuppressWarnings("UnusedVariable")
     private boolean help;
 
@@ -26,14 +28,13 @@ public abstract class VtCommand implements Callable<Integer> {
 
     private @Nullable Shell shell;
 
-    /** A group of flags whose values can be wrong: checked before the command does anything. */
+    /** A mixin of flags that is validated before the command runs. */
     @FunctionalInterface
     public interface Checked {
-        /** @throws CliException for values that cannot be meant */
+        /** @throws CliException if a flag has an invalid value */
         void check();
     }
 
-    /** Handed in by the command factory before parsing. */
     public final void enter(Shell world) {
         this.shell = world;
     }
@@ -44,7 +45,7 @@ public abstract class VtCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws Exception {
         if (shell == null) {
-            throw new IllegalStateException("the command was not made by the program's factory");
+            throw new IllegalStateException("setShell was not called");
         }
         globals.check();
         for (CommandSpec mixin : spec.mixins().values()) {

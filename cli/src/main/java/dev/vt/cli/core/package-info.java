@@ -1,4 +1,4 @@
-/** What every command stands on: the world it runs in, its global flags, its target, its errors. */
+/** The foundation of every command: the base class, global flags, session, sign-in and target resolution. */
 @NullMarked
 package dev.vt.cli.core;
 

@@ -24,8 +24,9 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the API of a control plane (api.md): JSON in and out, problems as {@link CliException}, retries of what may be retried. A
- * server that does not answer, or cannot for now, gives way to the next.
+ * The client of the control plane's HTTP API. It sends and receives JSON, converts problem documents to
+ * {@link CliException}, and retries requests that are safe to retry. It fails over to the next server when one is
+ * unreachable or unavailable.
  */
 public final class ApiClient {
     private static final int TRIES = 4;
@@ -40,12 +41,12 @@ public final class ApiClient {
     private long lastEventId;
 
     /**
-     * How to reach the servers.
+     * The connection settings of a client.
      *
-     * @param servers each by scheme, host and port
-     * @param token sent as bearer; null for public calls only
-     * @param timeout longest silence of one call
-     * @param debug gets one line per call, never a header or a body
+     * @param servers the server URLs
+     * @param token the bearer token; null for public endpoints only
+     * @param timeout the read timeout of a request
+     * @param debug receives one line per request, without headers or bodies
      */
     public record Connection(
             Servers servers,
@@ -65,17 +66,17 @@ public final class ApiClient {
         this.beforeChange = beforeChange;
     }
 
-    /** The same without retries. */
+    /** Returns a copy of this client that does not retry. */
     public ApiClient once() {
         return new ApiClient(connection, 1, beforeChange);
     }
 
-    /** @param action runs before every call that changes something */
+    /** Returns a copy of this client that runs {@code action} before every mutation. */
     public ApiClient announcing(Runnable action) {
         return new ApiClient(connection, tries, action);
     }
 
-    /** The one in use. */
+    /** Returns the URL of the server in use. */
     public String server() {
         return connection.servers().current();
     }
@@ -88,12 +89,12 @@ public final class ApiClient {
         return connection.tls();
     }
 
-    /** The newest event any answer so far was made after; 0 before the first answer. */
+    /** Returns the highest event ID seen in a response; 0 before the first response. */
     public long lastEventId() {
         return lastEventId;
     }
 
-    /** @param query name and value in turn; an empty value is left out */
+    /** @param query alternating names and values; parameters with an empty value are omitted */
     public static String path(String path, String... query) {
         StringBuilder out = new StringBuilder(path);
         char separator = path.indexOf('?') < 0 ? '?' : '&';
@@ -113,7 +114,7 @@ public final class ApiClient {
         return call("GET", path, null, null, null, true, activity);
     }
 
-    /** All pages of a list, at most 10,000 items. */
+    /** Fetches all pages of a list, up to 10,000 items. */
     public List<Doc> list(String path, String activity) {
         List<Doc> items = new ArrayList<>();
         String cursor = "";
@@ -131,24 +132,24 @@ public final class ApiClient {
         return call(method, path, body, idempotencyKey, null, true, activity);
     }
 
-    /** As {@link #mutate}, only if the resource still has this version (A10). */
+    /** Like {@link #mutate}, but fails unless the resource is still at this version. */
     public Doc mutateIf(long version, String method, String path, Object body, String idempotencyKey, String activity) {
         beforeChange.run();
         return call(method, path, body, idempotencyKey, "\"" + version + "\"", true, activity);
     }
 
-    /** A POST that changes nothing: a plan, a preview. */
+    /** Sends a POST request that changes nothing, such as a plan or a preview. */
     public Doc ask(String path, Object body, String activity) {
         return call("POST", path, body, null, null, true, activity);
     }
 
-    /** Any call as it stands; a key lets it be retried. */
+    /** Sends an arbitrary request. It is retried only if it is a GET or has an idempotency key. */
     public Doc raw(
             String method, String path, @Nullable Object body, @Nullable String idempotencyKey, String activity) {
         return call(method, path, body, idempotencyKey, null, "GET".equals(method) || idempotencyKey != null, activity);
     }
 
-    /** The head of one answer, whatever its status; never retried. */
+    /** Returns the response headers, whatever the status. Does not retry. */
     public Map<String, String> headers(String path) throws IOException {
         try (Http.Response response =
                 exchange("GET", path, null, null, null, "application/json", connection.timeout())) {
@@ -156,7 +157,7 @@ public final class ApiClient {
         }
     }
 
-    /** A call that must not be repeated by itself: sign-in, polls, refresh. */
+    /** Sends a POST request that must not be retried automatically, such as a sign-in, poll or token refresh. */
     public Doc post(String path, Object body, String activity) {
         return call("POST", path, body, null, null, false, activity);
     }
@@ -190,7 +191,7 @@ public final class ApiClient {
             } catch (IOException e) {
                 failure = failure(e).during(activity);
                 connection.servers().advance();
-                // What was not sent may be sent elsewhere, whatever it is; and nobody waits before all have been asked.
+                // A request that was never sent can always go to another server. Try every server before backing off.
                 boolean elsewhere = safe || e instanceof ConnectException;
                 if (failure.retryable()
                         && elsewhere
@@ -214,17 +215,17 @@ public final class ApiClient {
     }
 
     /**
-     * Reads a stream of JSON lines until the server ends it or the consumer says stop.
+     * Reads a stream of JSON lines until the server closes it or the consumer stops it.
      *
-     * @param lines gets each object; returns false to stop
-     * @return whether the consumer stopped it
+     * @param lines receives each object; returns false to stop
+     * @return whether the consumer stopped the stream
      * @throws IOException if the connection is lost
      */
     public boolean stream(String path, String activity, LineConsumer lines) throws IOException {
         return stream(path, activity, STREAM_SILENCE, lines);
     }
 
-    /** @param silence without a line for so long, the connection counts as lost */
+    /** @param silence the read timeout, after which the connection is considered lost */
     public boolean stream(String path, String activity, Duration silence, LineConsumer lines) throws IOException {
         try (Http.Response response = exchange("GET", path, null, null, null, "application/x-ndjson", silence)) {
             debug("GET", path, response.status());
@@ -248,7 +249,7 @@ public final class ApiClient {
         }
     }
 
-    /** Takes one object of a stream. */
+    /** Receives the objects of a stream. */
     @FunctionalInterface
     public interface LineConsumer {
         boolean accept(Doc line) throws IOException;
@@ -301,11 +302,11 @@ public final class ApiClient {
     private CliException badServer() {
         return new CliException(CliError.usage(
                 "invalid_argument",
-                "'" + server() + "' is not the address of a server",
-                "write for example --server https://vt.example.com"));
+                "'" + server() + "' is not a valid server URL",
+                "use a URL such as --server https://vt.example.com"));
     }
 
-    /** @throws IOException if it is no JSON, and another try or another server may bring some */
+    /** @throws IOException if the response is not JSON and a retry or another server may succeed */
     private Doc document(Http.Response response, byte[] answer, String activity) throws IOException {
         try {
             return JsonReader.read(answer);
@@ -316,8 +317,8 @@ public final class ApiClient {
             }
             throw new CliException(CliError.usage(
                             "invalid_argument",
-                            server() + " answered, but not with JSON",
-                            "check that this is a vt server, and that the path begins with /v1/")
+                            server() + " did not respond with JSON",
+                            "check that this is a vt server, and that the path starts with /v1/")
                     .during(activity));
         }
     }
@@ -340,7 +341,7 @@ public final class ApiClient {
                     "auth",
                     3,
                     "tls_untrusted",
-                    "no trusted connection to " + server() + ": " + text,
+                    "cannot establish a trusted TLS connection to " + server() + ": " + text,
                     "vt context create NAME --server " + server() + " --ca-file FILE");
         }
         return CliError.network("cannot reach " + connection.servers() + ": " + text);

@@ -22,8 +22,8 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One HTTP/1.1 request and its answer on a connection of its own (RFC 9112). No pooling, no redirects, no cookies: a command
- * makes few calls, and class loading is what it waits for.
+ * A minimal HTTP/1.1 client (RFC 9112) that opens one connection per request. It has no pooling, redirects or cookies:
+ * a command makes few requests, and class loading dominates its run time.
  */
 public final class Http {
     private static final int MAX_HEAD_BYTES = 64 * 1024;
@@ -31,10 +31,14 @@ public final class Http {
 
     private Http() {}
 
-    /** @param body null for none */
+    /**
+     * An HTTP request.
+     *
+     * @param body null for none
+     */
     public record Request(String method, URI uri, Map<String, String> headers, byte @Nullable [] body) {}
 
-    /** An answer whose body has not been read; closing it ends the connection. Header names are lower case. */
+    /** A response whose body has not been read yet. Closing it closes the connection. Header names are lower case. */
     public static final class Response implements AutoCloseable {
         private final Socket socket;
         private final int status;
@@ -59,7 +63,7 @@ public final class Http {
             return headers;
         }
 
-        /** The body with transfer coding removed; reads block at most for the read timeout of the call. */
+        /** Returns the body with the transfer coding removed. A read blocks for at most the request's read timeout. */
         public InputStream body() {
             return body;
         }
@@ -68,7 +72,7 @@ public final class Http {
         public byte[] readAll() throws IOException {
             byte[] bytes = body.readNBytes(MAX_BODY_BYTES + 1);
             if (bytes.length > MAX_BODY_BYTES) {
-                throw new IOException("the answer is larger than 64 MiB");
+                throw new IOException("the response is larger than 64 MiB");
             }
             return bytes;
         }
@@ -81,10 +85,10 @@ public final class Http {
     }
 
     /**
-     * Sends a request and reads the answer's head.
+     * Sends a request and reads the response headers.
      *
-     * @param readTimeout longest silence; zero waits without limit
-     * @param interrupts closes the connection at Ctrl-C
+     * @param readTimeout zero for no timeout
+     * @param interrupts closes the connection on Ctrl-C
      */
     public static Response send(
             Request request,
@@ -137,7 +141,7 @@ public final class Http {
                 .append("\r\nConnection: close\r\n");
         for (Map.Entry<String, String> header : request.headers().entrySet()) {
             if (header.getValue().indexOf('\r') >= 0 || header.getValue().indexOf('\n') >= 0) {
-                throw new IOException("a header value holds a line break: " + header.getKey());
+                throw new IOException("a header value contains a line break: " + header.getKey());
             }
             head.append(header.getKey()).append(": ").append(header.getValue()).append("\r\n");
         }
@@ -160,7 +164,7 @@ public final class Http {
         BufferedInputStream in = new BufferedInputStream(socket.getInputStream(), 16 * 1024);
         String statusLine = line(in);
         if (!statusLine.startsWith("HTTP/1.") || statusLine.length() < 12) {
-            throw new IOException("not an HTTP/1.1 answer");
+            throw new IOException("not an HTTP/1.1 response");
         }
         int status = Integer.parseInt(statusLine.substring(9, 12));
         Map<String, String> headers = new TreeMap<>();
@@ -169,7 +173,7 @@ public final class Http {
             size += line.length();
             int colon = line.indexOf(':');
             if (colon <= 0 || size > MAX_HEAD_BYTES) {
-                throw new IOException("malformed answer header");
+                throw new IOException("malformed response header");
             }
             headers.put(
                     line.substring(0, colon).toLowerCase(Locale.ROOT),
@@ -192,13 +196,13 @@ public final class Http {
         StringBuilder line = new StringBuilder(80);
         for (int b = in.read(); b != '\n'; b = in.read()) {
             if (b < 0) {
-                throw new EOFException("the connection ended inside the answer");
+                throw new EOFException("the connection closed in the middle of the response");
             }
             if (b != '\r') {
                 line.append((char) b);
             }
             if (line.length() > MAX_HEAD_BYTES) {
-                throw new IOException("an answer line is too long");
+                throw new IOException("a response line is too long");
             }
         }
         return line.toString();
@@ -226,7 +230,7 @@ public final class Http {
             }
             int n = in.read(buffer, offset, (int) Math.min(length, left));
             if (n < 0) {
-                throw new EOFException("the connection ended inside the body");
+                throw new EOFException("the connection closed in the middle of the response body");
             }
             left -= n;
             return n;
@@ -276,7 +280,7 @@ public final class Http {
             }
             int n = in.read(buffer, offset, (int) Math.min(length, left));
             if (n < 0) {
-                throw new EOFException("the connection ended inside the body");
+                throw new EOFException("the connection closed in the middle of the response body");
             }
             left -= n;
             return n;

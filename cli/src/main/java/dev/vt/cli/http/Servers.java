@@ -4,8 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The addresses of one control plane's servers, any of which answers for all (api.md); the one in use changes when it does not
- * answer. Not thread-safe.
+ * The URLs of a control plane's servers, and which one is in use. Any server can handle any request. Not thread-safe.
  */
 public final class Servers {
     private final List<String> addresses;
@@ -15,7 +14,7 @@ public final class Servers {
         this.addresses = addresses;
     }
 
-    /** @param text addresses with commas between them, for example {@code https://a.example.com,https://b.example.com} */
+    /** @param text comma-separated URLs, for example {@code https://a.example.com,https://b.example.com} */
     public static Servers of(String text) {
         List<String> addresses = Arrays.stream(text.split(",", -1))
                 .map(address -> address.strip().replaceAll("/+$", ""))
@@ -24,12 +23,12 @@ public final class Servers {
         return new Servers(addresses.isEmpty() ? List.of(text) : addresses);
     }
 
-    /** By which the control plane is known, for example in the file of credentials. */
+    /** Returns the URL that identifies the control plane, for example in the credential store. */
     public String first() {
         return addresses.getFirst();
     }
 
-    /** The one in use. */
+    /** Returns the URL in use. */
     public String current() {
         return addresses.get(current);
     }
@@ -42,7 +41,7 @@ public final class Servers {
         return addresses.size();
     }
 
-    /** Uses the next one, after the last the first again. */
+    /** Switches to the next server, wrapping around after the last. */
     public void advance() {
         current = (current + 1) % addresses.size();
     }

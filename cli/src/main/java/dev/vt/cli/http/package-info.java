@@ -1,4 +1,4 @@
-/** A small HTTP/1.1 client: start-up time rules out java.net.http on the hot path (C21). */
+/** The API client, on a minimal HTTP/1.1 implementation: java.net.http loads too slowly for short commands. */
 @NullMarked
 package dev.vt.cli.http;
 

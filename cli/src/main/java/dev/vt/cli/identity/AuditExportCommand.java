@@ -21,18 +21,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * {@code vt audit export}: the trail as NDJSON with its proof (cluster.md A1). Every line is checked before it is printed, and an
- * export without its last line is a failure.
+ * {@code vt audit export}: prints the audit log as NDJSON with its hash chain. Each record is verified before it is
+ * printed, and an export without its final line fails.
  */
-@Command(name = "export", description = "print the whole trail as lines of JSON, each with its proof, oldest first")
+@Command(name = "export", description = "Export the audit log as JSON lines with verified hashes, oldest first")
 public final class AuditExportCommand extends VtCommand {
-    @Option(names = "--cluster", description = "the whole cluster (operators), not one org")
+    @Option(names = "--cluster", description = "Export the log of the whole cluster instead of one org (operators only)")
     private boolean cluster;
 
-    @Option(names = "--after", paramLabel = "EVENT", description = "only records after this event id")
+    @Option(names = "--after", paramLabel = "EVENT", description = "Only records after this event ID")
     private @Nullable Long after;
 
-    @Option(names = "--until", paramLabel = "EVENT", description = "only records up to this event id, default all")
+    @Option(names = "--until", paramLabel = "EVENT", description = "Only records up to this event ID (default: all)")
     private @Nullable Long until;
 
     private boolean whole;
@@ -46,7 +46,7 @@ public final class AuditExportCommand extends VtCommand {
                 "until_event_id",
                 text(until));
         try {
-            session.api().stream(path, "exporting the audit trail", line -> {
+            session.api().stream(path, "exporting the audit log", line -> {
                 switch (line.str("type")) {
                     case "record" -> check(line);
                     case "head" -> whole = true;
@@ -55,17 +55,17 @@ public final class AuditExportCommand extends VtCommand {
                                 .map(AccessLoss::cause)
                                 .orElse(line.str("reason")));
                     default -> {
-                        // A newer server's kind of line (A4).
+                        // A line type added by a newer server.
                     }
                 }
                 session.out().println(JsonWriter.line(line));
                 return !session.out().checkError();
             });
         } catch (IOException e) {
-            throw new CliException(CliError.network("the export broke off: " + e.getMessage()));
+            throw new CliException(CliError.network("the export was interrupted: " + e.getMessage()));
         }
         if (!whole) {
-            throw incomplete("the server sent no head");
+            throw incomplete("the server did not send the final line");
         }
         return 0;
     }
@@ -82,14 +82,14 @@ public final class AuditExportCommand extends VtCommand {
                     "operation_failed",
                     9,
                     "audit_broken",
-                    "event " + event.path("event_id").asText() + " is not what its hash says",
+                    "event " + event.path("event_id").asText() + " does not match its hash",
                     "vt cluster verify"));
         }
     }
 
     private static CliException incomplete(String reason) {
         return new CliException(CliError.of(
-                "operation_failed", 9, "audit_incomplete", "the export is not whole: " + reason, "vt audit export"));
+                "operation_failed", 9, "audit_incomplete", "the export is incomplete: " + reason, "vt audit export"));
     }
 
     private static String text(@Nullable Long value) {

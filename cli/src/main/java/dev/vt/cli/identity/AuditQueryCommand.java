@@ -11,25 +11,25 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt audit query}: who did what that matters, newest first. */
-@Command(name = "query", description = "who did what that matters, newest first")
+/** {@code vt audit query}: searches the audit log, newest first. */
+@Command(name = "query", description = "Search the audit log, newest first")
 public final class AuditQueryCommand extends VtCommand {
-    @Option(names = "--action", paramLabel = "ACTION", description = "for example member.add")
+    @Option(names = "--action", paramLabel = "ACTION", description = "Only this action, for example member.add")
     private @Nullable String action;
 
-    @Option(names = "--actor", paramLabel = "ID", description = "user or service principal")
+    @Option(names = "--actor", paramLabel = "ID", description = "Only actions by this user or service principal")
     private @Nullable String actor;
 
-    @Option(names = "--resource", paramLabel = "ID", description = "what it was done to")
+    @Option(names = "--resource", paramLabel = "ID", description = "Only actions on this resource")
     private @Nullable String resource;
 
-    @Option(names = "--decision", paramLabel = "DECISION", description = "allow or deny")
+    @Option(names = "--decision", paramLabel = "DECISION", description = "Only this decision: allow or deny")
     private @Nullable String decision;
 
-    @Option(names = "--cluster", description = "the whole cluster (operators), not one org")
+    @Option(names = "--cluster", description = "Search the whole cluster instead of one org (operators only)")
     private boolean cluster;
 
-    @Option(names = "--limit", description = "how many, 1 to 200, default 50", defaultValue = "50")
+    @Option(names = "--limit", description = "Maximum number of records, 1 to 200 (default: 50)", defaultValue = "50")
     private int limit;
 
     @Override
@@ -49,7 +49,7 @@ public final class AuditQueryCommand extends VtCommand {
                 text(resource),
                 "decision",
                 text(decision));
-        List<Doc> items = session.api().get(path, "reading the audit trail").list("items");
+        List<Doc> items = session.api().get(path, "reading the audit log").list("items");
         session.printList("audit", items, () -> {
             Table table = new Table("TIME", "ACTOR", "ACTION", "RESOURCE", "DECISION", "RESULT", "NETWORK");
             items.forEach(item -> table.row(

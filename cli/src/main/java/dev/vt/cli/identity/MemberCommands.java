@@ -14,17 +14,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt members add|update|remove}. */
+/** {@code vt members}: adds and removes org members and changes their roles. */
 public final class MemberCommands {
     private MemberCommands() {}
 
-    @Command(name = "add", description = "add somebody to the org by address")
+    @Command(name = "add", description = "Add a user to the org")
     @SuppressWarnings("NullAway.Init")
     public static final class Add extends VtCommand {
-        @Parameters(paramLabel = "EMAIL", description = "address of the person")
+        @Parameters(paramLabel = "EMAIL", description = "Email address of the user")
         private String email;
 
-        @Option(names = "--role", required = true, description = "owner, admin, developer or readonly")
+        @Option(names = "--role", required = true, description = "Role: owner, admin, developer or readonly")
         private String role;
 
         @Override
@@ -45,13 +45,13 @@ public final class MemberCommands {
         }
     }
 
-    @Command(name = "update", description = "change somebody's role")
+    @Command(name = "update", description = "Change a member's role")
     @SuppressWarnings("NullAway.Init")
     public static final class Update extends VtCommand {
-        @Parameters(paramLabel = "MEMBER", description = "address or id")
+        @Parameters(paramLabel = "MEMBER", description = "Email address or member ID")
         private String member;
 
-        @Option(names = "--role", required = true, description = "owner, admin, developer or readonly")
+        @Option(names = "--role", required = true, description = "New role: owner, admin, developer or readonly")
         private String role;
 
         @Override
@@ -65,15 +65,15 @@ public final class MemberCommands {
                             Map.of("role", role),
                             session.idempotencyKey(),
                             "changing the role of " + member);
-            print(session, "made " + found.str("email") + " " + role, answer, List.of());
+            print(session, "changed the role of " + found.str("email") + " to " + role, answer, List.of());
             return 0;
         }
     }
 
-    @Command(name = "remove", description = "remove somebody from the org")
+    @Command(name = "remove", description = "Remove a member from the org")
     @SuppressWarnings("NullAway.Init")
     public static final class Remove extends VtCommand {
-        @Parameters(paramLabel = "MEMBER", description = "address or id")
+        @Parameters(paramLabel = "MEMBER", description = "Email address or member ID")
         private String member;
 
         @Override

@@ -5,11 +5,14 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import java.util.List;
 
-/** Receipts that carry something shown once (C6): alone with {@code --format ids}, in the document with {@code --json}. */
+/**
+ * Prints a receipt with a secret that is shown only once. {@code --format ids} prints the secret alone, and
+ * {@code --json} includes it in the document.
+ */
 final class OneTimeSecret {
     private OneTimeSecret() {}
 
-    /** @param label of at most ten characters */
+    /** @param label at most ten characters */
     static void print(
             Session session, String sentence, String target, Doc answer, String label, List<Receipt.Next> next) {
         String secret = answer.str("secret");

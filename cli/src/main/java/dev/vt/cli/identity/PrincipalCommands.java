@@ -15,20 +15,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt service-principals …}: what programs sign in as. */
+/** {@code vt service-principals}: manages the identities that programs use to sign in. */
 public final class PrincipalCommands {
     private PrincipalCommands() {}
 
-    @Command(name = "create", description = "create a service principal; its secret is printed once")
+    @Command(name = "create", description = "Create a service principal; its secret is printed only once")
     @SuppressWarnings("NullAway.Init")
     public static final class Create extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "what it is called in the org")
+        @Parameters(paramLabel = "NAME", description = "Name of the service principal")
         private String name;
 
-        @Option(names = "--scope", paramLabel = "SCOPE", required = true, description = "may be given several times")
+        @Option(names = "--scope", paramLabel = "SCOPE", required = true, description = "Scope to grant; repeatable")
         private List<String> scopes;
 
-        @Option(names = "--resource", paramLabel = "ID", description = "bind it to one project, app or env")
+        @Option(names = "--resource", paramLabel = "ID", description = "Restrict access to one project, app or environment")
         private @Nullable String resource;
 
         @Override
@@ -58,16 +58,16 @@ public final class PrincipalCommands {
         }
     }
 
-    @Command(name = "update", description = "change scopes or what it is bound to")
+    @Command(name = "update", description = "Change a service principal's scopes or resource restriction")
     @SuppressWarnings("NullAway.Init")
     public static final class Update extends VtCommand {
-        @Parameters(paramLabel = "PRINCIPAL", description = "name or id")
+        @Parameters(paramLabel = "PRINCIPAL", description = "Service principal name or ID")
         private String principal;
 
-        @Option(names = "--scope", paramLabel = "SCOPE", description = "all it shall have")
+        @Option(names = "--scope", paramLabel = "SCOPE", description = "Scope to grant, replacing the current scopes; repeatable")
         private List<String> scopes = List.of();
 
-        @Option(names = "--resource", paramLabel = "ID", description = "bind it to one project, app or env")
+        @Option(names = "--resource", paramLabel = "ID", description = "Restrict access to one project, app or environment")
         private @Nullable String resource;
 
         @Override
@@ -80,7 +80,7 @@ public final class PrincipalCommands {
                 body.put("resource", resource);
             }
             if (body.isEmpty()) {
-                throw usage("give --scope or --resource");
+                throw usage("specify --scope or --resource");
             }
             Doc found = DescribeCommand.find(session, Kind.SERVICE_PRINCIPAL, principal);
             Doc answer = session.api()
@@ -104,16 +104,16 @@ public final class PrincipalCommands {
         }
     }
 
-    @Command(name = "rotate", description = "a new secret, printed once")
+    @Command(name = "rotate", description = "Generate a new secret; it is printed only once")
     @SuppressWarnings("NullAway.Init")
     public static final class Rotate extends VtCommand {
-        @Parameters(paramLabel = "PRINCIPAL", description = "name or id")
+        @Parameters(paramLabel = "PRINCIPAL", description = "Service principal name or ID")
         private String principal;
 
         @Option(
                 names = "--overlap",
                 paramLabel = "DURATION",
-                description = "how long the old secret works on, at most 24h, default 1h",
+                description = "How long the old secret stays valid, at most 24h (default: 1h)",
                 defaultValue = "1h")
         private String overlap;
 

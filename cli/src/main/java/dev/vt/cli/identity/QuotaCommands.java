@@ -15,11 +15,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt quotas show|set} and {@code vt usage show}. */
+/** {@code vt quotas} and {@code vt usage}: show and set an org's limits, and show its usage. */
 public final class QuotaCommands {
     private QuotaCommands() {}
 
-    @Command(name = "show", description = "what the org may have")
+    @Command(name = "show", description = "Show the org's resource limits")
     public static final class Show extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -41,22 +41,22 @@ public final class QuotaCommands {
         }
     }
 
-    @Command(name = "set", description = "set limits of the org; those that are not named stay (operators)")
+    @Command(name = "set", description = "Set resource limits of the org; other limits are unchanged (operators only)")
     @SuppressWarnings("NullAway.Init")
     public static final class SetLimits extends VtCommand {
-        @Parameters(paramLabel = "DIMENSION=LIMIT", arity = "0..*", description = "an empty limit is the tier's again")
+        @Parameters(paramLabel = "DIMENSION=LIMIT", arity = "0..*", description = "Limit to set; an empty LIMIT restores the tier's default")
         private List<String> limits = List.of();
 
-        @Option(names = "--tier", description = "unlimited, small or standard")
+        @Option(names = "--tier", description = "Quota tier: unlimited, small or standard")
         private @Nullable String tier;
 
-        @Option(names = "--note", description = "why")
+        @Option(names = "--note", description = "Reason for the change")
         private @Nullable String note;
 
         @Override
         protected int run(Session session) {
             if (limits.isEmpty() && tier == null && note == null) {
-                throw usage("give DIMENSION=LIMIT, --tier or --note");
+                throw usage("specify DIMENSION=LIMIT, --tier or --note");
             }
             Doc now = read(session);
             Map<String, Object> own = new LinkedHashMap<>(now.get("limits").members());
@@ -104,7 +104,7 @@ public final class QuotaCommands {
         }
     }
 
-    @Command(name = "show", description = "what the org has, beside its limits")
+    @Command(name = "show", description = "Show the org's resource usage and limits")
     public static final class Usage extends VtCommand {
         @Override
         protected int run(Session session) {

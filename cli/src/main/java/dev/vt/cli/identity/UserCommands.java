@@ -15,22 +15,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt users …}, for operators. */
+/** {@code vt users}: the operator's commands for user accounts. */
 public final class UserCommands {
     private static final String PATH = "/v1/users";
 
     private UserCommands() {}
 
-    @Command(name = "create", description = "create a user; the invitation is printed once")
+    @Command(name = "create", description = "Create a user; the invitation is printed only once")
     @SuppressWarnings("NullAway.Init")
     public static final class Create extends VtCommand {
-        @Parameters(paramLabel = "EMAIL", description = "address of the person")
+        @Parameters(paramLabel = "EMAIL", description = "Email address of the user")
         private String email;
 
-        @Option(names = "--name", description = "display name")
+        @Option(names = "--name", description = "Display name")
         private @Nullable String name;
 
-        @Option(names = "--operator", description = "may run the cluster")
+        @Option(names = "--operator", description = "Make the user a cluster operator")
         private boolean operator;
 
         @Override
@@ -55,10 +55,10 @@ public final class UserCommands {
         }
     }
 
-    @Command(name = "invite", description = "a new invitation; the one before is void")
+    @Command(name = "invite", description = "Issue a new invitation and invalidate the previous one")
     @SuppressWarnings("NullAway.Init")
     public static final class Invite extends VtCommand {
-        @Parameters(paramLabel = "USER", description = "address or id")
+        @Parameters(paramLabel = "USER", description = "Email address or user ID")
         private String user;
 
         @Override
@@ -76,19 +76,19 @@ public final class UserCommands {
         }
     }
 
-    @Command(name = "update", description = "change address, name, or whether they run the cluster")
+    @Command(name = "update", description = "Change a user's email address, name or operator status")
     @SuppressWarnings("NullAway.Init")
     public static final class Update extends VtCommand {
-        @Parameters(paramLabel = "USER", description = "address or id")
+        @Parameters(paramLabel = "USER", description = "Email address or user ID")
         private String user;
 
-        @Option(names = "--email", description = "new address")
+        @Option(names = "--email", description = "New email address")
         private @Nullable String email;
 
-        @Option(names = "--name", description = "display name")
+        @Option(names = "--name", description = "Display name")
         private @Nullable String name;
 
-        @Option(names = "--operator", paramLabel = "BOOLEAN", description = "true or false")
+        @Option(names = "--operator", paramLabel = "BOOLEAN", description = "Whether the user is a cluster operator: true or false")
         private @Nullable Boolean operator;
 
         @Override
@@ -101,7 +101,7 @@ public final class UserCommands {
                 body.put("display_name", name);
             }
             if (body.isEmpty() == (operator == null)) {
-                throw usage("give --operator, or some of --email and --name");
+                throw usage("specify either --operator, or --email and/or --name");
             }
             Doc found = find(session, user);
             String item = PATH + "/" + found.str("id");
@@ -119,16 +119,16 @@ public final class UserCommands {
         }
     }
 
-    /** {@code disable} and {@code enable}. */
-    @Command(description = "let a user sign in, or not")
+    /** Enables or disables a user. */
+    @Command(description = "Enable or disable a user")
     @SuppressWarnings("NullAway.Init")
     public static final class Switch extends VtCommand {
         private final boolean enable;
 
-        @Parameters(paramLabel = "USER", description = "address or id")
+        @Parameters(paramLabel = "USER", description = "Email address or user ID")
         private String user;
 
-        @Option(names = "--reason", description = "why, for the audit trail")
+        @Option(names = "--reason", description = "Reason to record in the audit log")
         private @Nullable String reason;
 
         public Switch(boolean enable) {

@@ -23,7 +23,7 @@ enum Builder {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Why it cannot build on this machine; empty if it can. */
+    /** Returns why this tool cannot build on this machine; empty if it can. */
     Optional<String> problem(Programs programs) throws IOException, InterruptedException {
         if (programs.find(program()).isEmpty()) {
             return Optional.of(program() + " is not installed");
@@ -48,7 +48,7 @@ enum Builder {
         Path exported = scratch.resolve("image");
         String repository = "localhost/vt-build/" + app;
         if (this == DOCKER) {
-            // A tag of its own, so that concurrent builds of one app do not export each other's image.
+            // Use a unique tag, so that concurrent builds of one app do not export each other's image.
             String tag = repository + ":" + scratch.getFileName();
             List<String> build = programs.succeeds("docker", "buildx", "version")
                     ? List.of("buildx", "build", "--load", "--tag", tag, "--tag", repository)

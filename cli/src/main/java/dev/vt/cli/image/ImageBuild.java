@@ -16,27 +16,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Builds the Dockerfile beside a manifest with a local tool, and pushes the image to the built-in registry. Also its flags. */
+/**
+ * The build flags of {@code vt deploy}. Builds the Dockerfile next to the manifest with a local tool, and pushes the
+ * image to the built-in registry.
+ */
 public final class ImageBuild {
     @Option(
             names = "--dockerfile",
             paramLabel = "FILE",
-            description = "build this file; default: Dockerfile or Containerfile beside the manifest")
+            description = "File to build (default: Dockerfile or Containerfile next to the manifest)")
     private @Nullable String dockerfile;
 
-    @Option(names = "--build-arg", paramLabel = "NAME=VALUE", description = "set an ARG of the build; repeat for more")
+    @Option(names = "--build-arg", paramLabel = "NAME=VALUE", description = "Set a build argument; repeatable")
     private List<String> buildArguments = new ArrayList<>();
 
-    @Option(names = "--build-target", paramLabel = "STAGE", description = "build this stage of the Dockerfile")
+    @Option(names = "--build-target", paramLabel = "STAGE", description = "Build this stage of the Dockerfile")
     private @Nullable String stage;
 
     @Option(
             names = "--builder",
             paramLabel = "TOOL",
-            description = "docker, podman or buildah; default: the first that works")
+            description = "Build tool: docker, podman or buildah (default: the first that works)")
     private @Nullable String builder;
 
-    @Option(names = "--platform", paramLabel = "OS/ARCH", description = "build for this platform; default: the nodes'")
+    @Option(names = "--platform", paramLabel = "OS/ARCH", description = "Platform to build for (default: the platform of the nodes)")
     private @Nullable String platform;
 
     /** The file that a build in this directory uses by default. */
@@ -59,7 +62,7 @@ public final class ImageBuild {
      */
     public Path check(Session session, Path context) {
         if (candidates().isEmpty()) {
-            throw LoginOptions.invalid("there is no builder '" + builder + "'", "use docker, podman or buildah");
+            throw LoginOptions.invalid("unknown builder '" + builder + "'", "use docker, podman or buildah");
         }
         if (platform != null && !platform.matches("linux/(amd64|arm64)")) {
             throw LoginOptions.invalid("vt cannot run images for " + platform, "use linux/amd64 or linux/arm64");
@@ -72,7 +75,7 @@ public final class ImageBuild {
         }
         Path file = session.shell().workingDirectory().resolve(dockerfile);
         if (!Files.isRegularFile(file)) {
-            throw LoginOptions.invalid("there is no file " + dockerfile, "correct --dockerfile");
+            throw LoginOptions.invalid("file not found: " + dockerfile, "correct --dockerfile");
         }
         return file;
     }

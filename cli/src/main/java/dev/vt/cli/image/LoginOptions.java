@@ -14,21 +14,21 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The flags that give a login at an external registry. No flag takes the password itself. */
+/** The flags for logging in to an external registry. No flag takes the password itself. */
 final class LoginOptions {
     private static final int MAX_BYTES = 1 << 20;
 
     @Option(
             names = {"-u", "--username"},
             paramLabel = "USER",
-            description = "username at the registry")
+            description = "Registry username")
     @Nullable
     String username;
 
-    @Option(names = "--password-stdin", description = "read the password or token from stdin instead of prompting")
+    @Option(names = "--password-stdin", description = "Read the password or token from stdin instead of prompting")
     boolean passwordStdin;
 
-    @Option(names = "--ca-file", paramLabel = "FILE", description = "PEM file of the registry's own CA")
+    @Option(names = "--ca-file", paramLabel = "FILE", description = "PEM file with the registry's CA certificate")
     @Nullable
     String caFile;
 
@@ -73,7 +73,7 @@ final class LoginOptions {
         } catch (IllegalArgumentException e) {
             throw invalid(
                     "cannot use the CA file " + file + ": " + e.getMessage(),
-                    "give a PEM file with only the CA's certificate");
+                    "specify a PEM file with only the CA's certificate");
         }
     }
 

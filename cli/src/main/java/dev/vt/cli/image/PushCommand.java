@@ -29,12 +29,7 @@ import picocli.CommandLine.Parameters;
 /** {@code vt image push}. Prints {@code REPOSITORY@DIGEST} for each image. */
 @Command(
         name = "push",
-        description = {
-            "push a docker save archive, an OCI archive or an OCI layout to a registry",
-            "",
-            "docker save shop:1 | vt image push -",
-            "vt image push shop.tar.gz shop:2"
-        })
+        description = "Push a docker save archive, an OCI archive or an OCI layout to a registry")
 @SuppressWarnings("NullAway.Init")
 public final class PushCommand extends VtCommand {
     private static final String STDIN = "-";
@@ -42,18 +37,18 @@ public final class PushCommand extends VtCommand {
     @Parameters(
             index = "0",
             paramLabel = "SOURCE",
-            description = "a tar archive (plain, gzip or zstd), - for stdin, or a layout directory")
+            description = "Tar archive (plain, gzip or zstd), OCI layout directory, or - for stdin")
     private String source;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "DESTINATION",
-            description = "NAME:TAG in the org's part of the built-in registry, or HOST/REPOSITORY:TAG;"
-                    + " default: every image goes to the built-in registry under its own name")
+            description = "NAME:TAG in the org's namespace of the built-in registry, or HOST/REPOSITORY:TAG"
+                    + " (default: each image goes to the built-in registry under its own name)")
     private @Nullable String destination;
 
-    @Option(names = "--select", paramLabel = "NAME", description = "which image of SOURCE to push, if it has several")
+    @Option(names = "--select", paramLabel = "NAME", description = "Image to push, if SOURCE contains several")
     private @Nullable String select;
 
     @Mixin
@@ -144,7 +139,7 @@ public final class PushCommand extends VtCommand {
         if (matching.isEmpty()) {
             throw LoginOptions.invalid(
                     sourceName() + " has no image " + wanted + "; it has " + names(images),
-                    "give one of them to --select");
+                    "pass one of them to --select");
         }
         return matching;
     }

@@ -43,7 +43,7 @@ final class PushTarget {
     /** @param name {@code repository[:tag]}; the org's name is prepended unless it is there */
     static ImageReference inBuiltIn(Session session, String name) {
         String org = session.target().org().str("name");
-        // The org was just read from this server, so it is one that answers.
+        // The org was just read from this server, so it is reachable.
         RegistryHost host = RegistryHost.of(URI.create(session.api().server()));
         // Without a dot or port, the host would be read as a part of a Docker Hub repository.
         String authority = host.toString().matches(".*[.:].*") ? host.toString() : host + ":" + host.port();
@@ -58,7 +58,7 @@ final class PushTarget {
         } catch (IllegalArgumentException e) {
             throw LoginOptions.invalid(
                     "'" + text + "' is not an image reference: " + e.getMessage(),
-                    "write NAME:TAG or HOST/REPOSITORY:TAG, with the name in lower case");
+                    "use NAME:TAG or HOST/REPOSITORY:TAG, with the name in lower case");
         }
     }
 
@@ -75,7 +75,7 @@ final class PushTarget {
         if (password.isPresent()) {
             return new PushTarget(session, route, Optional.of(basic(String.valueOf(login.username), password.get())));
         }
-        // A CA from the command line does not identify the cluster, so it earns no token under an unknown name.
+        // A CA from the command line does not identify the cluster, so the token is not sent to an unknown host name.
         boolean trusted =
                 builtIn.isPresent() && (ca.isEmpty() || serverUrl(session, host).isPresent());
         return new PushTarget(
@@ -117,7 +117,7 @@ final class PushTarget {
         return probe(host, route).filter(BUILT_IN_REALM::equals).map(realm -> route);
     }
 
-    /** As Docker does, a registry on loopback may go without TLS. */
+    /** As in Docker, a registry on loopback may use plain HTTP. */
     private static RegistryRoute externalRoute(RegistryHost host, Optional<String> ca) {
         return RegistryRoute.unguarded(host.isLoopback() && ca.isEmpty(), RegistryTrust.systemAnd(ca.orElse("")));
     }

@@ -18,7 +18,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt registries …}: the org's logins at external registries, and the private addresses that the cluster allows. */
+/**
+ * {@code vt registries}: manages the org's logins at external registries, and the private addresses that the cluster
+ * may pull from.
+ */
 @SuppressWarnings("NullAway.Init")
 public final class RegistryCommands {
     private static final Receipt.Next LIST = new Receipt.Next("list", "vt registries list");
@@ -43,13 +46,9 @@ public final class RegistryCommands {
 
     @Command(
             name = "login",
-            description = {
-                "verify a login at a registry, and store it for the org's deploys",
-                "",
-                "echo \"$TOKEN\" | vt registries login ghcr.io --username me --password-stdin"
-            })
+            description = "Verify a registry login and store it for the org's deploys")
     public static final class Login extends VtCommand {
-        @Parameters(paramLabel = "HOST", description = "HOST or HOST:PORT; docker.io for Docker Hub")
+        @Parameters(paramLabel = "HOST", description = "Registry as HOST or HOST:PORT; docker.io for Docker Hub")
         private String registry;
 
         @Mixin
@@ -59,7 +58,7 @@ public final class RegistryCommands {
         protected int run(Session session) throws IOException {
             RegistryHost host = host(registry);
             if (login.username == null && login.caFile == null) {
-                throw usage("give --username, or --ca-file alone for a registry that needs no login");
+                throw usage("specify --username, or only --ca-file for a registry that needs no login");
             }
             Map<String, Object> body = new LinkedHashMap<>(Map.of("host", host.toString()));
             login.caPem(session).ifPresent(pem -> body.put("ca_pem", pem));
@@ -76,7 +75,7 @@ public final class RegistryCommands {
         }
     }
 
-    @Command(name = "list", description = "list the org's registry logins; passwords are never shown")
+    @Command(name = "list", description = "List the org's registry logins; passwords are never shown")
     public static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -97,9 +96,9 @@ public final class RegistryCommands {
         }
     }
 
-    @Command(name = "logout", description = "delete the org's login at a registry; running instances are not affected")
+    @Command(name = "logout", description = "Delete the org's login for a registry; running instances are not affected")
     public static final class Logout extends VtCommand {
-        @Parameters(paramLabel = "HOST", description = "HOST or HOST:PORT")
+        @Parameters(paramLabel = "HOST", description = "Registry as HOST or HOST:PORT")
         private String registry;
 
         @Override
@@ -125,7 +124,7 @@ public final class RegistryCommands {
 
     @Command(
             name = "allow",
-            description = "as an operator, add a registry with a private address to registry.private_hosts")
+            description = "Allow pulls from a private address by adding it to registry.private_hosts (operators only)")
     public static final class Allow extends VtCommand {
         private static final String CONFIG = "/v1/cluster/config";
 

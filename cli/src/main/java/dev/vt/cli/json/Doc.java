@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON document as a tree that forgives: a member that is absent reads as null, so that a client copes with servers newer
- * and older than itself (A4). Values are Map, List, String, Long, java.math.BigDecimal, Boolean or null.
+ * A lenient, read-only view of a JSON value. A missing member reads as null, so that the client works with older and
+ * newer servers. Values are Map, List, String, Long, java.math.BigDecimal, Boolean or null.
  */
 public final class Doc {
     public static final Doc NULL = new Doc(null);
@@ -36,7 +36,7 @@ public final class Doc {
         return value instanceof Map<?, ?> map ? new Doc(map.get(name)) : NULL;
     }
 
-    /** Follows names separated by dots. */
+    /** Returns the value at a dot-separated path. */
     public Doc at(String path) {
         Doc here = this;
         for (String name : path.split("\\.", -1)) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a tree with sorted keys (C8): on one line for streams and errors, indented by two spaces for documents. */
+/** Writes JSON with sorted keys: on one line for streams and errors, and indented by two spaces for documents. */
 public final class JsonWriter {
     private JsonWriter() {}
 

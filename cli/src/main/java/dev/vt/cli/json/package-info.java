@@ -1,4 +1,4 @@
-/** Reading and writing JSON by streaming, without data binding (C21). */
+/** JSON reading and writing without data binding, which would slow down start-up. */
 @NullMarked
 package dev.vt.cli.json;
 

@@ -16,24 +16,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt api GET /v1/orgs}: any call, for scripts and curiosity. */
-@Command(name = "api", description = "make one call of the HTTP API and print the answer")
+/** {@code vt api}: sends an arbitrary API request and prints the response. */
+@Command(name = "api", description = "Send a request to the HTTP API and print the response")
 @SuppressWarnings("NullAway.Init")
 public final class ApiCommand extends VtCommand {
-    @Parameters(index = "0", paramLabel = "METHOD", description = "GET, POST, PUT, PATCH or DELETE")
+    @Parameters(index = "0", paramLabel = "METHOD", description = "HTTP method: GET, POST, PUT, PATCH or DELETE")
     private String method;
 
-    @Parameters(index = "1", paramLabel = "PATH", description = "for example /v1/orgs")
+    @Parameters(index = "1", paramLabel = "PATH", description = "Request path, for example /v1/orgs")
     private String path;
 
-    @Option(names = "--data", paramLabel = "JSON", description = "body; @file reads a file, - standard input")
+    @Option(names = "--data", paramLabel = "JSON", description = "Request body; @FILE reads a file, - reads stdin")
     private @Nullable String data;
 
     @Override
     protected int run(Session session) throws IOException {
         Doc body = data == null ? null : body(session, data);
         if (!path.startsWith("/")) {
-            throw usage("a path begins with a slash, for example /v1/orgs");
+            throw usage("the path must start with a slash, for example /v1/orgs");
         }
         String verb = method.toUpperCase(Locale.ROOT);
         Doc answer = session.api()
@@ -51,7 +51,7 @@ public final class ApiCommand extends VtCommand {
         try {
             return JsonReader.read(bytes);
         } catch (IOException e) {
-            throw new CliException(CliError.usage("malformed_body", "--data is not JSON", "give one JSON document"));
+            throw new CliException(CliError.usage("malformed_body", "--data is not valid JSON", "pass a single JSON document"));
         }
     }
 }

@@ -25,30 +25,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt auth …}: sign-in by token, and personal tokens. Tokens are read from a file, standard input or a prompt (C6). */
+/**
+ * {@code vt auth}: signs in and out, and manages personal tokens. A token is read from a file, stdin or a prompt, never
+ * from an argument.
+ */
 public final class AuthCommands {
     private AuthCommands() {}
 
     @Command(
             name = "login",
-            description = "sign in by a browser's approval, a personal token, or the bootstrap code of a new cluster")
+            description = "Sign in with a browser, a personal token, or a new cluster's bootstrap code")
     public static final class Login extends VtCommand {
-        @Option(names = "--token-file", paramLabel = "FILE", description = "file with a token; - reads standard input")
+        @Option(names = "--token-file", paramLabel = "FILE", description = "Read a token from this file, or from stdin with -")
         private @Nullable String tokenFile;
 
         @Option(
                 names = "--bootstrap-code-file",
                 paramLabel = "FILE",
-                description = "first sign-in: the file the server names at its first start")
+                description = "File with the bootstrap code, which a new server names at its first start")
         private @Nullable String bootstrapCodeFile;
 
-        @Option(names = "--email", paramLabel = "ADDRESS", description = "with the bootstrap code: the first operator")
+        @Option(names = "--email", paramLabel = "ADDRESS", description = "Email address of the first operator, with --bootstrap-code-file")
         private @Nullable String email;
 
-        @Option(names = "--token", description = "ask for a token instead of a browser's approval")
+        @Option(names = "--token", description = "Prompt for a token instead of using a browser")
         private boolean askToken;
 
-        @Option(names = "--no-browser", description = "only print the address of the approval page")
+        @Option(names = "--no-browser", description = "Print the approval URL without opening a browser")
         private boolean noBrowser;
 
         @Override
@@ -57,7 +60,7 @@ public final class AuthCommands {
             if (approved && !noBrowser && !session.interactive()) {
                 throw new CliException(CliError.usage(
                         "not_logged_in",
-                        "no terminal to sign in from",
+                        "interactive sign-in requires a terminal",
                         "vt auth login --token-file FILE, or: vt auth login --no-browser"));
             }
             String token = approved
@@ -82,7 +85,7 @@ public final class AuthCommands {
             Console console = session.interactive() ? System.console() : null;
             if (console == null) {
                 throw new CliException(CliError.usage(
-                        "not_logged_in", "no terminal to ask for a token", "vt auth login --token-file FILE"));
+                        "not_logged_in", "cannot prompt for a token without a terminal", "vt auth login --token-file FILE"));
             }
             return new String(console.readPassword("Token: ")).strip();
         }
@@ -99,7 +102,7 @@ public final class AuthCommands {
                             "/v1/bootstrap",
                             Map.of("code", code, "email", email, "org_name", session.globals().org),
                             session.idempotencyKey(),
-                            "making the first operator");
+                            "creating the first operator");
             return answer.str("secret");
         }
     }
@@ -113,7 +116,7 @@ public final class AuthCommands {
         return "?";
     }
 
-    @Command(name = "logout", description = "end the sign-in to this server and forget it")
+    @Command(name = "logout", description = "Sign out of the server and delete the stored credentials")
     public static final class Logout extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -123,7 +126,7 @@ public final class AuthCommands {
             } catch (CliException e) {
                 session.err()
                         .println(
-                                "warning: the server was not told: " + e.error().message());
+                                "warning: could not revoke the session on the server: " + e.error().message());
             }
             boolean known = credentials.remove(session.server());
             session.out().println((known ? "OK    signed out of " : "SAME  not signed in to ") + session.server());
@@ -131,11 +134,11 @@ public final class AuthCommands {
         }
     }
 
-    @Command(name = "status", description = "show who is signed in")
+    @Command(name = "status", description = "Show the signed-in user")
     public static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc who = session.api().get("/v1/auth/whoami", "asking who is signed in");
+            Doc who = session.api().get("/v1/auth/whoami", "reading the signed-in user");
             if (session.globals().isJson()) {
                 session.print("vt.whoami/v1", "item", who);
             } else {
@@ -149,7 +152,7 @@ public final class AuthCommands {
         }
     }
 
-    @Command(name = "list", description = "list your personal tokens")
+    @Command(name = "list", description = "List your personal tokens")
     public static final class TokenList extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -171,25 +174,25 @@ public final class AuthCommands {
         }
     }
 
-    @Command(name = "create", description = "create a personal token; it is printed once")
+    @Command(name = "create", description = "Create a personal token; it is printed only once")
     @SuppressWarnings("NullAway.Init")
     public static final class TokenCreate extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "what it is for")
+        @Parameters(paramLabel = "NAME", description = "Name that describes the token's purpose")
         private String name;
 
         @Option(
                 names = "--scope",
                 paramLabel = "SCOPE",
-                description = "what it may do; repeat for more, default all that yours may")
+                description = "Scope to grant; repeatable (default: all scopes of your current token)")
         private List<String> scopes = List.of();
 
-        @Option(names = "--resource", paramLabel = "ID", description = "restrict to one org, project, app or env")
+        @Option(names = "--resource", paramLabel = "ID", description = "Restrict the token to one org, project, app or environment")
         private @Nullable String resource;
 
         @Option(
                 names = "--expires",
                 paramLabel = "DURATION",
-                description = "default 30d, at most 90d",
+                description = "Token lifetime, at most 90d (default: 30d)",
                 defaultValue = "30d")
         private String expires;
 
@@ -225,16 +228,16 @@ public final class AuthCommands {
     }
 
     private static List<Object> ownScopes(Session session) {
-        Doc who = session.api().get("/v1/auth/whoami", "asking for your scopes");
+        Doc who = session.api().get("/v1/auth/whoami", "reading your scopes");
         List<Object> scopes = new ArrayList<>();
         who.list("token.scopes").forEach(scope -> scope.text().ifPresent(scopes::add));
         return scopes;
     }
 
-    @Command(name = "revoke", description = "revoke a personal token")
+    @Command(name = "revoke", description = "Revoke a personal token")
     @SuppressWarnings("NullAway.Init")
     public static final class TokenRevoke extends VtCommand {
-        @Parameters(paramLabel = "ID", description = "see vt auth tokens list")
+        @Parameters(paramLabel = "ID", description = "Token ID; see vt auth tokens list")
         private String id;
 
         @Override

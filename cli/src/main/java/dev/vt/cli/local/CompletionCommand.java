@@ -7,15 +7,10 @@ import dev.vt.cli.core.VtCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt completion bash|zsh|fish}: a script for the shell's start-up file, which asks {@code vt} itself at each tab (C15). */
+/** {@code vt completion}: prints a shell script that calls {@code vt __complete} each time the user presses Tab. */
 @Command(
         name = "completion",
-        description = {
-            "print a script that completes commands, names and ids in your shell",
-            "bash: eval \"$$(vt completion bash)\" in ~/.bashrc",
-            "zsh:  eval \"$$(vt completion zsh)\" in ~/.zshrc, after compinit",
-            "fish: vt completion fish > ~/.config/fish/completions/vt.fish"
-        })
+        description = "Print a completion script for bash, zsh or fish")
 @SuppressWarnings("NullAway.Init")
 public final class CompletionCommand extends VtCommand {
     private static final String BASH = """
@@ -42,7 +37,7 @@ public final class CompletionCommand extends VtCommand {
             complete -c vt -f -a '(__vt_complete)'
             """;
 
-    @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish")
+    @Parameters(paramLabel = "SHELL", description = "Shell: bash, zsh or fish")
     private String name;
 
     @Override
@@ -56,7 +51,7 @@ public final class CompletionCommand extends VtCommand {
                             default ->
                                 throw new CliException(CliError.usage(
                                         "invalid_argument",
-                                        "no completion for '" + name + "'",
+                                        "unsupported shell '" + name + "'",
                                         "use bash, zsh or fish"));
                         });
         return 0;

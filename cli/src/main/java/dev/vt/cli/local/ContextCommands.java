@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt context …}: named targets. */
+/** {@code vt context}: manages contexts, which are named sets of server, org, project, app and environment. */
 public final class ContextCommands {
     private ContextCommands() {}
 
@@ -26,7 +26,7 @@ public final class ContextCommands {
                         "not_found", 4, "not_found", "there is no context '" + name + "'", "vt context list")));
     }
 
-    @Command(name = "list", description = "list the named targets of this machine")
+    @Command(name = "list", description = "List the contexts")
     public static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -54,7 +54,7 @@ public final class ContextCommands {
         }
     }
 
-    @Command(name = "show", description = "show the target in force")
+    @Command(name = "show", description = "Show the active context")
     public static final class Show extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -68,19 +68,19 @@ public final class ContextCommands {
         }
     }
 
-    @Command(name = "create", description = "name a target: give --server, --org, --project, --app, --env")
+    @Command(name = "create", description = "Create a context from --server, --org, --project, --app and --env")
     @SuppressWarnings("NullAway.Init")
     public static final class Create extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "of the context")
+        @Parameters(paramLabel = "NAME", description = "Context name")
         private String name;
 
-        @Option(names = "--ca-file", paramLabel = "FILE", description = "trust this certificate authority")
+        @Option(names = "--ca-file", paramLabel = "FILE", description = "PEM file of the CA to trust for this server")
         private @Nullable String caFile;
 
         @Override
         protected int run(Session session) {
             if (!name.matches("[a-z0-9-]{1,32}")) {
-                throw usage("a context name has letters, digits and dashes");
+                throw usage("a context name must be 1 to 32 lower-case letters, digits or dashes");
             }
             Map<String, String> fields = new TreeMap<>();
             put(fields, "server", session.globals().server);
@@ -106,10 +106,10 @@ public final class ContextCommands {
         }
     }
 
-    @Command(name = "use", description = "make a target the one that commands take")
+    @Command(name = "use", description = "Switch to a context")
     @SuppressWarnings("NullAway.Init")
     public static final class Use extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "of the context")
+        @Parameters(paramLabel = "NAME", description = "Context name")
         private String name;
 
         @Override
@@ -123,10 +123,10 @@ public final class ContextCommands {
         }
     }
 
-    @Command(name = "delete", description = "forget a named target")
+    @Command(name = "delete", description = "Delete a context")
     @SuppressWarnings("NullAway.Init")
     public static final class Delete extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "of the context")
+        @Parameters(paramLabel = "NAME", description = "Context name")
         private String name;
 
         @Override

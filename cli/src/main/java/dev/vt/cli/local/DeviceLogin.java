@@ -12,13 +12,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Sign-in by the device flow (C12): a person approves in a browser, this program waits. */
+/** Signs in with the OAuth device flow: polls the server until the user approves the request in a browser. */
 final class DeviceLogin {
     private static final long MAX_INTERVAL_SECONDS = 60;
 
     private DeviceLogin() {}
 
-    /** @return the access token; the pair is in the credential store */
+    /**
+     * Signs in and saves the token pair in the credential store.
+     *
+     * @return the access token
+     */
     static String run(Session session, boolean browser) {
         Doc started = session.publicApi()
                 .post(
@@ -27,7 +31,7 @@ final class DeviceLogin {
                         "starting to sign in to " + session.server());
         String url = started.str("verification_url_complete");
         session.err().println("Open " + Text.safe(url));
-        session.err().println("and compare the code: " + Text.safe(started.str("user_code")));
+        session.err().println("and check that it shows this code: " + Text.safe(started.str("user_code")));
         if (browser) {
             open(session, url);
         }
@@ -64,7 +68,7 @@ final class DeviceLogin {
                 }
             }
         }
-        throw new CliException(CliError.of("auth", 3, "expired_token", "nobody approved in time", "vt auth login"));
+        throw new CliException(CliError.of("auth", 3, "expired_token", "the sign-in was not approved in time", "vt auth login"));
     }
 
     private static void pause(Session session, long seconds) {
@@ -78,7 +82,7 @@ final class DeviceLogin {
         return name.isEmpty() ? "a terminal" : name.substring(0, Math.min(50, name.length()));
     }
 
-    /** Only on a desktop; the address is printed in any case, so that a failure costs nothing. */
+    /** Opens a browser if there is a desktop session. A failure is harmless, because the URL has been printed. */
     private static void open(Session session, String url) {
         Map<String, String> env = session.shell().env();
         boolean desktop = env.containsKey("DISPLAY") || env.containsKey("WAYLAND_DISPLAY");
@@ -91,7 +95,7 @@ final class DeviceLogin {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (IOException e) {
-            session.err().println("warning: no browser could be opened");
+            session.err().println("warning: could not open a browser");
         }
     }
 }

@@ -12,12 +12,16 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt doctor}: what could be wrong between this machine and the server, each with one fix (C14). */
+/** {@code vt doctor}: checks the client's settings, connection and sign-in, and suggests a fix for each problem. */
 @Command(
         name = "doctor",
-        description = "check this machine, the server and the sign-in; each problem comes with one fix")
+        description = "Check this machine, the server connection and the sign-in")
 public final class DoctorCommand extends VtCommand {
-    /** @param fix one command or change; empty if there is nothing to do */
+    /**
+     * The result of one check.
+     *
+     * @param fix a command to run or a change to make; empty if there is nothing to do
+     */
     record Check(String name, String verdict, String text, String fix) {
         static Check ok(String name, String text) {
             return new Check(name, "ok", text, "");
@@ -36,7 +40,7 @@ public final class DoctorCommand extends VtCommand {
         }
     }
 
-    @Option(names = "--host", description = "check what a machine that runs VMs or servers needs, too")
+    @Option(names = "--host", description = "Also check the requirements for running a server, agent or edge")
     private boolean host;
 
     @Override
@@ -71,7 +75,7 @@ public final class DoctorCommand extends VtCommand {
             return Check.ok(
                     "settings",
                     context.isEmpty()
-                            ? "no context, defaults in force"
+                            ? "no context; using defaults"
                             : "context " + session.contextName().orElse("") + " " + context);
         } catch (CliException e) {
             return Check.fail(
@@ -81,10 +85,10 @@ public final class DoctorCommand extends VtCommand {
         }
     }
 
-    /** Reads the credentials too, and with them their mode. */
+    /** Also checks the permissions of the credential store, by reading it. */
     private static Check signIn(Session session) {
         try {
-            Doc who = session.api().once().get("/v1/auth/whoami", "asking who is signed in");
+            Doc who = session.api().once().get("/v1/auth/whoami", "reading the signed-in user");
             String name = who.str("email").isEmpty() ? who.str("actor_id") : who.str("email");
             return Check.ok("sign-in", "as " + name);
         } catch (CliException e) {
@@ -98,7 +102,7 @@ public final class DoctorCommand extends VtCommand {
 
     private static Check target(Session session) {
         if (session.target().given().isEmpty()) {
-            return Check.ok("target", "nothing is named; commands will ask for --org and more");
+            return Check.ok("target", "none set; commands will need flags such as --org");
         }
         try {
             if (session.target().hasEnv()) {
@@ -111,7 +115,7 @@ public final class DoctorCommand extends VtCommand {
             return Check.ok("target", session.target().label());
         } catch (CliException e) {
             String fix = e.error().fix();
-            return Check.warn("target", e.error().message(), fix == null ? "name another" : fix);
+            return Check.warn("target", e.error().message(), fix == null ? "specify another target" : fix);
         }
     }
 

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a machine needs that runs servers, agents or edges. */
+/** Checks the requirements of a machine that runs a server, agent or edge. */
 final class HostChecks {
     private static final long LOW_DISK_BYTES = 10L << 30;
     private static final List<Integer> PORTS = List.of(443, 8440, 8441);
@@ -26,14 +26,14 @@ final class HostChecks {
         checks.add(disk());
         PORTS.forEach(port -> checks.add(port(port)));
         checks.add(program("qemu-system-x86_64", "the qemu driver needs it", "apt-get install qemu-system-x86"));
-        checks.add(program("qemu-img", "VMs that boot a disk in qcow2 need it", "apt-get install qemu-utils"));
-        checks.add(program("tar2sqfs", "root file systems are built with it", "apt-get install squashfs-tools-ng"));
+        checks.add(program("qemu-img", "VMs that boot a qcow2 disk need it", "apt-get install qemu-utils"));
+        checks.add(program("tar2sqfs", "it builds root file systems", "apt-get install squashfs-tools-ng"));
         checks.add(
                 Files.isDirectory(Path.of("/usr/lib/postgresql"))
                         ? Check.ok("program", "postgres")
                         : Check.warn(
                                 "program",
-                                "postgres is missing: a server runs one of its own",
+                                "postgres is missing: a server needs it to run its embedded database",
                                 "apt-get install postgresql"));
         return checks;
     }
@@ -48,16 +48,16 @@ final class HostChecks {
                     : Check.fail(
                             "ipv6", "no IPv6 address on any interface", "sysctl -w net.ipv6.conf.all.disable_ipv6=0");
         } catch (IOException e) {
-            return Check.warn("ipv6", "cannot list interfaces: " + e.getMessage(), "look at ip -6 addr");
+            return Check.warn("ipv6", "cannot list interfaces: " + e.getMessage(), "check ip -6 addr");
         }
     }
 
     private static Check kvm() {
         return Files.isWritable(Path.of("/dev/kvm"))
-                ? Check.ok("kvm", "/dev/kvm opens; the driver proves it by running a guest")
+                ? Check.ok("kvm", "/dev/kvm is accessible; the driver tests it by running a guest")
                 : Check.warn(
                         "kvm",
-                        "no /dev/kvm that this user may open: guests would be emulated",
+                        "/dev/kvm is missing or not accessible to this user: guests would be emulated",
                         "run on bare metal or with nested virtualisation");
     }
 
@@ -76,12 +76,12 @@ final class HostChecks {
     private static Check disk() {
         try {
             long free = Files.getFileStore(Path.of("/var")).getUsableSpace();
-            String text = (free >> 30) + " GiB free below /var";
+            String text = (free >> 30) + " GiB free in /var";
             return free < LOW_DISK_BYTES
-                    ? Check.warn("disk", text, "free some, or keep data elsewhere with --data-dir")
+                    ? Check.warn("disk", text, "free up space, or store data elsewhere with --data-dir")
                     : Check.ok("disk", text);
         } catch (IOException e) {
-            return Check.warn("disk", "cannot tell: " + e.getMessage(), "look at df /var");
+            return Check.warn("disk", "cannot read the free space: " + e.getMessage(), "check df /var");
         }
     }
 
@@ -91,7 +91,7 @@ final class HostChecks {
             socket.bind(new InetSocketAddress("::", port));
             return Check.ok("port", port + " is free");
         } catch (IOException e) {
-            return Check.warn("port", port + " cannot be listened on: " + e.getMessage(), "ss -ltnp sport = :" + port);
+            return Check.warn("port", port + " is not available: " + e.getMessage(), "ss -ltnp sport = :" + port);
         }
     }
 

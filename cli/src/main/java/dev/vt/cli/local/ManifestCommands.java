@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt manifest …}: everything about vt.toml that needs no server. */
+/** {@code vt manifest}: validates, formats and prints vt.toml without a server. */
 public final class ManifestCommands {
     private ManifestCommands() {}
 
-    @Command(name = "validate", description = "check the manifest and report every error")
+    @Command(name = "validate", description = "Validate the manifest and report every error")
     public static final class Validate extends VtCommand {
-        @Option(names = "--manifest", paramLabel = "FILE", description = "default vt.toml")
+        @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
         private @Nullable String manifest;
 
         @Override
@@ -47,9 +47,9 @@ public final class ManifestCommands {
 
     @Command(
             name = "show",
-            description = "print the manifest with all defaults, as JSON; with --env as that environment has it")
+            description = "Print the manifest as JSON with defaults filled in; --env applies that environment's overrides")
     public static final class Show extends VtCommand {
-        @Option(names = "--manifest", paramLabel = "FILE", description = "default vt.toml")
+        @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
         private @Nullable String manifest;
 
         @Override
@@ -64,12 +64,12 @@ public final class ManifestCommands {
         }
     }
 
-    @Command(name = "fmt", description = "rewrite the manifest in the usual order, comments kept")
+    @Command(name = "fmt", description = "Rewrite the manifest in canonical order, keeping comments")
     public static final class Format extends VtCommand {
-        @Option(names = "--manifest", paramLabel = "FILE", description = "default vt.toml")
+        @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
         private @Nullable String manifest;
 
-        @Option(names = "--check", description = "change nothing; exit 10 if it would change")
+        @Option(names = "--check", description = "Do not write the file; exit with code 10 if it is not formatted")
         private boolean check;
 
         @Override
@@ -91,7 +91,7 @@ public final class ManifestCommands {
         }
     }
 
-    @Command(name = "schema", description = "print the JSON Schema of the manifest, for editors")
+    @Command(name = "schema", description = "Print the JSON Schema of the manifest, for editors")
     public static final class Schema extends VtCommand {
         @Override
         protected int run(Session session) {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A valid manifest: its text as it goes to the server, and what it says. */
+/** A validated manifest file: the text that is sent to the server, and its parsed form. */
 public record ManifestFile(Path path, String text, Manifest manifest, List<Finding> warnings) {
 
     public ManifestFile {
@@ -46,7 +46,7 @@ public record ManifestFile(Path path, String text, Manifest manifest, List<Findi
         if (!Files.isRegularFile(path)) {
             throw new CliException(CliError.usage(
                     "manifest_not_found",
-                    "there is no manifest " + path.getFileName() + " here",
+                    "manifest " + path.getFileName() + " not found",
                     "vt launch --image REFERENCE --name APP"));
         }
         return path;

@@ -15,13 +15,13 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The way to the server: its name, the connection, what it speaks, its clock. */
+/** Checks the connection to the server: DNS, TLS, version, capabilities and clock skew. */
 final class ServerChecks {
     private static final Duration MAX_SKEW = Duration.ofSeconds(2);
 
     private ServerChecks() {}
 
-    /** Ends at the first that fails: the others could only repeat it. */
+    /** Stops at the first failure, because the remaining checks would fail for the same reason. */
     static List<Check> all(Session session) {
         List<Check> checks = new ArrayList<>();
         checks.add(dns(session.server()));
@@ -29,17 +29,17 @@ final class ServerChecks {
             return checks;
         }
         try {
-            Doc version = session.publicApi().once().get("/v1/version", "asking the server for its version");
+            Doc version = session.publicApi().once().get("/v1/version", "reading the server version");
             if (session.server().startsWith("https:")) {
                 checks.add(Check.ok("tls", "the certificate is trusted"));
             }
             checks.add(Check.ok(
                     "server", session.server() + " runs " + version.str("version") + ", API " + version.str("api")));
-            Doc capabilities = session.publicApi().once().get("/v1/capabilities", "asking what the server can");
+            Doc capabilities = session.publicApi().once().get("/v1/capabilities", "reading the server's capabilities");
             checks.add(Check.ok(
                     "capabilities",
                     capabilities.list("features").isEmpty()
-                            ? "none named"
+                            ? "none reported"
                             : String.join(
                                     ", ",
                                     capabilities.list("features").stream()
@@ -52,7 +52,7 @@ final class ServerChecks {
             checks.add(Check.fail(
                     tls ? "tls" : "server",
                     e.error().message(),
-                    tls && fix != null ? fix : "start it, or name another with --server"));
+                    tls && fix != null ? fix : "start the server, or specify another with --server"));
         }
         return checks;
     }
@@ -65,17 +65,17 @@ final class ServerChecks {
             host = null;
         }
         if (host == null) {
-            return Check.fail("dns", "'" + server + "' is not an address", "--server https://vt.example.com");
+            return Check.fail("dns", "'" + server + "' is not a valid URL", "--server https://vt.example.com");
         }
         try {
             InetAddress[] found = InetAddress.getAllByName(host.replaceAll("[\\[\\]]", ""));
-            return Check.ok("dns", host + " is " + found[0].getHostAddress());
+            return Check.ok("dns", host + " resolves to " + found[0].getHostAddress());
         } catch (UnknownHostException e) {
-            return Check.fail("dns", host + " has no address", "check the name, or the resolver of this machine");
+            return Check.fail("dns", host + " does not resolve", "check the host name and this machine's DNS resolver");
         }
     }
 
-    /** Compared by the Date header, which is exact to the second. */
+    /** Measures clock skew with the Date header, which has a resolution of one second. */
     private static Check clock(Session session) {
         try {
             String date = session.publicApi().headers("/v1/version").getOrDefault("date", "");
@@ -89,7 +89,7 @@ final class ServerChecks {
                     .abs();
             String text = skew.toSeconds() + " s apart from the server";
             return skew.compareTo(MAX_SKEW.plusSeconds(1)) > 0
-                    ? Check.warn("clock", text, "turn on time synchronisation here or there")
+                    ? Check.warn("clock", text, "enable time synchronization on this machine and on the server")
                     : Check.ok("clock", text);
         } catch (IOException | DateTimeException e) {
             return Check.warn("clock", "cannot compare: " + e.getMessage(), "vt doctor");

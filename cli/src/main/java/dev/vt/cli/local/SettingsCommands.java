@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt settings …}: the fields of the context in force, one by one. */
+/** {@code vt settings}: reads and changes individual fields of the active context. */
 public final class SettingsCommands {
     private static final List<String> KEYS = List.of("server", "org", "project", "app", "env", "ca_file");
     private static final String FIRST = "default";
@@ -24,7 +24,7 @@ public final class SettingsCommands {
         if (!KEYS.contains(key)) {
             throw new CliException(CliError.usage(
                     "invalid_argument",
-                    "there is no setting '" + key + "'"
+                    "unknown setting '" + key + "'"
                             + NearestName.of(key, KEYS)
                                     .map(near -> "; did you mean '" + near + "'?")
                                     .orElse(""),
@@ -33,7 +33,7 @@ public final class SettingsCommands {
         return key;
     }
 
-    @Command(name = "list", description = "list the settings of the context in force")
+    @Command(name = "list", description = "List the settings of the active context")
     public static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -49,10 +49,10 @@ public final class SettingsCommands {
         }
     }
 
-    @Command(name = "get", description = "print one setting")
+    @Command(name = "get", description = "Print one setting")
     @SuppressWarnings("NullAway.Init")
     public static final class Get extends VtCommand {
-        @Parameters(paramLabel = "KEY", description = "server, org, project, app, env or ca_file")
+        @Parameters(paramLabel = "KEY", description = "Setting name: server, org, project, app, env or ca_file")
         private String key;
 
         @Override
@@ -71,20 +71,20 @@ public final class SettingsCommands {
         }
     }
 
-    @Command(name = "set", description = "change one setting of the context in force; an empty value removes it")
+    @Command(name = "set", description = "Change a setting of the active context; an empty value removes it")
     @SuppressWarnings("NullAway.Init")
     public static final class Put extends VtCommand {
-        @Parameters(index = "0", paramLabel = "KEY", description = "server, org, project, app, env or ca_file")
+        @Parameters(index = "0", paramLabel = "KEY", description = "Setting name: server, org, project, app, env or ca_file")
         private String key;
 
-        @Parameters(index = "1", paramLabel = "VALUE", description = "new value")
+        @Parameters(index = "1", paramLabel = "VALUE", description = "New value")
         private String value;
 
         @Override
         protected int run(Session session) {
             known(key);
             if (value.matches(".*[\"\\\\\\p{Cntrl}].*")) {
-                throw usage("a setting has no quotes, backslashes or control characters");
+                throw usage("a setting must not contain quotes, backslashes or control characters");
             }
             Settings settings = session.settings();
             String name = session.contextName().orElse(FIRST);
@@ -106,7 +106,7 @@ public final class SettingsCommands {
         }
     }
 
-    @Command(name = "path", description = "print where the settings are kept")
+    @Command(name = "path", description = "Print the path of the settings file")
     public static final class Where extends VtCommand {
         @Override
         protected int run(Session session) {

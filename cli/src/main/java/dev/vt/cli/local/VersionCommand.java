@@ -5,8 +5,8 @@ import dev.vt.cli.core.VtCommand;
 import java.util.Map;
 import picocli.CommandLine.Command;
 
-/** {@code vt version}: of the program, the API it speaks and the schemas it knows (C17). */
-@Command(name = "version", description = "print the versions of this program and of what it speaks")
+/** {@code vt version}: prints the versions of the program, the API and the file formats. */
+@Command(name = "version", description = "Print the versions of vt, its API and its manifest schema")
 public final class VersionCommand extends VtCommand {
     public static final String VERSION = "0.1.0";
 

@@ -12,16 +12,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt egress show} and {@code set}. */
+/** {@code vt egress}: shows and sets an environment's outbound traffic policy. */
 public final class EgressCommands {
     private EgressCommands() {}
 
-    /** Where instances may go. */
-    @Command(name = "show", description = "where instances of the environment may go outside of the cluster")
+    @Command(name = "show", description = "Show which external addresses the environment's instances may reach")
     public static final class Show extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc egress = session.api().get(session.target().envPath() + "/egress", "reading the egress");
+            Doc egress = session.api().get(session.target().envPath() + "/egress", "reading the egress policy");
             if (session.globals().isJson()) {
                 session.print("vt.egress/v1", "item", egress);
                 return 0;
@@ -30,7 +29,7 @@ public final class EgressCommands {
             Doc effective = egress.get("effective");
             if (!effective.str("mode").equals(egress.str("mode"))
                     || effective.list("rules").size() != egress.list("rules").size()) {
-                session.out().println("the cluster allows less; in force:");
+                session.out().println("restricted by the cluster; effective policy:");
                 print(session, effective);
             }
             Doc traffic = egress.get("traffic");
@@ -52,22 +51,21 @@ public final class EgressCommands {
         }
     }
 
-    /** Says where instances may go. */
     @Command(
             name = "set",
-            description = "say where instances of the environment may go; open connections to elsewhere end")
+            description = "Set the egress policy; open connections that it forbids are closed")
     @SuppressWarnings("NullAway.Init")
     public static final class SetMode extends VtCommand {
-        @Parameters(paramLabel = "MODE", description = "internet, none, or list with --allow")
+        @Parameters(paramLabel = "MODE", description = "Egress mode: internet, none, or list (with --allow)")
         private String mode;
 
         @Option(
                 names = "--allow",
                 paramLabel = "[PREFIX]:PORT",
-                description = "for list: a prefix and a port, for example [2001:db8::/32]:443; may be repeated")
+                description = "Destination to allow in list mode, for example [2001:db8::/32]:443; repeatable")
         private List<String> allowed = List.of();
 
-        @Option(names = "--ipv4", description = "reach IPv4 addresses, too, by translation on the node")
+        @Option(names = "--ipv4", description = "Also allow IPv4 destinations, through NAT64 on the node")
         private boolean ipv4;
 
         @Override
@@ -76,7 +74,7 @@ public final class EgressCommands {
             for (String each : allowed) {
                 int end = each.lastIndexOf("]:");
                 if (!each.startsWith("[") || end < 0 || !each.substring(end + 2).matches("[0-9]{1,5}")) {
-                    throw usage("write [PREFIX]:PORT, not '" + each + "'");
+                    throw usage("expected [PREFIX]:PORT, got '" + each + "'");
                 }
                 rules.add(Map.of("cidr", each.substring(1, end), "port", Integer.valueOf(each.substring(end + 2))));
             }
@@ -92,7 +90,7 @@ public final class EgressCommands {
                     "PUT",
                     session.target().envPath() + "/egress",
                     body,
-                    "setting the egress of " + session.target().label());
+                    "setting the egress policy of " + session.target().label());
             new Receipt(
                             "set egress to " + mode,
                             session.target().label(),

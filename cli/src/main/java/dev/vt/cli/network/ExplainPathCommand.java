@@ -7,17 +7,17 @@ import dev.vt.cli.json.Doc;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt explain-path}: which rule decides about a connection. */
-@Command(name = "explain-path", description = "say which rule lets a connection pass, or drops it")
+/** {@code vt explain-path}: shows the network rule that allows or drops a connection. */
+@Command(name = "explain-path", description = "Show which rule allows or drops a connection")
 @SuppressWarnings("NullAway.Init")
 public final class ExplainPathCommand extends VtCommand {
-    @Parameters(index = "0", paramLabel = "FROM", description = "an instance, or edge")
+    @Parameters(index = "0", paramLabel = "FROM", description = "Source: an instance ID, or edge")
     private String from;
 
-    @Parameters(index = "1", paramLabel = "TO", description = "an instance, or an address")
+    @Parameters(index = "1", paramLabel = "TO", description = "Destination: an instance ID or an IP address")
     private String to;
 
-    @Parameters(index = "2", paramLabel = "PORT", description = "a TCP port")
+    @Parameters(index = "2", paramLabel = "PORT", description = "Destination TCP port")
     private int port;
 
     @Override

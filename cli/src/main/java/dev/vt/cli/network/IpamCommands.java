@@ -10,20 +10,19 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt ipam leaks} and {@code reclaim}. */
+/** {@code vt ipam leaks} and {@code reclaim}: find and release leaked overlay addresses. */
 public final class IpamCommands {
     private IpamCommands() {}
 
-    /** Where the books and the nodes disagree. */
     @Command(
             name = "leaks",
             description =
-                    "list addresses whose owner is gone (leak), and those on a node that nobody allocated (stray)")
+                    "List addresses whose owner was deleted (leak) or that a node uses without an allocation (stray)")
     public static final class Leaks extends VtCommand {
         @Override
         protected int run(Session session) {
             List<Doc> leaks =
-                    session.api().get("/v1/ipam/leaks", "looking for leaks").list("items");
+                    session.api().get("/v1/ipam/leaks", "listing leaked addresses").list("items");
             session.printList("address_leak", leaks, () -> {
                 Table table = new Table("ADDRESS", "KIND", "OWNER", "NODE", "SINCE");
                 leaks.forEach(leak -> table.row(
@@ -38,11 +37,10 @@ public final class IpamCommands {
         }
     }
 
-    /** Lets a leaked address cool down. */
-    @Command(name = "reclaim", description = "let a leaked address cool down, so that it is free again")
+    @Command(name = "reclaim", description = "Release a leaked address; it can be reused after a cooldown")
     @SuppressWarnings("NullAway.Init")
     public static final class Reclaim extends VtCommand {
-        @Parameters(paramLabel = "ADDRESS", description = "as vt ipam leaks shows it")
+        @Parameters(paramLabel = "ADDRESS", description = "Address from vt ipam leaks")
         private String address;
 
         @Override
@@ -50,7 +48,7 @@ public final class IpamCommands {
             Doc answer =
                     session.change("POST", "/v1/ipam/" + address + "/reclaim", null, "reclaiming address " + address);
             new Receipt(
-                            "address " + address + " cools down",
+                            "released address " + address + "; it can be reused after a cooldown",
                             "",
                             answer,
                             session.idempotencyKey(),

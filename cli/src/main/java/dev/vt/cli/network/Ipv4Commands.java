@@ -9,7 +9,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt ipv4 enable}, {@code disable} and {@code status}. */
+/** {@code vt ipv4}: allocates, shows and releases an environment's public IPv4 address. */
 public final class Ipv4Commands {
     private Ipv4Commands() {}
 
@@ -22,8 +22,7 @@ public final class Ipv4Commands {
                 "endpoints", "vt endpoints list --env " + session.target().env().str("name")));
     }
 
-    /** Whether the environment has an address. */
-    @Command(name = "status", description = "show the IPv4 address of the environment")
+    @Command(name = "status", description = "Show the IPv4 address of the environment")
     public static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -37,10 +36,9 @@ public final class Ipv4Commands {
         }
     }
 
-    /** Takes an address. */
     @Command(
             name = "enable",
-            description = "give the environment an IPv4 address; routes with --ipv4 are served there too")
+            description = "Allocate an IPv4 address for the environment; routes with --ipv4 are served on it")
     public static final class Enable extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -48,7 +46,7 @@ public final class Ipv4Commands {
                     "PUT",
                     path(session),
                     null,
-                    "taking an IPv4 address for " + session.target().label());
+                    "allocating an IPv4 address for " + session.target().label());
             new Receipt(
                             "IPv4 address " + answer.get("resource").str("address"),
                             session.target().label(),
@@ -60,10 +58,9 @@ public final class Ipv4Commands {
         }
     }
 
-    /** Gives it back. */
-    @Command(name = "disable", description = "give the IPv4 address back; another time it may be another one")
+    @Command(name = "disable", description = "Release the IPv4 address; enabling it again may allocate a different one")
     public static final class Disable extends VtCommand {
-        @Option(names = "--force", description = "although routes need it (operators)")
+        @Option(names = "--force", description = "Release the address even if routes require it (operators only)")
         private boolean force;
 
         @Override
@@ -72,14 +69,14 @@ public final class Ipv4Commands {
             Confirm.typing(
                     session,
                     env,
-                    "give back the IPv4 address of " + session.target().label());
+                    "release the IPv4 address of " + session.target().label());
             Doc answer = session.change(
                     "DELETE",
                     path(session) + (force ? "?force=true" : ""),
                     null,
-                    "giving back the IPv4 address of " + session.target().label());
+                    "releasing the IPv4 address of " + session.target().label());
             new Receipt(
-                            "gave the IPv4 address back",
+                            "released the IPv4 address",
                             session.target().label(),
                             answer,
                             session.idempotencyKey(),

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt networks}: segments that VMs join. */
+/** {@code vt networks}: manages the private networks that standalone VMs can join. */
 public final class NetworkCommands {
     private static final String PATH = "/v1/networks";
 
@@ -40,21 +40,21 @@ public final class NetworkCommands {
         }
     }
 
-    /** What a network is made with, and what can be changed while it is empty. */
+    /** The flags for a network's addressing, which can be changed only while it has no VMs. */
     static final class Shape {
-        @Option(names = "--cidr6", paramLabel = "PREFIX", description = "for example fd55::/64")
+        @Option(names = "--cidr6", paramLabel = "PREFIX", description = "IPv6 prefix, for example fd55::/64")
         private @Nullable String cidr6;
 
-        @Option(names = "--cidr4", paramLabel = "PREFIX", description = "for example 10.9.0.0/24")
+        @Option(names = "--cidr4", paramLabel = "PREFIX", description = "IPv4 prefix, for example 10.9.0.0/24")
         private @Nullable String cidr4;
 
         @Option(
                 names = "--span",
                 paramLabel = "SPAN",
-                description = "cluster: all its VMs reach each other; node: those on one node")
+                description = "Which VMs can reach each other: cluster (all) or node (those on the same node)")
         private @Nullable String span;
 
-        @Option(names = "--mtu", paramLabel = "BYTES", description = "1280 to 1350, on one node to 9000")
+        @Option(names = "--mtu", paramLabel = "BYTES", description = "MTU: 1280 to 1350, or up to 9000 with --span node")
         private @Nullable Integer mtu;
 
         private void add(Map<String, Object> body) {
@@ -65,13 +65,12 @@ public final class NetworkCommands {
         }
     }
 
-    /** Makes a network. */
     @Command(
             name = "create",
-            description = "make a network that VMs can join; a random local IPv6 prefix and no IPv4, if none are given")
+            description = "Create a VM network; by default it has a random local IPv6 prefix and no IPv4")
     @SuppressWarnings("NullAway.Init")
     public static final class Create extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "unique")
+        @Parameters(paramLabel = "NAME", description = "Unique network name")
         private String name;
 
         @Mixin
@@ -90,14 +89,13 @@ public final class NetworkCommands {
         }
     }
 
-    /** Changes a network. */
-    @Command(name = "update", description = "change a network; all but its name only while no VM is in it")
+    @Command(name = "update", description = "Change a network; only its name can change while it has VMs")
     @SuppressWarnings("NullAway.Init")
     public static final class Update extends VtCommand {
-        @Parameters(paramLabel = "NETWORK", description = "name or id")
+        @Parameters(paramLabel = "NETWORK", description = "Network name or ID")
         private String id;
 
-        @Option(names = "--name", paramLabel = "NAME", description = "another one, unique")
+        @Option(names = "--name", paramLabel = "NAME", description = "New name")
         private @Nullable String name;
 
         @Mixin
@@ -109,7 +107,7 @@ public final class NetworkCommands {
             put(body, "name", name);
             shape.add(body);
             if (body.isEmpty()) {
-                throw usage("nothing to change: give for example --name or --cidr4");
+                throw usage("nothing to change: specify a flag such as --name or --cidr4");
             }
             Doc network = Target.lookUp(session.api(), "network", id, PATH);
             Doc answer = session.change("PATCH", PATH + "/" + network.str("id"), body, "changing network " + id);
@@ -121,20 +119,19 @@ public final class NetworkCommands {
         }
     }
 
-    /** Puts a VM into a network. */
-    @Command(name = "join", description = "give a stopped VM an interface in a network, from its next start on")
+    @Command(name = "join", description = "Add a stopped VM to a network; it gets the interface at its next start")
     @SuppressWarnings("NullAway.Init")
     public static final class Join extends VtCommand {
-        @Parameters(index = "0", paramLabel = "NETWORK", description = "name or id")
+        @Parameters(index = "0", paramLabel = "NETWORK", description = "Network name or ID")
         private String network;
 
-        @Parameters(index = "1", paramLabel = "VM", description = "name or id")
+        @Parameters(index = "1", paramLabel = "VM", description = "VM name or ID")
         private String vm;
 
-        @Option(names = "--ipv6", paramLabel = "ADDRESS", description = "else the next free one")
+        @Option(names = "--ipv6", paramLabel = "ADDRESS", description = "IPv6 address of the VM (default: the next free one)")
         private @Nullable String ipv6;
 
-        @Option(names = "--ipv4", paramLabel = "ADDRESS", description = "else the next free one")
+        @Option(names = "--ipv4", paramLabel = "ADDRESS", description = "IPv4 address of the VM (default: the next free one)")
         private @Nullable String ipv4;
 
         @Override
@@ -142,19 +139,18 @@ public final class NetworkCommands {
             Map<String, Object> body = new LinkedHashMap<>(Map.of("vm_id", vm(session, vm)));
             put(body, "ipv6", ipv6);
             put(body, "ipv4", ipv4);
-            Doc answer = session.change("POST", vms(session, network), body, "putting " + vm + " into " + network);
+            Doc answer = session.change("POST", vms(session, network), body, "adding " + vm + " to " + network);
             return done(session, vm + " joined " + network, answer, new Receipt.Next("start", "vt vms start " + vm));
         }
     }
 
-    /** Takes a VM out of a network. */
-    @Command(name = "leave", description = "take a stopped VM out of a network")
+    @Command(name = "leave", description = "Remove a stopped VM from a network")
     @SuppressWarnings("NullAway.Init")
     public static final class Leave extends VtCommand {
-        @Parameters(index = "0", paramLabel = "NETWORK", description = "name or id")
+        @Parameters(index = "0", paramLabel = "NETWORK", description = "Network name or ID")
         private String network;
 
-        @Parameters(index = "1", paramLabel = "VM", description = "name or id")
+        @Parameters(index = "1", paramLabel = "VM", description = "VM name or ID")
         private String vm;
 
         @Override
@@ -163,7 +159,7 @@ public final class NetworkCommands {
                     "DELETE",
                     vms(session, network) + "/" + vm(session, vm),
                     null,
-                    "taking " + vm + " out of " + network);
+                    "removing " + vm + " from " + network);
             return done(
                     session,
                     vm + " left " + network,

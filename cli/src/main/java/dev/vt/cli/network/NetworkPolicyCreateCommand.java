@@ -13,17 +13,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vt network-policies create}: opens a port of this environment to another one. */
-@Command(name = "create", description = "let another environment open a TCP port of this one's instances")
+@Command(name = "create", description = "Allow another environment to connect to a TCP port of this environment's instances")
 @SuppressWarnings("NullAway.Init")
 public final class NetworkPolicyCreateCommand extends VtCommand {
     @Option(
             names = "--from",
             paramLabel = "ENV",
             required = true,
-            description = "who may come: an environment of the same app, APP/ENV, or an id")
+            description = "Source environment: a name in the same app, APP/ENV, or an ID")
     private String from;
 
-    @Option(names = "--port", paramLabel = "N", required = true, description = "the port that is opened")
+    @Option(names = "--port", paramLabel = "N", required = true, description = "TCP port to open")
     private int port;
 
     @Override

@@ -7,8 +7,8 @@ import dev.vt.cli.output.Table;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-/** {@code vt overlay matrix}: how each node sees its peers, one line for each pair. */
-@Command(name = "matrix", description = "show how each node sees each other one over the overlay")
+/** {@code vt overlay matrix}: shows the state of the overlay link between each pair of nodes. */
+@Command(name = "matrix", description = "Show the state of the overlay link between each pair of nodes")
 public final class OverlayMatrixCommand extends VtCommand {
     @Override
     protected int run(Session session) {
@@ -27,7 +27,7 @@ public final class OverlayMatrixCommand extends VtCommand {
                         node.str("name"),
                         node.str("device"),
                         peer.str("name"),
-                        peer.str("state") + (peer.str("via").isEmpty() ? "" : ", by " + peer.str("via")),
+                        peer.str("state") + (peer.str("via").isEmpty() ? "" : ", via " + peer.str("via")),
                         peer.get("rtt_micros").isNull() ? "" : millis(peer.number("rtt_micros")),
                         peer.get("handshake_age_s").isNull() ? "" : peer.str("handshake_age_s") + " s ago",
                         peer.str("endpoint")));

@@ -1,4 +1,7 @@
-/** The network between nodes: how it is, and who may reach whom. */
+/**
+ * Commands for network policy and addressing: egress, network policies, IPv4 addresses, VM networks, the overlay and
+ * its address allocations.
+ */
 @NullMarked
 package dev.vt.cli.network;
 

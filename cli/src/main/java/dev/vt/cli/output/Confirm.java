@@ -8,18 +8,18 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** Asks before something that cannot be undone; without a terminal only {@code --yes} answers (C3). */
+/** Prompts for confirmation before an irreversible action. Without a terminal, {@code --yes} is required. */
 public final class Confirm {
     private Confirm() {}
 
-    /** Goes on if the person types {@code expected}, or gave {@code --yes}. */
+    /** Returns if the user types {@code expected} or passed {@code --yes}, and throws otherwise. */
     public static void typing(Session session, String expected, String action) {
         if (session.globals().yes) {
             return;
         }
         if (!session.interactive()) {
             throw new CliException(CliError.usage(
-                    "confirmation_required", "will not " + action + " without confirmation", "add --yes"));
+                    "confirmation_required", "refusing to " + action + " without confirmation", "add --yes"));
         }
         session.err().print("Type '" + expected + "' to " + action + ": ");
         session.err().flush();

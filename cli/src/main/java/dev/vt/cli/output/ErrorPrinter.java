@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The one place that prints an error (cli.md §7). */
+/** Prints a {@link CliError} as text or JSON. All errors are printed here. */
 public final class ErrorPrinter {
     private ErrorPrinter() {}
 

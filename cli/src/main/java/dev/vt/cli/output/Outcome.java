@@ -3,7 +3,7 @@ package dev.vt.cli.output;
 import java.util.List;
 import java.util.Locale;
 
-/** How waiting for an operation ended. */
+/** The result of waiting for an operation. */
 public enum Outcome {
     SUCCEEDED("OK", 0),
     FAILED("FAILED", 9),

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is seen while a command waits (cli.md §7), on standard error: one block that is drawn again on a terminal, else a line for
- * each thing that changed, or NDJSON.
+ * Shows progress on stderr while a command waits: as a block that is redrawn on a terminal, as one line per change, or
+ * as NDJSON.
  */
 public final class Progress {
     private enum Form {
@@ -41,8 +41,8 @@ public final class Progress {
     }
 
     /**
-     * @param lines by what they are about, in order
-     * @param data the same for programs
+     * @param lines the text lines in display order, keyed by subject
+     * @param data the same information for JSON output
      */
     public void show(Map<String, String> lines, Map<String, Object> data) {
         if (lines.equals(shown)) {
@@ -69,7 +69,7 @@ public final class Progress {
         shown = new LinkedHashMap<>(lines);
     }
 
-    /** Cursor up over the old block, then each line over what was there. */
+    /** Moves the cursor to the start of the previous block and overwrites it. */
     private void redraw(PrintStream err, List<String> lines) {
         StringBuilder out = new StringBuilder();
         if (!shown.isEmpty()) {

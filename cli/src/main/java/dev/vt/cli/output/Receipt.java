@@ -11,14 +11,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a mutation prints (cli.md §5): the server's receipt with the target, the outcome of waiting and the next commands.
+ * The output of a mutation: the server's receipt, with the target, the outcome of waiting and suggested next commands.
  *
- * @param sentence past tense, without a full stop
+ * @param sentence the headline, in the past tense and without a full stop
  * @param target {@code acme/web/shop@prod}, or empty
- * @param answer the server's {@code {resource, receipt}}
- * @param outcome of waiting; null without waiting
- * @param reasons for the outcome
- * @param urls of the environment's HTTP routes
+ * @param answer the server's {@code {resource, receipt}} response
+ * @param outcome null if the command did not wait
+ * @param reasons the reasons for the outcome
+ * @param urls the URLs of the environment's HTTP routes
  */
 public record Receipt(
         String sentence,
@@ -38,10 +38,18 @@ public record Receipt(
         next = List.copyOf(next);
     }
 
-    /** @param command one that parses in this program (C19) */
+    /**
+     * A suggested next command.
+     *
+     * @param command a valid vt command line
+     */
     public record Next(String label, String command) {}
 
-    /** @param note why it does not answer yet; empty if it does */
+    /**
+     * The URL of a route.
+     *
+     * @param note why it is not being served yet; empty if it is
+     */
     public record Url(String url, String note) {
         public String text() {
             return note.isEmpty() ? url : url + " (" + note + ")";
@@ -83,7 +91,7 @@ public record Receipt(
         return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, warnings, urls, commands);
     }
 
-    /** For a session's streams and format. */
+    /** Prints to the session's stdout in the requested format. */
     public void print(Session session) {
         print(session.out(), session.globals().isJson(), session.globals().isIds());
     }
@@ -153,7 +161,7 @@ public record Receipt(
         out.print(JsonWriter.document(document));
     }
 
-    /** Org, project, app and env of the label; an org's name may hold a slash, the others' may not. */
+    /** Splits the target label into org, project, app and env. Only an org name may contain a slash. */
     private @Nullable Map<String, @Nullable Object> targetParts() {
         if (target.isEmpty()) {
             return null;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Rows under upper-case headings, two spaces between columns, no borders (C7). */
+/** A text table with upper-case headings, two spaces between columns and no borders. */
 public final class Table {
     private static final int NARROWEST = 8;
 
@@ -30,12 +30,12 @@ public final class Table {
         return row(Arrays.asList(cells));
     }
 
-    /** @param width of the terminal; 0 leaves cells whole */
+    /** @param width the terminal width; 0 disables truncation */
     public void print(PrintStream out, int width) {
         print(out, "", width);
     }
 
-    /** @param margin stands before each row */
+    /** @param margin the prefix of each row */
     public void print(PrintStream out, String margin, int width) {
         int[] widths = widths();
         if (width > 0) {
@@ -64,7 +64,7 @@ public final class Table {
         return widths;
     }
 
-    /** Takes from the widest column that holds no ids until the rows fit; ids stay whole, and wrap if they must. */
+    /** Shrinks the widest column until the rows fit. Columns with IDs are never truncated, even if the rows wrap. */
     private void narrow(int[] widths, int width) {
         for (int over = Arrays.stream(widths).sum() + 2 * (widths.length - 1) - width; over > 0; over--) {
             int widest = -1;

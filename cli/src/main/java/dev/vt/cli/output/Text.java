@@ -1,6 +1,9 @@
 package dev.vt.cli.output;
 
-/** User data on a terminal: control characters are shown, never obeyed (C9). */
+/**
+ * Formats values for a terminal. Control characters in user data are escaped, so that the terminal does not interpret
+ * them.
+ */
 public final class Text {
     private Text() {}
 
@@ -27,12 +30,12 @@ public final class Text {
                 : rfc3339;
     }
 
-    /** At most {@code width} characters, the last of them {@code …} if something is cut. */
+    /** Truncates to {@code width} characters, ending in {@code …} if anything was removed. */
     public static String cut(String text, int width) {
         return text.length() <= width ? text : text.substring(0, Math.max(0, width - 1)) + "…";
     }
 
-    /** 268435456 as {@code 256Mi}; exact or not at all. */
+    /** Formats 268435456 as {@code 256Mi}. A size that is not a whole number of MiB is printed in bytes. */
     public static String size(long bytes) {
         if (bytes != 0 && bytes % (1L << 30) == 0) {
             return (bytes >> 30) + "Gi";

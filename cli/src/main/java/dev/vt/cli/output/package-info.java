@@ -1,4 +1,4 @@
-/** How answers look: tables, receipts, errors, progress (cli.md sections 5 to 7). */
+/** Output formatting: tables, receipts, errors, progress and confirmation prompts. */
 @NullMarked
 package dev.vt.cli.output;
 

@@ -18,12 +18,12 @@ import picocli.CommandLine.Parameters;
 public final class NamedCommands {
     private NamedCommands() {}
 
-    @Command(name = "create", description = "create one")
+    @Command(name = "create", description = "Create one")
     @SuppressWarnings("NullAway.Init")
     public static class Create extends VtCommand {
         private final Kind kind;
 
-        @Parameters(paramLabel = "NAME", description = "a-z, 0-9 and -, beginning with a letter, at most 32")
+        @Parameters(paramLabel = "NAME", description = "A-z, 0-9 and -, beginning with a letter, at most 32")
         private String name;
 
         public Create(Kind kind) {
@@ -31,10 +31,10 @@ public final class NamedCommands {
         }
 
         /** Environments alone can be protected. */
-        @Command(name = "create", description = "create one")
+        @Command(name = "create", description = "Create one")
         @SuppressWarnings("NullAway.Init")
         public static final class Env extends Create {
-            @Option(names = "--protected", description = "changes ask for confirmation, and some need more rights")
+            @Option(names = "--protected", description = "Changes ask for confirmation, and some need more rights")
             private boolean isProtected;
 
             public Env() {
@@ -48,10 +48,10 @@ public final class NamedCommands {
         }
 
         /** Projects and apps have a description. */
-        @Command(name = "create", description = "create one")
+        @Command(name = "create", description = "Create one")
         @SuppressWarnings("NullAway.Init")
         public static final class Described extends Create {
-            @Option(names = "--description", paramLabel = "TEXT", description = "what it is for")
+            @Option(names = "--description", paramLabel = "TEXT", description = "What it is for")
             private @Nullable String description;
 
             public Described(Kind kind) {
@@ -95,15 +95,15 @@ public final class NamedCommands {
     }
 
     /** {@code update --name}, and for environments {@code protect} and {@code unprotect}. */
-    @Command(name = "update", description = "change one")
+    @Command(name = "update", description = "Change one")
     @SuppressWarnings("NullAway.Init")
     public static class Update extends VtCommand {
         private final Kind kind;
 
-        @Parameters(paramLabel = "ID", description = "name or id")
+        @Parameters(paramLabel = "ID", description = "Name or ID")
         private String id;
 
-        @Option(names = "--name", paramLabel = "NAME", description = "new name")
+        @Option(names = "--name", paramLabel = "NAME", description = "New name")
         private @Nullable String name;
 
         public Update(Kind kind) {
@@ -111,13 +111,13 @@ public final class NamedCommands {
         }
 
         /** Orgs alone have a billing address. */
-        @Command(name = "update", description = "change one")
+        @Command(name = "update", description = "Change one")
         @SuppressWarnings("NullAway.Init")
         public static final class Org extends Update {
             @Option(
                     names = "--billing-email",
                     paramLabel = "ADDRESS",
-                    description = "where bills go; empty for nowhere")
+                    description = "Where bills go; empty for nowhere")
             private @Nullable String billingEmail;
 
             public Org() {
@@ -133,16 +133,16 @@ public final class NamedCommands {
         }
 
         /** Environments alone have logs. */
-        @Command(name = "update", description = "change one")
+        @Command(name = "update", description = "Change one")
         @SuppressWarnings("NullAway.Init")
         public static final class Env extends Update {
-            @Option(names = "--log-days", paramLabel = "N", description = "how long nodes keep lines, 1 to 30")
+            @Option(names = "--log-days", paramLabel = "N", description = "How long nodes keep lines, 1 to 30")
             private @Nullable Integer logDays;
 
             @Option(
                     names = "--log-redaction",
                     paramLabel = "BOOLEAN",
-                    description = "whether nodes take values of secrets out of lines; true unless you say false")
+                    description = "Whether nodes take values of secrets out of lines; true unless you say false")
             private @Nullable Boolean logRedaction;
 
             public Env() {
@@ -161,10 +161,10 @@ public final class NamedCommands {
         }
 
         /** Projects and apps have a description. */
-        @Command(name = "update", description = "change one")
+        @Command(name = "update", description = "Change one")
         @SuppressWarnings("NullAway.Init")
         public static final class Described extends Update {
-            @Option(names = "--description", paramLabel = "TEXT", description = "what it is for")
+            @Option(names = "--description", paramLabel = "TEXT", description = "What it is for")
             private @Nullable String description;
 
             public Described(Kind kind) {
@@ -195,12 +195,12 @@ public final class NamedCommands {
         }
     }
 
-    @Command(description = "say whether changes to an environment need confirmation and more rights")
+    @Command(description = "Say whether changes to an environment need confirmation and more rights")
     @SuppressWarnings("NullAway.Init")
     public static final class Protect extends VtCommand {
         private final boolean value;
 
-        @Parameters(paramLabel = "ENV", description = "name or id")
+        @Parameters(paramLabel = "ENV", description = "Environment name or ID")
         private String id;
 
         public Protect(boolean value) {

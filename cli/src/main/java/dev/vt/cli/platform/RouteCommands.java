@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt routes create} and {@code update}. */
+/** {@code vt routes create} and {@code update}: expose a process at a hostname or port. */
 public final class RouteCommands {
     private RouteCommands() {}
 
@@ -27,64 +27,63 @@ public final class RouteCommands {
                 "endpoints", "vt endpoints list --env " + session.target().env().str("name")));
     }
 
-    /** Makes a hostname or a port lead to a process. */
-    @Command(name = "create", description = "make a hostname or a port lead to a process")
+    @Command(name = "create", description = "Route a hostname or port to a process")
     @SuppressWarnings("NullAway.Init")
     public static final class Create extends VtCommand {
         @Option(
                 names = "--hostname",
                 paramLabel = "NAME",
-                description = "needed for http and tls_passthrough, for example shop.example.com")
+                description = "Hostname, for example shop.example.com; required for http and tls_passthrough")
         private @Nullable String hostname;
 
         @Option(
                 names = "--path-prefix",
                 paramLabel = "PATH",
-                description = "for http: serve only this path and those below it, for example /api")
+                description = "Serve only this path and its subpaths, for example /api (http only)")
         private @Nullable String pathPrefix;
 
         @Option(
                 names = "--port",
                 paramLabel = "N",
-                description = "where the edge listens, default 443",
+                description = "Port on which the edge listens (default: 443)",
                 defaultValue = "443")
         private int port;
 
-        @Option(names = "--process", paramLabel = "TYPE", required = true, description = "process type it leads to")
+        @Option(names = "--process", paramLabel = "TYPE", required = true, description = "Process type that receives the traffic")
         private String process;
 
         @Option(
                 names = "--target-port",
                 paramLabel = "PORT",
                 required = true,
-                description = "name or number of the process's port")
+                description = "Name or number of the process's port")
         private String targetPort;
 
         @Option(
                 names = "--kind",
                 paramLabel = "KIND",
                 description =
-                        "http (HTTPS with a managed certificate), tls_passthrough (by hostname; the default) or tcp_raw (by port)",
+                        "Route kind: http (HTTPS with a managed certificate), tls_passthrough (by hostname) or tcp_raw (by port) (default: tls_passthrough)",
                 defaultValue = "tls_passthrough")
         private String kind;
 
         @Option(
                 names = "--proxy-protocol",
                 paramLabel = "VERSION",
-                description = "off or v2: tell the process who connects",
+                description = "Send the client address with the PROXY protocol: off or v2 (default: off)",
                 defaultValue = "off")
         private String proxyProtocol;
 
-        @Option(names = "--backend-expects-proxy", description = "confirm that the process reads the PROXY header")
+        @Option(names = "--backend-expects-proxy", description = "Confirm that the process reads the PROXY header")
         private boolean expectsProxy;
 
-        @Option(names = "--ipv4", paramLabel = "MODE", description = "off, also or required", defaultValue = "off")
+        @Option(names = "--ipv4", paramLabel = "MODE", description = "Serve on the environment's IPv4 address: off, also or required (default: off)", defaultValue = "off")
         private String ipv4;
 
-        @Option(names = "--max-connections", paramLabel = "N", description = "open ones on one edge; 0: as configured")
+        @Option(names = "--max-connections", paramLabel = "N", description = "Maximum open connections per edge; 0 uses the configured limit")
         private @Nullable Integer maxConnections;
 
-        @Option(names = "--terminate-on-delete", description = "deleting the route ends its open connections")
+        @Option(names = "--terminate-on-delete", description = "Close open connections when the route is deleted")
         private boolean terminateOnDelete;
 
         @Override
@@ -126,36 +125,35 @@ public final class RouteCommands {
         }
     }
 
-    /** Changes where a route leads, or how. */
-    @Command(name = "update", description = "change where a route leads, or how")
+    @Command(name = "update", description = "Change a route's target or options")
     @SuppressWarnings("NullAway.Init")
     public static final class Update extends VtCommand {
-        @Parameters(paramLabel = "ROUTE", description = "id, hostname, hostname:port or hostname/prefix")
+        @Parameters(paramLabel = "ROUTE", description = "Route ID, HOSTNAME, HOSTNAME:PORT or HOSTNAME/PREFIX")
         private String id;
 
-        @Option(names = "--process", paramLabel = "TYPE", description = "process type it leads to")
+        @Option(names = "--process", paramLabel = "TYPE", description = "Process type that receives the traffic")
         private @Nullable String process;
 
-        @Option(names = "--target-port", paramLabel = "PORT", description = "name or number of the process's port")
+        @Option(names = "--target-port", paramLabel = "PORT", description = "Name or number of the process's port")
         private @Nullable String targetPort;
 
-        @Option(names = "--proxy-protocol", paramLabel = "VERSION", description = "off or v2")
+        @Option(names = "--proxy-protocol", paramLabel = "VERSION", description = "Send the client address with the PROXY protocol: off or v2")
         private @Nullable String proxyProtocol;
 
-        @Option(names = "--backend-expects-proxy", description = "confirm that the process reads the PROXY header")
+        @Option(names = "--backend-expects-proxy", description = "Confirm that the process reads the PROXY header")
         private boolean expectsProxy;
 
-        @Option(names = "--ipv4", paramLabel = "MODE", description = "off, also or required")
+        @Option(names = "--ipv4", paramLabel = "MODE", description = "Serve on the environment's IPv4 address: off, also or required")
         private @Nullable String ipv4;
 
-        @Option(names = "--max-connections", paramLabel = "N", description = "open ones on one edge; 0: as configured")
+        @Option(names = "--max-connections", paramLabel = "N", description = "Maximum open connections per edge; 0 uses the configured limit")
         private @Nullable Integer maxConnections;
 
         @Option(
                 names = "--terminate-on-delete",
                 paramLabel = "BOOL",
                 arity = "1",
-                description = "true or false: deleting the route ends its open connections")
+                description = "Close open connections when the route is deleted: true or false")
         private @Nullable Boolean terminateOnDelete;
 
         @Override
@@ -181,7 +179,7 @@ public final class RouteCommands {
                 body.put("terminate_on_delete", terminateOnDelete);
             }
             if (body.isEmpty()) {
-                throw usage("nothing to change: give for example --process or --target-port");
+                throw usage("nothing to change: specify a flag such as --process or --target-port");
             }
             Doc route = DescribeCommand.find(session, Kind.ROUTE, id);
             Doc answer = session.change(

@@ -43,7 +43,7 @@ final class SecretInput {
         if (console == null) {
             throw new CliException(CliError.usage(
                     "confirmation_required",
-                    "no terminal to ask for the value of " + key,
+                    "no terminal to prompt for the value of " + key,
                     "printf %s VALUE | vt secrets set " + key + "=-"));
         }
         char[] typed = console.readPassword("%s: ", key);
@@ -66,7 +66,7 @@ final class SecretInput {
     private static byte[] head(Session session, String from, int length) throws IOException {
         Path file = session.shell().workingDirectory().resolve(from);
         if (Files.isDirectory(file)) {
-            throw new CliException(CliError.usage("invalid_argument", from + " is a directory", "name a file"));
+            throw new CliException(CliError.usage("invalid_argument", from + " is a directory", "specify a file"));
         }
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(length);

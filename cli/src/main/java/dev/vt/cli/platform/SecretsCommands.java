@@ -25,9 +25,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Secrets of an environment: values go in by prompt, standard input or file, and never come out (secrets.md §6, C6). */
+/**
+ * {@code vt secrets}: manages an environment's secrets. Values are read from a prompt, stdin or a file, never from an
+ * argument, and stored values cannot be read back.
+ */
 public final class SecretsCommands {
-    private static final String RAW = "keep the newline at the end of a single line from standard input";
+    private static final String RAW = "Keep the trailing newline of a single line read from stdin";
 
     private SecretsCommands() {}
 
@@ -48,7 +51,7 @@ public final class SecretsCommands {
                 activity + " of " + session.target().label());
     }
 
-    /** A new version restarts instances by a normal rollout, which can be waited for. */
+    /** Prints the receipt, and optionally waits for the rollout that a new secrets version starts. */
     private static int finish(Session session, WaitOptions wait, String sentence, Doc answer) {
         return EnvWait.finish(session, wait, receipt(session, sentence, answer));
     }
@@ -63,24 +66,24 @@ public final class SecretsCommands {
                 List.of(new Receipt.Next("status", "vt secrets status --env " + env)));
     }
 
-    /** A value as the API takes it. */
+    /** Encodes a value for the API. */
     static Map<String, Object> value(byte[] bytes) {
         return Map.of("base64", Base64.getEncoder().encodeToString(bytes));
     }
 
-    @Command(name = "set", description = "set variables; values come from a prompt, - (standard input) or KEY=@file")
+    @Command(name = "set", description = "Set secrets, reading each value from a prompt, a file or stdin")
     @SuppressWarnings("NullAway.Init")
     public static final class SetValues extends VtCommand {
         @Parameters(
                 arity = "1..*",
                 paramLabel = "KEY",
-                description = "KEY asks for the value, KEY=@file reads a file, KEY=- or a last - reads standard input")
+                description = "KEY prompts for the value, KEY=@FILE reads a file, and KEY=- or KEY - reads stdin")
         private List<String> keys;
 
         @Option(names = "--raw", description = RAW)
         private boolean raw;
 
-        @Option(names = "--if-version", paramLabel = "N", description = "only if this is the current version")
+        @Option(names = "--if-version", paramLabel = "N", description = "Fail unless this is the current secrets version")
         private @Nullable Integer ifVersion;
 
         @Mixin
@@ -113,14 +116,14 @@ public final class SecretsCommands {
             return finish(session, wait, "set " + String.join(", ", values.keySet()), answer);
         }
 
-        /** {@code KEY -} means {@code KEY=-}; standard input is one value. */
+        /** Rewrites {@code KEY -} as {@code KEY=-}, and checks that at most one value comes from stdin. */
         private List<String> spelled() {
             List<String> all = new ArrayList<>(keys);
             if (all.size() == 2 && all.get(1).equals("-")) {
                 return List.of(all.getFirst() + "=-");
             }
             if (all.stream().filter(key -> key.endsWith("=-")).count() > 1) {
-                throw usage("standard input is one value: give the others as KEY=@file");
+                throw usage("only one value can come from standard input: pass the others as KEY=@FILE");
             }
             return all;
         }
@@ -133,13 +136,13 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "unset", description = "remove variables")
+    @Command(name = "unset", description = "Remove secrets")
     @SuppressWarnings("NullAway.Init")
     public static final class Unset extends VtCommand {
-        @Parameters(arity = "1..*", paramLabel = "KEY", description = "variables to remove")
+        @Parameters(arity = "1..*", paramLabel = "KEY", description = "Names of the secrets to remove")
         private List<String> keys;
 
-        @Option(names = "--if-version", paramLabel = "N", description = "only if this is the current version")
+        @Option(names = "--if-version", paramLabel = "N", description = "Fail unless this is the current secrets version")
         private @Nullable Integer ifVersion;
 
         @Mixin
@@ -159,12 +162,12 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "confirm", description = "state that the environment needs no secrets, so that it can be deployed")
+    @Command(name = "confirm", description = "Confirm that the environment needs no secrets, so that it can be deployed")
     public static final class ConfirmNone extends VtCommand {
         @Option(
                 names = "--none",
                 required = true,
-                description = "there is nothing else to confirm, so it must be given")
+                description = "Confirm that no secrets are needed")
         @SuppressWarnings("UnusedVariable")
         private boolean none;
 
@@ -176,7 +179,7 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "list", description = "list the names of the variables; values never come out")
+    @Command(name = "list", description = "List secret names and sizes; values are never shown")
     public static final class ListNames extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -197,7 +200,7 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "versions", description = "list the versions; each change makes one")
+    @Command(name = "versions", description = "List the secrets versions; every change creates one")
     public static final class Versions extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -216,7 +219,7 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "status", description = "show whether a deploy may go on, and which version each instance has")
+    @Command(name = "status", description = "Show whether secrets block a deploy, and which version each instance uses")
     public static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -229,7 +232,7 @@ public final class SecretsCommands {
             session.out()
                     .println(
                             bundle.number("number") == 0
-                                    ? "gate closed: set a variable, or: vt secrets confirm --none"
+                                    ? "gate closed: set a secret, or run: vt secrets confirm --none"
                                     : "gate open: version " + bundle.str("number") + " (" + bundle.str("cause") + ")");
             Table table = new Table("INSTANCE", "PROCESS", "STATUS", "VERSION");
             instances.stream()
@@ -244,10 +247,10 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "rollback", description = "make an earlier version current again")
+    @Command(name = "rollback", description = "Restore an earlier secrets version")
     @SuppressWarnings("NullAway.Init")
     public static final class Rollback extends VtCommand {
-        @Option(names = "--to", required = true, paramLabel = "N", description = "number of the version")
+        @Option(names = "--to", required = true, paramLabel = "N", description = "Version number to restore")
         private int to;
 
         @Mixin
@@ -260,13 +263,13 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "rotate", description = "replace the value of one variable")
+    @Command(name = "rotate", description = "Replace the value of one secret")
     @SuppressWarnings("NullAway.Init")
     public static final class Rotate extends VtCommand {
-        @Parameters(paramLabel = "KEY", description = "variable")
+        @Parameters(paramLabel = "KEY", description = "Name of the secret")
         private String key;
 
-        @Option(names = "--stdin", description = "read the new value from standard input")
+        @Option(names = "--stdin", description = "Read the new value from stdin")
         private boolean stdin;
 
         @Option(names = "--raw", description = RAW)
@@ -275,13 +278,13 @@ public final class SecretsCommands {
         @Option(
                 names = "--generate",
                 paramLabel = "N",
-                description = "let the server make N random bytes, as base64url")
+                description = "Have the server generate N random bytes, encoded as base64url")
         private @Nullable Integer generate;
 
-        @Option(names = "--show-once", description = "with --generate: print the new value, this one time")
+        @Option(names = "--show-once", description = "Print the generated value once; requires --generate")
         private boolean showOnce;
 
-        @Option(names = "--if-version", paramLabel = "N", description = "only if this is the current version")
+        @Option(names = "--if-version", paramLabel = "N", description = "Fail unless this is the current secrets version")
         private @Nullable Integer ifVersion;
 
         @Mixin
@@ -290,13 +293,13 @@ public final class SecretsCommands {
         @Override
         protected int run(Session session) throws IOException {
             if (stdin == (generate != null)) {
-                throw usage("give exactly one of --stdin and --generate");
+                throw usage("specify exactly one of --stdin and --generate");
             }
             if (raw && !stdin) {
-                throw usage("--raw goes with --stdin");
+                throw usage("--raw requires --stdin");
             }
             if (showOnce && generate == null) {
-                throw usage("--show-once goes with --generate");
+                throw usage("--show-once requires --generate");
             }
             Map<String, Object> body = new LinkedHashMap<>(Map.of("key", key));
             if (generate != null) {
@@ -321,14 +324,14 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "preview", description = "show which variables an import would change, and change nothing")
+    @Command(name = "preview", description = "Show which secrets an import would change, without changing them")
     @SuppressWarnings("NullAway.Init")
     public static final class Preview extends VtCommand {
         @Option(
                 names = {"--from", "-f"},
                 required = true,
                 paramLabel = "FILE",
-                description = "file to compare, - for standard input")
+                description = "File to compare, or - for stdin")
         private String from;
 
         @Override
@@ -353,18 +356,18 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "diff", description = "compare two versions, or two environments, by names; values are never shown")
+    @Command(name = "diff", description = "Compare the secrets of two versions or environments; values are never shown")
     public static final class Diff extends VtCommand {
         @Parameters(
                 arity = "0..2",
                 paramLabel = "VERSION",
-                description = "numbers, see versions; by default the current one and the one before")
+                description = "Version numbers (default: the previous and the current version)")
         private List<Integer> versions = List.of();
 
-        @Option(names = "--with", paramLabel = "ENV", description = "start from what this environment of the app has")
+        @Option(names = "--with", paramLabel = "ENV", description = "Compare with this environment of the same app")
         private @Nullable String with;
 
-        @Option(names = "--exit-code", description = "exit 10 if they differ")
+        @Option(names = "--exit-code", description = "Exit with code 10 if there are differences")
         private boolean exitCode;
 
         @Override
@@ -397,14 +400,14 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "validate", description = "check a file without a server; prints names and sizes only")
+    @Command(name = "validate", description = "Validate a secrets file without a server; prints only names and sizes")
     @SuppressWarnings("NullAway.Init")
     public static final class Validate extends VtCommand {
         @Option(
                 names = {"--from", "-f"},
                 required = true,
                 paramLabel = "FILE",
-                description = "file to check, - for standard input")
+                description = "File to validate, or - for stdin")
         private String from;
 
         @Override
@@ -423,7 +426,7 @@ public final class SecretsCommands {
         }
     }
 
-    @Command(name = "render", description = "print the file an instance gets, values masked")
+    @Command(name = "render", description = "Print the secrets file that instances receive, with values masked")
     @SuppressWarnings("NullAway.Init")
     public static final class Render extends VtCommand {
         @Override

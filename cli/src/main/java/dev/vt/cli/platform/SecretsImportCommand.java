@@ -18,22 +18,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt secrets import}: replaces an environment's secrets with those of a file, or merges the file into them. */
-@Command(name = "import", description = "replace all variables with those of a .env file, or add them with --merge")
+@Command(name = "import", description = "Replace all secrets with those in a .env file, or add them with --merge")
 @SuppressWarnings("NullAway.Init")
 public final class SecretsImportCommand extends VtCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "a .env file or a file in the delivery format; - reads standard input")
+            description = "File in .env or delivery format, or - for stdin")
     private @Nullable String file;
 
-    @Option(names = "--from", paramLabel = "FILE", description = "the same as FILE")
+    @Option(names = "--from", paramLabel = "FILE", description = "Same as the FILE argument")
     private @Nullable String from;
 
-    @Option(names = "--merge", description = "keep the variables that the file does not have")
+    @Option(names = "--merge", description = "Keep existing secrets that are not in the file")
     private boolean merge;
 
-    @Option(names = "--if-version", paramLabel = "N", description = "only if this is the current version")
+    @Option(names = "--if-version", paramLabel = "N", description = "Fail unless this is the current secrets version")
     private @Nullable Integer ifVersion;
 
     @Mixin
@@ -43,7 +43,7 @@ public final class SecretsImportCommand extends VtCommand {
     protected int run(Session session) throws IOException {
         String source = file == null ? from : file;
         if (source == null || file != null && from != null) {
-            throw usage("name one file, as in: vt secrets import .env");
+            throw usage("specify one file, for example: vt secrets import .env");
         }
         Map<String, Object> values = new LinkedHashMap<>();
         SecretsFile.read(session, source).forEach((key, bytes) -> values.put(key, SecretsCommands.value(bytes)));
@@ -66,8 +66,8 @@ public final class SecretsImportCommand extends VtCommand {
                 .toList();
         String names = String.join(", ", removed);
         Integer expected = ifVersion;
-        // Scripts have always been able to import without --yes, so only a terminal is asked. An empty file is usually
-        // a failed export.
+        // Scripts may import without --yes, so prompt only on a terminal, or for an empty file, which is usually a
+        // failed export.
         boolean ask = session.interactive() || values.isEmpty();
         if (!removed.isEmpty() && ask && !session.globals().yes) {
             session.err().println("The file does not have " + names + ". Add --merge to keep existing variables.");

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt volumes}: disks that outlive instances. */
+/** {@code vt volumes}: creates, changes, attaches and deletes persistent volumes. */
 public final class VolumeCommands {
     private VolumeCommands() {}
 
@@ -31,22 +31,22 @@ public final class VolumeCommands {
         return session.target().orgPath() + "/volumes/" + volume.str("id");
     }
 
-    /** Names of nodes are for operators; ids are for everybody. */
+    /** Resolves a node name to its ID. Only operators may look up nodes, so an ID is returned without a lookup. */
     static String node(Session session, String nameOrId) {
         return nameOrId.startsWith("node_")
                 ? nameOrId
                 : DescribeCommand.find(session, Kind.NODE, nameOrId).str("id");
     }
 
-    /** {@code 20Gi} or {@code 1536Mi} in bytes. */
+    /** Parses a size such as {@code 20Gi} or {@code 1536Mi}. */
     private static long bytes(String text) {
         try {
             return Sizes.bytes(text);
         } catch (IllegalArgumentException e) {
             throw new CliException(CliError.usage(
                     "invalid_argument",
-                    "--size takes a number and Mi or Gi, not '" + text + "'",
-                    "write for example 20Gi or 1536Mi"));
+                    "--size must be a number followed by Mi or Gi, got '" + text + "'",
+                    "use a size such as 20Gi or 1536Mi"));
         }
     }
 
@@ -59,29 +59,28 @@ public final class VolumeCommands {
         return new Receipt.Next("describe", "vt volumes describe " + volume);
     }
 
-    /** Makes a volume, and attaches it if a process is named. */
-    @Command(name = "create", description = "make a blank volume, and attach it if a process is named")
+    @Command(name = "create", description = "Create an empty volume, and optionally attach it to a process")
     @SuppressWarnings("NullAway.Init")
     public static final class Create extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "unique in the org")
+        @Parameters(paramLabel = "NAME", description = "Volume name, unique in the org")
         private String name;
 
-        @Option(names = "--size", paramLabel = "SIZE", required = true, description = "at least 1Gi, for example 20Gi")
+        @Option(names = "--size", paramLabel = "SIZE", required = true, description = "Volume size, at least 1Gi; for example 20Gi")
         private String size;
 
         @Option(
                 names = "--process",
                 paramLabel = "TYPE",
-                description = "process type of the environment to attach it to")
+                description = "Process type to attach the volume to; requires --path")
         private @Nullable String process;
 
-        @Option(names = "--path", paramLabel = "PATH", description = "where that process finds it, for example /data")
+        @Option(names = "--path", paramLabel = "PATH", description = "Mount path, for example /data")
         private @Nullable String mountPath;
 
-        @Option(names = "--read-only", description = "the process cannot write to it")
+        @Option(names = "--read-only", description = "Mount the volume read-only")
         private boolean readOnly;
 
-        @Option(names = "--no-backup", description = "make no daily backups")
+        @Option(names = "--no-backup", description = "Disable daily backups")
         private boolean noBackup;
 
         @Override
@@ -91,7 +90,7 @@ public final class VolumeCommands {
             body.put("size_bytes", bytes(size));
             body.put("backup_enabled", !noBackup);
             if ((process == null) != (mountPath == null)) {
-                throw usage("--process and --path go together");
+                throw usage("--process and --path must be used together");
             }
             if (process != null && mountPath != null) {
                 body.put("env_id", session.target().env().str("id"));
@@ -105,17 +104,16 @@ public final class VolumeCommands {
         }
     }
 
-    /** Renames a volume, or switches its backups. */
-    @Command(name = "update", description = "rename a volume, or switch its backups")
+    @Command(name = "update", description = "Rename a volume, or enable or disable its backups")
     @SuppressWarnings("NullAway.Init")
     public static final class Update extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "name or id")
+        @Parameters(paramLabel = "VOLUME", description = "Volume name or ID")
         private String id;
 
-        @Option(names = "--name", paramLabel = "NAME", description = "new name")
+        @Option(names = "--name", paramLabel = "NAME", description = "New name")
         private @Nullable String name;
 
-        @Option(names = "--backup", paramLabel = "BOOL", arity = "1", description = "true or false: daily backups")
+        @Option(names = "--backup", paramLabel = "BOOL", arity = "1", description = "Enable daily backups: true or false")
         private @Nullable Boolean backup;
 
         @Override
@@ -128,7 +126,7 @@ public final class VolumeCommands {
                 body.put("backup_enabled", backup);
             }
             if (body.isEmpty()) {
-                throw usage("nothing to change: give --name or --backup");
+                throw usage("nothing to change: specify --name or --backup");
             }
             Doc volume = find(session, id);
             Doc answer = session.change("PATCH", path(session, volume), body, "changing volume " + id);
@@ -136,18 +134,17 @@ public final class VolumeCommands {
         }
     }
 
-    /** Grows a volume. */
-    @Command(name = "resize", description = "grow a volume; it is larger at the next start of its process")
+    @Command(name = "resize", description = "Grow a volume; the new size applies when its process next starts")
     @SuppressWarnings("NullAway.Init")
     public static final class Resize extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "name or id")
+        @Parameters(paramLabel = "VOLUME", description = "Volume name or ID")
         private String id;
 
         @Option(
                 names = "--size",
                 paramLabel = "SIZE",
                 required = true,
-                description = "larger than now, for example 40Gi")
+                description = "New size, larger than the current one; for example 40Gi")
         private String size;
 
         @Override
@@ -160,28 +157,27 @@ public final class VolumeCommands {
         }
     }
 
-    /** Deletes a volume. */
-    @Command(name = "delete", description = "delete a volume that is not attached; its bytes are held for 72 hours")
+    @Command(name = "delete", description = "Delete a detached volume; its data is retained for 72 hours")
     @SuppressWarnings("NullAway.Init")
     public static final class Delete extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "name or id")
+        @Parameters(paramLabel = "VOLUME", description = "Volume name or ID")
         private String id;
 
-        @Option(names = "--with-backups", description = "bytes and backups go at once, and nothing brings them back")
+        @Option(names = "--with-backups", description = "Delete the data and backups immediately; this cannot be undone")
         private boolean withBackups;
 
         @Override
         protected int run(Session session) {
             Doc volume = find(session, id);
             String name = volume.str("name");
-            Confirm.typing(session, name, "delete volume " + name + (withBackups ? " for good" : ""));
+            Confirm.typing(session, name, "delete volume " + name + (withBackups ? " permanently" : ""));
             Doc answer = session.change(
                     "DELETE",
                     path(session, volume) + (withBackups ? "?with_backups=true" : ""),
                     null,
                     "deleting volume " + name);
             return withBackups
-                    ? done(session, "deleted volume " + name + " for good", answer)
+                    ? done(session, "deleted volume " + name + " permanently", answer)
                     : done(
                             session,
                             "deleted volume " + name,
@@ -190,11 +186,10 @@ public final class VolumeCommands {
         }
     }
 
-    /** Takes a deletion back. */
-    @Command(name = "undelete", description = "take a deletion back while the bytes are held")
+    @Command(name = "undelete", description = "Recover a deleted volume while its data is still retained")
     @SuppressWarnings("NullAway.Init")
     public static final class Undelete extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "id, or the name it had")
+        @Parameters(paramLabel = "VOLUME", description = "ID or name of the deleted volume")
         private String id;
 
         @Override
@@ -220,20 +215,19 @@ public final class VolumeCommands {
         }
     }
 
-    /** Gives a process a volume. */
-    @Command(name = "attach", description = "give a process a volume; its instance is replaced in place")
+    @Command(name = "attach", description = "Attach a volume to a process; its instance is replaced in place")
     @SuppressWarnings("NullAway.Init")
     public static final class Attach extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "name or id")
+        @Parameters(paramLabel = "VOLUME", description = "Volume name or ID")
         private String id;
 
-        @Option(names = "--process", paramLabel = "TYPE", required = true, description = "process type")
+        @Option(names = "--process", paramLabel = "TYPE", required = true, description = "Process type to attach the volume to")
         private String process;
 
-        @Option(names = "--path", paramLabel = "PATH", required = true, description = "where the process finds it")
+        @Option(names = "--path", paramLabel = "PATH", required = true, description = "Mount path, for example /data")
         private String mountPath;
 
-        @Option(names = "--read-only", description = "the process cannot write to it")
+        @Option(names = "--read-only", description = "Mount the volume read-only")
         private boolean readOnly;
 
         @Override
@@ -275,14 +269,13 @@ public final class VolumeCommands {
         return attachment;
     }
 
-    /** Takes a volume from its process. */
-    @Command(name = "detach", description = "take a volume from its process; the bytes stay")
+    @Command(name = "detach", description = "Detach a volume from its process, keeping the data")
     @SuppressWarnings("NullAway.Init")
     public static final class Detach extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "name or id, or id of the attachment")
+        @Parameters(paramLabel = "VOLUME", description = "Volume name or ID, or attachment ID")
         private String id;
 
-        @Option(names = "--drain", description = "also while an instance uses it: that one is stopped")
+        @Option(names = "--drain", description = "Stop the instance that uses the volume, if any")
         private boolean drain;
 
         @Override
@@ -298,14 +291,13 @@ public final class VolumeCommands {
         }
     }
 
-    /** Puts another volume in the place of one. */
-    @Command(name = "replace", description = "put another volume in a volume's place, while no instance runs")
+    @Command(name = "replace", description = "Swap an attached volume for another while no instance is running")
     @SuppressWarnings("NullAway.Init")
     public static final class Replace extends VtCommand {
-        @Parameters(index = "0", paramLabel = "VOLUME", description = "name or id of the one attached now")
+        @Parameters(index = "0", paramLabel = "VOLUME", description = "Name or ID of the attached volume")
         private String id;
 
-        @Parameters(index = "1", paramLabel = "OTHER", description = "name or id of the one to attach in its place")
+        @Parameters(index = "1", paramLabel = "OTHER", description = "Name or ID of the volume to attach instead")
         private String other;
 
         @Override
@@ -317,7 +309,7 @@ public final class VolumeCommands {
                     session.target().orgPath() + "/attachments/" + attachment + "/replace",
                     Map.of("volume_id", with.str("id")),
                     "replacing volume " + id);
-            return done(session, "replaced volume " + id + " by " + other, answer, describe(with.str("id")));
+            return done(session, "replaced volume " + id + " with " + other, answer, describe(with.str("id")));
         }
     }
 }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt snapshots}, {@code vt backups}, {@code vt restores}: what is begun and goes on by itself. */
+/** Commands that start asynchronous volume jobs: snapshots, backups, backup verifications and restores. */
 public final class VolumeJobCommands {
     private VolumeJobCommands() {}
 
@@ -33,17 +33,16 @@ public final class VolumeJobCommands {
         return session.target().orgPath() + "/volumes/" + found.str("id") + "/" + collection;
     }
 
-    /** Makes a snapshot. */
-    @Command(name = "create", description = "make a snapshot; it stays on the node of the volume")
+    @Command(name = "create", description = "Take a snapshot of a volume; it is stored on the volume's node")
     @SuppressWarnings("NullAway.Init")
     public static final class Snapshot extends VtCommand {
-        @Option(names = "--volume", paramLabel = "VOLUME", required = true, description = "name or id")
+        @Option(names = "--volume", paramLabel = "VOLUME", required = true, description = "Volume name or ID")
         private String volume;
 
-        @Option(names = "--note", paramLabel = "TEXT", description = "what it is for")
+        @Option(names = "--note", paramLabel = "TEXT", description = "Note to store with the snapshot")
         private @Nullable String note;
 
-        @Option(names = "--keep", description = "it does not expire by itself")
+        @Option(names = "--keep", description = "Keep the snapshot until it is deleted, instead of letting it expire")
         private boolean keep;
 
         @Override
@@ -54,31 +53,29 @@ public final class VolumeJobCommands {
             }
             body.put("kept", keep);
             Doc answer = session.change(
-                    "POST", ofVolume(session, volume, "snapshots"), body, "making a snapshot of volume " + volume);
-            return begun(session, "snapshot", "began a snapshot of volume " + volume, answer);
+                    "POST", ofVolume(session, volume, "snapshots"), body, "taking a snapshot of volume " + volume);
+            return begun(session, "snapshot", "started a snapshot of volume " + volume, answer);
         }
     }
 
-    /** Backs a volume up. */
-    @Command(name = "create", description = "back a volume up now")
+    @Command(name = "create", description = "Back up a volume now")
     @SuppressWarnings("NullAway.Init")
     public static final class Backup extends VtCommand {
-        @Option(names = "--volume", paramLabel = "VOLUME", required = true, description = "name or id")
+        @Option(names = "--volume", paramLabel = "VOLUME", required = true, description = "Volume name or ID")
         private String volume;
 
         @Override
         protected int run(Session session) {
             Doc answer = session.change(
                     "POST", ofVolume(session, volume, "backups"), Map.of(), "backing up volume " + volume);
-            return begun(session, "backup", "began a backup of volume " + volume, answer);
+            return begun(session, "backup", "started a backup of volume " + volume, answer);
         }
     }
 
-    /** Shows that a backup can be restored. */
-    @Command(name = "verify", description = "restore a backup, check every byte, and free the space again")
+    @Command(name = "verify", description = "Test a backup: restore it, check all data, and discard the copy")
     @SuppressWarnings("NullAway.Init")
     public static final class Verify extends VtCommand {
-        @Parameters(paramLabel = "ID", description = "id of the backup")
+        @Parameters(paramLabel = "ID", description = "Backup ID")
         private String backup;
 
         @Override
@@ -88,21 +85,20 @@ public final class VolumeJobCommands {
                     Kind.BACKUP.collection().apply(session.target()) + "/" + backup + "/verify",
                     Map.of(),
                     "verifying backup " + backup);
-            return begun(session, "restore", "began to verify backup " + backup, answer);
+            return begun(session, "restore", "started verifying backup " + backup, answer);
         }
     }
 
-    /** Makes a new volume of a backup. */
-    @Command(name = "create", description = "restore a backup to a new volume; nothing is overwritten")
+    @Command(name = "create", description = "Restore a backup to a new volume; nothing is overwritten")
     @SuppressWarnings("NullAway.Init")
     public static final class Restore extends VtCommand {
-        @Option(names = "--backup", paramLabel = "ID", required = true, description = "id of the backup")
+        @Option(names = "--backup", paramLabel = "ID", required = true, description = "ID of the backup to restore")
         private String backup;
 
-        @Option(names = "--name", paramLabel = "NAME", description = "of the new volume")
+        @Option(names = "--name", paramLabel = "NAME", description = "Name of the new volume")
         private @Nullable String name;
 
-        @Option(names = "--node", paramLabel = "NODE", description = "name or id of the node to restore to")
+        @Option(names = "--node", paramLabel = "NODE", description = "Name or ID of the node to restore to")
         private @Nullable String node;
 
         @Override
@@ -121,7 +117,7 @@ public final class VolumeJobCommands {
             return begun(
                     session,
                     "restore",
-                    "began to restore backup " + backup,
+                    "started restoring backup " + backup,
                     answer,
                     new Receipt.Next(
                             "replace", "vt volumes replace " + old + " " + answer.str("resource.new_volume_id")));

@@ -19,20 +19,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** How a volume comes to another node: {@code vt volumes move}, {@code vt volumes adopt}, {@code vt moves}. */
+/**
+ * Commands that relocate a volume to another node: {@code vt volumes move}, {@code vt volumes adopt} and {@code vt
+ * moves cancel}.
+ */
 public final class VolumeMoveCommands {
     private VolumeMoveCommands() {}
 
-    /** Moves a volume and its process to another node. */
     @Command(
             name = "move",
-            description = "move a volume and its process to another node; the process is down while it happens")
+            description = "Move a volume and its process to another node; the process is down during the move")
     @SuppressWarnings("NullAway.Init")
     public static final class Move extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "name or id")
+        @Parameters(paramLabel = "VOLUME", description = "Volume name or ID")
         private String id;
 
-        @Option(names = "--to", paramLabel = "NODE", required = true, description = "name or id of the node")
+        @Option(names = "--to", paramLabel = "NODE", required = true, description = "Name or ID of the destination node")
         private String node;
 
         @Override
@@ -54,13 +56,15 @@ public final class VolumeMoveCommands {
                     ? done(session, "volume " + id + " is on " + node, answer, describe(volume.str("id")))
                     : done(
                             session,
-                            "began to move volume " + id + " to " + node,
+                            "started moving volume " + id + " to " + node,
                             answer,
                             new Receipt.Next("wait", "vt wait move " + move + " --for succeeded"),
                             new Receipt.Next("cancel", "vt moves cancel " + move));
         }
 
-        /** What changed since the last backup is stored, and all of it is restored, while the process is down. */
+        /**
+         * Estimates the downtime: a move takes an incremental backup and a full restore while the process is stopped.
+         */
         private static String downtime(Doc volume) {
             String restore = volume.str("recovery.restore_seconds");
             String backup = volume.str("recovery.backup_seconds");
@@ -71,20 +75,19 @@ public final class VolumeMoveCommands {
         }
     }
 
-    /** Says where the disk of a lost node is now. */
-    @Command(name = "adopt", description = "say that the disk of a lost node is in another node now, with this volume")
+    @Command(name = "adopt", description = "Recover a volume after the disk of a lost node was installed in another node")
     @SuppressWarnings("NullAway.Init")
     public static final class Adopt extends VtCommand {
-        @Parameters(paramLabel = "VOLUME", description = "name or id")
+        @Parameters(paramLabel = "VOLUME", description = "Volume name or ID")
         private String id;
 
-        @Option(names = "--node", paramLabel = "NODE", required = true, description = "name or id of the node")
+        @Option(names = "--node", paramLabel = "NODE", required = true, description = "Name or ID of the node that has the disk")
         private String node;
 
         @Option(
                 names = "--pool",
                 paramLabel = "POOL",
-                description = "pool of that node; without it the one of the same name")
+                description = "Storage pool on that node (default: the pool with the same name)")
         private @Nullable String pool;
 
         @Override
@@ -100,13 +103,12 @@ public final class VolumeMoveCommands {
         }
     }
 
-    /** Ends a move. */
     @Command(
             name = "cancel",
-            description = "end a move before the new volume is in place; the process goes on as it was")
+            description = "Cancel a move before it switches volumes; the process continues on its original node")
     @SuppressWarnings("NullAway.Init")
     public static final class CancelMove extends VtCommand {
-        @Parameters(paramLabel = "ID", description = "id of the move")
+        @Parameters(paramLabel = "ID", description = "Move ID")
         private String id;
 
         @Override

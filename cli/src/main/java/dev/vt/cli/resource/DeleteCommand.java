@@ -9,13 +9,13 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt <kind>s delete}; asks for the name unless {@code --yes}. */
-@Command(name = "delete", description = "delete one")
+/** The generic {@code delete} command. It asks the user to type the resource's name unless {@code --yes} is given. */
+@Command(name = "delete", description = "Delete a resource")
 @SuppressWarnings("NullAway.Init")
 public final class DeleteCommand extends VtCommand {
     private final Kind kind;
 
-    @Parameters(paramLabel = "ID", description = "name or id")
+    @Parameters(paramLabel = "ID", description = "Name or ID")
     private String id;
 
     public DeleteCommand(Kind kind) {

@@ -21,19 +21,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt <kind>s describe} and {@code vt describe <kind>}: specification, actual state, conditions, timeline. */
-@Command(name = "describe", description = "show everything about one")
+/** The generic {@code describe} command. It prints a resource's fields, conditions and recent events. */
+@Command(name = "describe", description = "Show the details of a resource")
 @SuppressWarnings("NullAway.Init")
 public final class DescribeCommand extends VtCommand {
     private final Kind kind;
 
-    @Parameters(paramLabel = "ID", description = "name or id")
+    @Parameters(paramLabel = "ID", description = "Name or ID")
     private String id;
 
     @Option(
             names = "--events",
             paramLabel = "N",
-            description = "how many events the timeline shows, default 10",
+            description = "Number of recent events to show (default: 10)",
             defaultValue = "10")
     private int events;
 
@@ -72,7 +72,7 @@ public final class DescribeCommand extends VtCommand {
         return 0;
     }
 
-    /** The resource by id, or by name among its siblings. */
+    /** Finds a resource by ID, or by name within the target. */
     public static Doc find(Session session, Kind kind, String nameOrId) {
         if (Target.isId(nameOrId) && !kind.equals(Kind.ENDPOINT)) {
             return session.api()
@@ -95,7 +95,10 @@ public final class DescribeCommand extends VtCommand {
                         .toList());
     }
 
-    /** As given and, where that is a hostname, perhaps with a port, in the form that the server keeps (ingress.md R1). */
+    /**
+     * Returns the given name and, if it is a hostname with an optional port, its normalized form as the server stores
+     * it.
+     */
     private static Set<String> spellings(String given) {
         Set<String> out = new HashSet<>(Set.of(given));
         int colon = given.lastIndexOf(':');

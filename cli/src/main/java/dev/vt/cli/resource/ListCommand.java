@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vt <kind>s list}: sorted by id, instances by process first (C7). */
-@Command(name = "list", description = "list them")
+@Command(name = "list", description = "List resources")
 public class ListCommand extends VtCommand {
     private final Kind kind;
 
@@ -19,12 +19,12 @@ public class ListCommand extends VtCommand {
     }
 
     /** The same for kinds whose items have a status. */
-    @Command(name = "list", description = "list them")
+    @Command(name = "list", description = "List resources")
     public static final class ByStatus extends ListCommand {
         @Option(
                 names = "--status",
                 paramLabel = "STATUS",
-                description = "only those in this status; repeat for any of several")
+                description = "Only this status; repeatable")
         private List<String> statuses = List.of();
 
         public ByStatus(Kind kind) {
@@ -38,12 +38,12 @@ public class ListCommand extends VtCommand {
     }
 
     /** The same for what belongs to a volume. */
-    @Command(name = "list", description = "list them")
+    @Command(name = "list", description = "List resources")
     @SuppressWarnings("NullAway.Init")
     public static final class OfVolume extends ListCommand {
         private final String plural;
 
-        @Option(names = "--volume", paramLabel = "VOLUME", required = true, description = "name or id of the volume")
+        @Option(names = "--volume", paramLabel = "VOLUME", required = true, description = "Volume name or ID")
         private String volume;
 
         public OfVolume(Kind kind) {

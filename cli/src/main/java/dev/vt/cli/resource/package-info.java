@@ -1,4 +1,7 @@
-/** Listing, describing and deleting any resource from one description of its kind. */
+/**
+ * The generic commands that list, describe, create, update and delete any resource, driven by its
+ * {@link dev.vt.cli.resource.ResourceType}.
+ */
 @NullMarked
 package dev.vt.cli.resource;
 

@@ -11,8 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
 /**
- * {@code vt server}, {@code vt agent}, {@code vt edge}, {@code vt dev}: named here for help and completion. The program hands
- * their arguments to the role before this tree is built; the role explains itself.
+ * A placeholder that lists a role, such as {@code vt server} or {@code vt agent}, in help and completion. The launcher
+ * normally dispatches to a role before the command tree is built; the role parses its own flags and prints its own
+ * help.
  */
 @Command
 public final class RoleCommand implements Callable<Integer> {

@@ -1,4 +1,7 @@
-/** Roles that run in this program: server, agent, edge, dev. */
+/**
+ * Help and completion entries for the roles that other modules implement: server, agent, edge, dev, admin, bench and
+ * image.
+ */
 @NullMarked
 package dev.vt.cli.roles;
 

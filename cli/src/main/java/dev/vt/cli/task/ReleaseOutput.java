@@ -15,7 +15,7 @@ public final class ReleaseOutput {
     private final boolean json;
     private boolean shown;
 
-    /** @param json print JSON lines, as progress does then */
+    /** @param json print JSON lines, to match {@code --progress json} */
     public ReleaseOutput(Session session, Instant deadline, boolean json) {
         this.session = session;
         this.deadline = deadline;

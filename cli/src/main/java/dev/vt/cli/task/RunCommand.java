@@ -27,11 +27,11 @@ import picocli.CommandLine.Parameters;
 /** {@code vt run -- CMD}: exits with the command's exit code, or with one that names why there is none. */
 @Command(
         name = "run",
-        description = "run a one-off command in a fresh instance of the deployed release, and exit with its exit code",
+        description = "Run a one-off command in a new instance of the deployed release",
         modelTransformer = RunCommand.TimeoutHelp.class)
 @SuppressWarnings("NullAway.Init")
 public final class RunCommand extends VtCommand {
-    /** As {@code timeout(1)}. */
+    /** The same exit code as {@code timeout(1)}. */
     private static final int TIMED_OUT = 124;
 
     private static final int INTERRUPTED = 130;
@@ -40,29 +40,31 @@ public final class RunCommand extends VtCommand {
     @Parameters(
             paramLabel = "CMD",
             arity = "0..*",
-            description = "after --; replaces the image's CMD. Leave it out to start a scheduled process now")
+            description = "Command to run, after --; it replaces the image's CMD. Omit it to run a scheduled process now")
     private List<String> command = List.of();
 
     @Option(
             names = "--process",
             paramLabel = "TYPE",
-            description = "process whose variables, user and resources apply; default web, or the first")
+            description = "Process type whose variables, user and resources apply (default: web, or the first)")
     private @Nullable String process;
 
-    @Option(names = "--detach", description = "print the task's id and return without waiting")
+    @Option(names = "--detach", description = "Print the task ID and return without waiting")
     private boolean detach;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "why; required in protected environments")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for running the command; required in protected environments")
     private @Nullable String reason;
 
-    /** Every command has {@code --timeout}; here it limits the task, and its help must state that. */
+    /**
+     * Replaces the help text of the global {@code --timeout} flag, which limits the task's run time in this command.
+     */
     public static final class TimeoutHelp implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec spec) {
             OptionSpec global = spec.findOption("--timeout");
             spec.remove(global);
             return spec.addOption(global.toBuilder()
-                    .description("stop the task after this long; default 1h, at most 24h")
+                    .description("Stop the task after this long, at most 24h (default: 1h)")
                     .build());
         }
     }
@@ -70,7 +72,7 @@ public final class RunCommand extends VtCommand {
     @Override
     protected int run(Session session) {
         if (command.isEmpty() && process == null) {
-            throw usage("give the command after --, for example: vt run -- ls -l");
+            throw usage("specify the command after --, for example: vt run -- ls -l");
         }
         Map<String, Object> body = body();
         try {
@@ -128,7 +130,7 @@ public final class RunCommand extends VtCommand {
         return session.shell().interrupts().raised() ? INTERRUPTED : BROKEN_PIPE;
     }
 
-    /** After Ctrl-C the task may exist already. The same request again returns its id, so that it can be cancelled. */
+    /** Creates the task. After Ctrl-C it may already exist, so the request is repeated to get its ID and cancel it. */
     private static Doc create(Session session, String path, Map<String, Object> body) {
         try {
             return session.change("POST", path, body, "starting a task");

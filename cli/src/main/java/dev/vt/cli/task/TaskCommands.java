@@ -28,29 +28,29 @@ public final class TaskCommands {
     private static String requireId(String text) {
         if (!Ids.isValid("task", text)) {
             throw new CliException(
-                    CliError.usage("invalid_argument", "'" + text + "' is not the id of a task", "vt tasks list"));
+                    CliError.usage("invalid_argument", "'" + text + "' is not a task ID", "vt tasks list"));
         }
         return text;
     }
 
-    @Command(name = "list", description = "list unfinished and recent tasks, and the next run of each schedule")
+    @Command(name = "list", description = "List unfinished and recent tasks, and the next run of each schedule")
     public static final class ListTasks extends VtCommand {
         private static final List<String> STATUSES =
                 List.of("pending", "running", "succeeded", "failed", "cancelled", "skipped");
 
-        @Option(names = "--process", paramLabel = "TYPE", description = "only this process type")
+        @Option(names = "--process", paramLabel = "TYPE", description = "Only this process type")
         private String process = "";
 
         @Option(
                 names = "--status",
                 paramLabel = "STATUS",
-                description = "only pending, running, succeeded, failed, cancelled or skipped tasks; repeatable")
+                description = "Only this status: pending, running, succeeded, failed, cancelled or skipped; repeatable")
         private List<String> statuses = List.of();
 
         @Override
         protected int run(Session session) {
             if (!STATUSES.containsAll(statuses)) {
-                throw usage("--status takes one of " + String.join(", ", STATUSES));
+                throw usage("--status must be one of " + String.join(", ", STATUSES));
             }
             List<Doc> tasks = session.api().list(session.target().envPath() + "/tasks", "listing tasks").stream()
                     .filter(this::isOfProcess)
@@ -77,15 +77,15 @@ public final class TaskCommands {
         }
     }
 
-    @Command(name = "logs", description = "print a task's standard output and standard error from the start")
+    @Command(name = "logs", description = "Print a task's standard output and standard error from the start")
     @SuppressWarnings("NullAway.Init")
     public static final class Logs extends VtCommand {
-        @Parameters(paramLabel = "TASK", description = "id, see vt tasks list")
+        @Parameters(paramLabel = "TASK", description = "Task ID; see vt tasks list")
         private String id;
 
         @Option(
                 names = {"-f", "--follow"},
-                description = "continue until the task has finished; Ctrl-C does not cancel it")
+                description = "Follow the output until the task finishes; Ctrl-C does not cancel the task")
         private boolean follow;
 
         @Override
@@ -99,10 +99,10 @@ public final class TaskCommands {
 
     @Command(
             name = "cancel",
-            description = "stop a task: it gets its stop signal, and is killed after the grace period")
+            description = "Stop a task with its stop signal, and kill it after the grace period")
     @SuppressWarnings("NullAway.Init")
     public static final class Cancel extends VtCommand {
-        @Parameters(paramLabel = "TASK", description = "id, see vt tasks list")
+        @Parameters(paramLabel = "TASK", description = "Task ID; see vt tasks list")
         private String id;
 
         @Override

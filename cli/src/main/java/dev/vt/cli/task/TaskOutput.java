@@ -21,7 +21,11 @@ final class TaskOutput {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_OUTAGE = Duration.ofMinutes(5);
 
-    /** @param complete false if output is missing; a warning has been printed */
+    /**
+     * The finished task.
+     *
+     * @param complete false if output is missing; a warning has been printed
+     */
     record Result(Doc task, boolean complete) {}
 
     private final Session session;
@@ -85,7 +89,7 @@ final class TaskOutput {
         }
     }
 
-    /** Prints a line of vt's own to standard error, never in the middle of one of the task's. */
+    /** Prints a message from vt to standard error, never in the middle of a line of the task's output. */
     void notice(String text) {
         if (!json) {
             session.err().println((stderrMidLine ? "\n" : "") + text);

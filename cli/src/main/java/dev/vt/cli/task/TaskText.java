@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Describes tasks and schedules in text. */
+/** Formats tasks and schedules as text. */
 public final class TaskText {
     private static final int MAX_COMMAND = 50;
 

@@ -1,4 +1,7 @@
-/** {@code vt run} and {@code vt tasks}, and what {@code vt deploy} and {@code vt status} show of tasks. */
+/**
+ * Commands for tasks: {@code vt run} and {@code vt tasks}, and the task output shown by {@code vt deploy} and {@code vt
+ * status}.
+ */
 @NullMarked
 package dev.vt.cli.task;
 

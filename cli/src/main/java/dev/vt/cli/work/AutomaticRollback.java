@@ -11,7 +11,7 @@ import java.util.Optional;
 final class AutomaticRollback {
     private static final Duration POLL = Duration.ofMillis(500);
 
-    /** The server starts it within a second, unless it refuses it. */
+    /** The server starts the rollback within a second, unless it rejects it. */
     private static final int MAX_POLLS = 20;
 
     private AutomaticRollback() {}

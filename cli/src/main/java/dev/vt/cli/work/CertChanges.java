@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt certs renew}, {@code upload} and {@code manage}. */
+/** The commands that change a certificate: {@code vt certs renew}, {@code upload} and {@code manage}. */
 public final class CertChanges {
     private CertChanges() {}
 
@@ -29,7 +29,7 @@ public final class CertChanges {
         /** Edges that have not acknowledged a certificate after this long are taken to be disconnected. */
         private static final Duration EDGE_GRACE = Duration.ofSeconds(10);
 
-        @Parameters(paramLabel = "HOST", description = "hostname of an HTTP route")
+        @Parameters(paramLabel = "HOST", description = "Hostname of an HTTP route")
         String host;
 
         @Mixin
@@ -94,7 +94,7 @@ public final class CertChanges {
         }
     }
 
-    @Command(name = "renew", description = "renew a managed certificate now, or retry one that failed")
+    @Command(name = "renew", description = "Renew a managed certificate now, or retry a failed one")
     public static final class Renew extends Change {
         @Override
         protected int run(Session session) {
@@ -106,7 +106,7 @@ public final class CertChanges {
 
     @Command(
             name = "manage",
-            description = "return from an uploaded certificate to one that is issued and renewed automatically")
+            description = "Replace an uploaded certificate with one that is issued and renewed automatically")
     public static final class Manage extends Change {
         @Override
         protected int run(Session session) {
@@ -117,7 +117,7 @@ public final class CertChanges {
         }
     }
 
-    @Command(name = "upload", description = "serve your own certificate; it is not renewed automatically")
+    @Command(name = "upload", description = "Upload your own certificate; it is not renewed automatically")
     @SuppressWarnings("NullAway.Init")
     public static final class Upload extends Change {
         @Option(
@@ -125,13 +125,13 @@ public final class CertChanges {
                 paramLabel = "FILE",
                 required = true,
                 description =
-                        "the certificate, with its intermediates or without; repeat for several files; - for standard input")
+                        "Certificate file, optionally with intermediates, or - for stdin; repeatable")
         private List<String> certificates;
 
         @Option(
                 names = "--key",
                 paramLabel = "FILE",
-                description = "the private key, unless it is in the certificate's file; - for standard input")
+                description = "Private key file, or - for stdin (default: the key in the certificate file)")
         private @Nullable String key;
 
         @Override

@@ -14,7 +14,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt certs}: the commands that only read. */
+/** The read-only {@code vt certs} commands. */
 public final class CertCommands {
     private CertCommands() {}
 
@@ -33,7 +33,7 @@ public final class CertCommands {
                                 "vt certs list")));
     }
 
-    /** What the user should know or do; empty if all is well. */
+    /** Returns the problems and suggested actions for a certificate; empty if there are none. */
     static List<String> advice(Doc certificate) {
         List<String> lines = new ArrayList<>();
         certificate.get("detail").text().ifPresent(lines::add);
@@ -52,7 +52,7 @@ public final class CertCommands {
         return certificate.str("issuer").replaceFirst("^(?:.*, )?CN=([^,]+).*$", "$1");
     }
 
-    @Command(name = "list", description = "list the certificates of the environment, with what needs attention")
+    @Command(name = "list", description = "List the environment's certificates and any problems")
     public static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -84,10 +84,10 @@ public final class CertCommands {
         }
     }
 
-    @Command(name = "describe", description = "show a certificate and the DNS records that its hostname needs")
+    @Command(name = "describe", description = "Show a certificate and the DNS records that its hostname needs")
     @SuppressWarnings("NullAway.Init")
     public static final class Describe extends VtCommand {
-        @Parameters(paramLabel = "HOST", description = "hostname of an HTTP route")
+        @Parameters(paramLabel = "HOST", description = "Hostname of an HTTP route")
         private String host;
 
         @Override
@@ -137,7 +137,7 @@ public final class CertCommands {
 
     @Command(
             name = "ca",
-            description = "print the cluster's CA, which clients must trust for local names such as *.localhost")
+            description = "Print the cluster's CA, which clients must trust for local names such as *.localhost")
     public static final class Ca extends VtCommand {
         @Override
         protected int run(Session session) {

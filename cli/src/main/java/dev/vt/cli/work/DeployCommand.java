@@ -21,11 +21,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code vt deploy}: manifest → target → gate → release → plan → confirmation → deploy → receipt (cli.md §4). */
+/**
+ * {@code vt deploy}: validates the manifest, checks the secrets gate, creates a release, shows and confirms the plan,
+ * and starts the deploy.
+ */
 @Command(
         name = "deploy",
         aliases = "apply",
-        description = "bring the manifest of this directory into an environment: release, plan, confirm, roll out")
+        description = "Create a release from vt.toml and roll it out to an environment")
 @SuppressWarnings("NullAway.Init")
 public final class DeployCommand extends VtCommand {
     @Mixin
@@ -34,22 +37,22 @@ public final class DeployCommand extends VtCommand {
     @Mixin
     private ImageBuild build = new ImageBuild();
 
-    @Option(names = "--process", paramLabel = "TYPE", description = "only this process type; repeat for more")
+    @Option(names = "--process", paramLabel = "TYPE", description = "Only this process type; repeatable")
     private List<String> processes = List.of();
 
-    @Option(names = "--dry-run", description = "stop after the plan; creates nothing")
+    @Option(names = "--dry-run", description = "Show the plan without creating anything")
     private boolean dryRun;
 
     @Option(
             names = "--plan-hash",
             paramLabel = "HASH",
-            description = "only if the plan is still the one with this hash")
+            description = "Fail unless the plan still has this hash")
     private @Nullable String planHash;
 
-    @Option(names = "--allow-destructive", description = "let the deploy remove routes or process types")
+    @Option(names = "--allow-destructive", description = "Allow the deploy to remove routes or process types")
     private boolean allowDestructive;
 
-    @Option(names = "--show-values", description = "show the values of variables in the plan, too")
+    @Option(names = "--show-values", description = "Show variable values in the plan")
     private boolean showValues;
 
     @Mixin
@@ -57,14 +60,14 @@ public final class DeployCommand extends VtCommand {
 
     public DeployCommand() {}
 
-    /** {@code vt releases promote}: a deploy of a release that is there. */
-    @Command(name = "promote", description = "deploy a release that was made earlier into an environment")
+    /** {@code vt releases promote}: deploys an existing release. */
+    @Command(name = "promote", description = "Deploy an existing release to an environment")
     @SuppressWarnings("NullAway.Init")
     public static final class Promote extends VtCommand {
-        @picocli.CommandLine.Parameters(paramLabel = "RELEASE", description = "id or number")
+        @picocli.CommandLine.Parameters(paramLabel = "RELEASE", description = "Release ID or number")
         private String release;
 
-        @Option(names = "--allow-destructive", description = "let the deploy remove routes or process types")
+        @Option(names = "--allow-destructive", description = "Allow the deploy to remove routes or process types")
         private boolean allowDestructive;
 
         @Mixin
@@ -117,7 +120,7 @@ public final class DeployCommand extends VtCommand {
                         "planning for " + session.target().label());
     }
 
-    /** The plan in the form of the flags; as JSON it is the whole answer. */
+    /** Prints the plan in the requested format. JSON output is the server's whole response. */
     static void show(Session session, ReleaseSource source, Doc plan, boolean values, PrintStream out)
             throws IOException {
         if (session.globals().isJson()) {
@@ -133,7 +136,7 @@ public final class DeployCommand extends VtCommand {
         Plans.print(session, plan, variables, out);
     }
 
-    /** Asks before a release is made, so that a closed gate leaves nothing behind (secrets.md §7). */
+    /** Checks the secrets gate before the release is created, so that a blocked deploy leaves nothing behind. */
     private static void requireSecrets(Session session) {
         Doc bundle = session.api()
                 .get(
@@ -145,8 +148,8 @@ public final class DeployCommand extends VtCommand {
                             "conflict",
                             5,
                             "secrets_unconfirmed",
-                            "nobody has said yet which secrets "
-                                    + session.target().label() + " needs",
+                            "secrets for "
+                                    + session.target().label() + " are neither set nor confirmed",
                             "vt secrets set KEY --env " + env + ", or: vt secrets confirm --none --env " + env)
                     .during("deploying to " + session.target().label()));
         }
@@ -158,8 +161,8 @@ public final class DeployCommand extends VtCommand {
         if (destructive && !allowDestructive && (session.globals().yes || !session.interactive())) {
             throw new CliException(CliError.usage(
                     "confirmation_required",
-                    "the plan removes things",
-                    "look at the plan, then add --allow-destructive --yes"));
+                    "the plan contains destructive changes",
+                    "review the plan, then add --allow-destructive --yes"));
         }
         if ((destructive || env.flag("protected")) && !Plans.isEmpty(plan)) {
             Confirm.typing(
@@ -168,7 +171,9 @@ public final class DeployCommand extends VtCommand {
         }
     }
 
-    /** One stale plan is made again, and confirmed again if it is another; the second time the server has the last word. */
+    /**
+     * Starts the deploy. If the plan is stale, plans once more and asks for confirmation again if the changes differ.
+     */
     private Doc deploy(Session session, Doc env, Map<String, Object> body, Doc plan) {
         try {
             return start(session, body, planHash == null ? plan.str("plan_hash") : planHash, "");

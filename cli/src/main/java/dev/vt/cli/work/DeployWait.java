@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Waits for the end of a deploy or a rollback, and of the automatic rollback that follows a failure. */
+/** Waits for a deploy or rollback to finish, and for the automatic rollback that may follow a failure. */
 public final class DeployWait {
     private final Session session;
     private final String deployId;
@@ -78,7 +78,7 @@ public final class DeployWait {
         try {
             return wait.followRollback(options, deadline, result);
         } catch (CliException unreadable) {
-            // The failure is certain and must be reported, whatever became of a rollback.
+            // Report the failure even if the state of the rollback cannot be read.
             return result;
         }
     }
@@ -130,7 +130,7 @@ public final class DeployWait {
                 Map.of("deploy", deploy.str("status"), "processes", processes));
     }
 
-    /** The deploy's own cause; while it is in progress, what its processes are waiting for. */
+    /** Returns the deploy's own reason and, while it is in progress, what its processes are waiting for. */
     private List<String> reasons(boolean inProgress) {
         String code = deploy.str("message").isEmpty() ? deploy.str("reason_code") : deploy.str("message");
         Stream<String> pending = inProgress ? processes.stream().map(Processes::explanation) : Stream.empty();

@@ -12,22 +12,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt describe <kind> <id or name>}. */
+/** {@code vt describe KIND ID}: describes a resource of any type. */
 @Command(
         name = "describe",
-        description = "show everything about one resource: what it shall be, what it is, what happened")
+        description = "Show a resource's desired state, actual state and recent events")
 @SuppressWarnings("NullAway.Init")
 public final class DescribeAnyCommand extends VtCommand {
-    @Parameters(index = "0", paramLabel = "KIND", description = "for example deploy, instance, route or node")
+    @Parameters(index = "0", paramLabel = "KIND", description = "Resource type, for example deploy, instance, route or node")
     private String kind;
 
-    @Parameters(index = "1", paramLabel = "ID", description = "name or id")
+    @Parameters(index = "1", paramLabel = "ID", description = "Name or ID")
     private String id;
 
     @Option(
             names = "--events",
             paramLabel = "N",
-            description = "how many events the timeline shows, default 10",
+            description = "Number of recent events to show (default: 10)",
             defaultValue = "10")
     private int events;
 
@@ -43,7 +43,7 @@ public final class DescribeAnyCommand extends VtCommand {
                 .findFirst()
                 .orElseThrow(() -> new CliException(CliError.usage(
                         "invalid_argument",
-                        "there is no kind '" + name + "'"
+                        "unknown resource type '" + name + "'"
                                 + NearestName.of(name, names)
                                         .map(near -> "; did you mean '" + near + "'?")
                                         .orElse(""),

@@ -3,15 +3,15 @@ package dev.vt.cli.work;
 import java.io.ByteArrayOutputStream;
 
 /**
- * What a person types in a terminal session, with {@code ~.} at the start of a line as the way out (C10), as in ssh(1): a tilde
- * there is held back until the next byte says what it means, and {@code ~~} is one tilde. Runs on the input thread only.
+ * Detects the {@code ~.} escape sequence in terminal input, which closes the session as in ssh(1). A tilde at the start
+ * of a line is held back until the next byte arrives, and {@code ~~} sends one tilde. Used only by the input thread.
  */
 final class EscapeSequence {
     private boolean lineStart = true;
     private boolean held;
     private boolean closed;
 
-    /** @return what is to be sent of the first {@code length} bytes; nothing after the way out */
+    /** @return the bytes to send out of the first {@code length}; nothing after the escape sequence */
     byte[] pass(byte[] typed, int length) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(length + 1);
         for (int i = 0; i < length && !closed; i++) {
@@ -40,7 +40,7 @@ final class EscapeSequence {
         lineStart = next == '\r' || next == '\n';
     }
 
-    /** Whether the way out was typed. */
+    /** Returns whether the user typed the escape sequence. */
     boolean closed() {
         return closed;
     }

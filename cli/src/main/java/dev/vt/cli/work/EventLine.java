@@ -4,7 +4,7 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Text;
 import java.util.List;
 
-/** One event as text: {@code event_id time type resource summary} (C11). */
+/** Formats an event as one line: {@code event_id time type resource summary}. */
 public final class EventLine {
     private static final List<String> TELLING = List.of(
             "status",

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads events by cursor; the server gives them oldest first (S26). */
+/** Reads pages of events by cursor. The server returns them oldest first. */
 public final class EventPages {
     private static final int PAGE = 1000;
     private static final Map<String, String> TYPES = Map.ofEntries(
@@ -45,7 +45,7 @@ public final class EventPages {
 
     private EventPages() {}
 
-    /** Whether there is a history of just this. */
+    /** Returns whether the resource with this ID has its own event history. */
     public static boolean isAggregate(String id) {
         return TYPES.containsKey(prefix(id));
     }
@@ -59,7 +59,7 @@ public final class EventPages {
         String type = TYPES.get(prefix(id));
         if (type == null) {
             throw new CliException(
-                    CliError.usage("invalid_argument", "'" + id + "' is not an id", "give an id such as inst_…"));
+                    CliError.usage("invalid_argument", "'" + id + "' is not a resource ID", "use an ID such as inst_…"));
         }
         return List.of("aggregate_type", type, "aggregate_id", id);
     }
@@ -70,8 +70,8 @@ public final class EventPages {
     }
 
     /**
-     * @param after the first events after this one; null: the newest
-     * @param since RFC 3339; only events at or after this time; empty: all
+     * @param after return the first events after this ID; null for the newest events
+     * @param since return only events at or after this RFC 3339 time; empty for all
      */
     static List<Doc> some(
             Session session, String base, List<String> query, @Nullable Long after, int count, String since) {
@@ -105,8 +105,8 @@ public final class EventPages {
         } catch (DateTimeParseException e) {
             throw new CliException(CliError.usage(
                     "invalid_argument",
-                    "'" + limit + "' is not a time",
-                    "write for example 10m or 2030-01-02T03:04:05Z"));
+                    "'" + limit + "' is not a valid time",
+                    "use a duration such as 10m, or a time such as 2030-01-02T03:04:05Z"));
         }
     }
 

@@ -10,34 +10,34 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt events query} and {@code events tail}: why the environment does, or does not, converge. */
-@Command(description = "show what happened, and why it does or does not converge")
+/** {@code vt events query} and {@code vt events tail}: print the events of an environment, an org or the cluster. */
+@Command(description = "Print events")
 @SuppressWarnings("NullAway.Init")
 public final class EventsCommand extends VtCommand {
     private final boolean tail;
     private final boolean cluster;
 
-    @Option(names = "--type", paramLabel = "PREFIX", description = "type or its beginning, for example instance.")
+    @Option(names = "--type", paramLabel = "PREFIX", description = "Only event types with this prefix, for example instance.")
     private @Nullable String type;
 
-    @Option(names = "--resource", paramLabel = "ID", description = "only of this resource, for example a deploy")
+    @Option(names = "--resource", paramLabel = "ID", description = "Only events of this resource, for example a deploy")
     private @Nullable String resource;
 
-    @Option(names = "--after", paramLabel = "EVENT", description = "only events after this event id")
+    @Option(names = "--after", paramLabel = "EVENT", description = "Only events after this event ID")
     private @Nullable Long after;
 
-    @Option(names = "--since", paramLabel = "TIME", description = "RFC 3339, or a duration before now such as 10m")
+    @Option(names = "--since", paramLabel = "TIME", description = "Only events since this RFC 3339 time, or a duration ago such as 10m")
     private @Nullable String since;
 
-    @Option(names = "--limit", paramLabel = "N", description = "newest events, default 100", defaultValue = "100")
+    @Option(names = "--limit", paramLabel = "N", description = "Maximum number of events (default: 100)", defaultValue = "100")
     private int limit;
 
-    /** @param tail goes on until Ctrl-C */
+    /** @param tail follow new events until Ctrl-C */
     public EventsCommand(boolean tail) {
         this(tail, false);
     }
 
-    /** @param cluster the whole cluster's, for operators */
+    /** @param cluster read the events of the whole cluster, which requires an operator */
     public EventsCommand(boolean tail, boolean cluster) {
         this.tail = tail;
         this.cluster = cluster;

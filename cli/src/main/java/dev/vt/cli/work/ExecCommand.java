@@ -16,8 +16,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code vt exec [instance] -- cmd} and {@code vt ssh} (C10): the exit code is the remote one, failures of vt are 125. */
-@Command(description = "run a command in an instance; the exit code is the command's")
+/**
+ * {@code vt exec} and {@code vt ssh}: run a command or shell in an instance. They exit with the remote exit code, or
+ * with 125 if vt itself fails.
+ */
+@Command(description = "Run a command in an instance and exit with its exit code")
 @SuppressWarnings("NullAway.Init")
 public final class ExecCommand extends VtCommand {
     private static final Duration TERMINAL_WAITS = Duration.ofSeconds(60);
@@ -27,10 +30,10 @@ public final class ExecCommand extends VtCommand {
     @Parameters(
             paramLabel = "[INSTANCE] -- CMD",
             arity = "0..*",
-            description = "instance id, then the command after --")
+            description = "Instance ID, then the command after --")
     private List<String> words = List.of();
 
-    @Option(names = "--process", paramLabel = "TYPE", description = "the one ready instance of this process type")
+    @Option(names = "--process", paramLabel = "TYPE", description = "Use the only ready instance of this process type")
     private @Nullable String process;
 
     @Mixin
@@ -50,7 +53,7 @@ public final class ExecCommand extends VtCommand {
         List<String> tail = delimiter < 0 ? List.of() : original.subList(delimiter + 1, original.size());
         List<String> head = words.subList(0, words.size() - tail.size());
         if (head.size() > 1 || !shell && tail.isEmpty()) {
-            throw usage("write the command after --, for example: vt exec INSTANCE -- ls -l");
+            throw usage("specify the command after --, for example: vt exec INSTANCE -- ls -l");
         }
         return ExecOptions.reporting(() -> {
             String instance = head.isEmpty() ? only(session) : head.getFirst();
@@ -64,7 +67,7 @@ public final class ExecCommand extends VtCommand {
         });
     }
 
-    /** The one ready instance of the process type; never a guess among several. */
+    /** Returns the only ready instance of the process type. Fails instead of choosing among several. */
     private String only(Session session) {
         List<Doc> ready = session.api().list(session.target().envPath() + "/instances", "listing instances").stream()
                 .filter(item -> "ready".equals(item.str("status")))
@@ -77,17 +80,17 @@ public final class ExecCommand extends VtCommand {
                 String.join(", ", ready.stream().map(item -> item.str("id")).toList());
         throw new CliException(CliError.usage(
                 "target_missing",
-                "which instance? Ready: " + (ids.isEmpty() ? "none" : ids),
+                "specify an instance; ready instances: " + (ids.isEmpty() ? "none" : ids),
                 ready.isEmpty()
                         ? "vt status --env " + session.target().env().str("name")
                         : "vt exec " + ready.getFirst().str("id") + " -- CMD"));
     }
 
     /** {@code vt exec revoke <id>}. */
-    @Command(name = "revoke", description = "end an exec session, whoever started it")
+    @Command(name = "revoke", description = "Terminate an exec session, including another user's")
     @SuppressWarnings("NullAway.Init")
     public static final class Revoke extends VtCommand {
-        @Parameters(paramLabel = "EXEC", description = "id of the session, see vt exec-sessions list")
+        @Parameters(paramLabel = "EXEC", description = "Session ID; see vt exec-sessions list")
         private String id;
 
         @Override

@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command's session from the client's side. Output is written by the socket's thread; a virtual thread reads standard input. A session that
- * waits for its client is gone on with after the connection was cut (EX10), through any server.
+ * The client side of an exec session. The socket's thread writes the output, and a virtual thread reads stdin. If the
+ * session has a grace period, it is resumed through any server after a lost connection.
  */
 final class ExecConnection {
     private static final int CHUNK = 32 * 1024;
@@ -31,13 +31,13 @@ final class ExecConnection {
     private final Doc grant;
     private final ExecTerminal screen;
     private final Duration grace;
-    /** Of output; what the node need not send again. */
+    /** The number of output bytes received, which the node does not resend after a reconnect. */
     private final AtomicLong received = new AtomicLong();
 
     private volatile boolean over;
     private @Nullable ExecSocket socket;
 
-    /** @param grace how long the session waits for a client that was cut off; zero: not at all */
+    /** @param grace how long the session waits for a disconnected client; zero disables resuming */
     ExecConnection(Session session, Doc grant, ExecTerminal screen, Duration grace) {
         this.session = session;
         this.grant = grant;
@@ -89,10 +89,10 @@ final class ExecConnection {
         return new CliException(CliError.interrupted());
     }
 
-    /** Asks for another token until there is one, or the session has waited enough. */
+    /** Requests a new session token, retrying until the grace period expires. */
     private Doc resume(Throwable why) {
         use(null);
-        session.err().print("\r\n[connection lost, going on as soon as a server answers]\r\n");
+        session.err().print("\r\n[connection lost, reconnecting]\r\n");
         String id = grant.str("resource.id");
         Instant last = session.shell().clock().instant().plus(grace);
         while (true) {
@@ -121,7 +121,7 @@ final class ExecConnection {
         notifyAll();
     }
 
-    /** Waits while there is no connection; null once there will be none. */
+    /** Blocks until there is a connection. Returns null once the session has ended. */
     private synchronized @Nullable ExecSocket awaitSocket() {
         try {
             while (socket == null && !over) {
@@ -165,9 +165,9 @@ final class ExecConnection {
         }
     }
 
-    /** @return whether more may follow */
+    /** @return whether to keep reading input */
     private boolean forward(ExecSocket to, byte[] typed, boolean last) {
-        // A person types again what was not echoed; the input of a program ends with its connection.
+        // A user can retype input that was not echoed, but piped input cannot continue after a lost connection.
         boolean sent = typed.length == 0 || to.send(ExecSocket.STDIN, typed);
         if (last) {
             to.control(Map.of("type", "close"));
@@ -184,10 +184,10 @@ final class ExecConnection {
                 if ("warning".equals(message.str("type"))) {
                     session.err().println("warning: " + message.str("code"));
                 } else if ("welcome".equals(message.str("type")) && message.number("missed_bytes") > 0) {
-                    session.err().print("\r\n[" + message.number("missed_bytes") + " bytes of output are lost]\r\n");
+                    session.err().print("\r\n[" + message.number("missed_bytes") + " bytes of output were lost]\r\n");
                 }
             }
-            default -> throw new IOException("a frame of type " + frame[0]);
+            default -> throw new IOException("unexpected frame type " + frame[0]);
         }
     }
 
@@ -211,14 +211,14 @@ final class ExecConnection {
                 "transient",
                 6,
                 "unavailable",
-                "the command was cut off: "
+                "the command was terminated: "
                         + switch (exit.get("cause").text().orElse(reason)) {
                             case "operator_revoked" -> "the session was revoked";
                             case "stale_server" -> "the server lost contact with the cluster";
-                            case "instance_stopped", "not_running" -> "the instance does not run";
+                            case "instance_stopped", "not_running" -> "the instance is not running";
                             case "busy" -> "the instance has too many sessions";
-                            case "timeout" -> "its time is over";
-                            case "idle" -> "nothing was typed or printed for too long";
+                            case "timeout" -> "the session timed out";
+                            case "idle" -> "the session was idle for too long";
                             case "node_lost" -> "the node cannot be reached";
                             default -> reason.replace('_', ' ');
                         },

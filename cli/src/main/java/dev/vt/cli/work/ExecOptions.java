@@ -12,34 +12,38 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a command runs somewhere else, and the running of it: for {@code vt exec}, {@code vt ssh} and {@code vt vms console}. */
+/**
+ * The flags shared by {@code vt exec}, {@code vt ssh} and {@code vt vms console}, and the code that runs their session.
+ */
 @SuppressWarnings("NullAway.Init")
 final class ExecOptions {
-    /** The best shell that an image has. */
+    /** Starts bash if the image has it, and sh otherwise. */
     static final List<String> SHELL =
             List.of("/bin/sh", "-c", "if [ -x /bin/bash ]; then exec /bin/bash -l; else exec /bin/sh -l; fi");
 
-    @Option(names = "--tty", description = "give the command a terminal; the default if this is one")
+    @Option(names = "--tty", description = "Allocate a terminal (default when run from a terminal)")
     private boolean tty;
 
-    @Option(names = "--no-tty", description = "never give the command a terminal")
+    @Option(names = "--no-tty", description = "Do not allocate a terminal")
     private boolean noTty;
 
-    @Option(names = "--var", paramLabel = "K=V", description = "set a variable of the command")
+    @Option(names = "--var", paramLabel = "K=V", description = "Set an environment variable for the command; repeatable")
     private Map<String, String> vars = Map.of();
 
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "why; needed in protected environments, kept in the audit")
+            description = "Reason to record in the audit log; required in protected environments")
     private @Nullable String reason;
 
     /**
-     * @param path that grants a session
-     * @param target for people
-     * @param command empty: a shell
-     * @param terminalWaits how long a terminal's session waits for a client that was cut off. What a person typed into a cut
-     *     connection they see missing; a program's input would have a hole.
+     * Runs a remote command.
+     *
+     * @param path the API path that creates the session
+     * @param target the instance or VM, for messages
+     * @param command empty to start a shell
+     * @param terminalGrace how long a terminal session waits for a disconnected client. Other sessions are not resumed,
+     *     because piped input would silently lose bytes.
      * @return the command's exit code
      */
     int run(Session session, String path, String target, List<String> command, Duration terminalWaits)
@@ -68,7 +72,10 @@ final class ExecOptions {
         }
     }
 
-    /** What fails before the command runs has an exit code that no command has (C10); wrong usage and Ctrl-C have their own. */
+    /**
+     * Maps failures of vt to exit code 125, to distinguish them from the remote command's. Usage errors and Ctrl-C keep
+     * their exit codes.
+     */
     static int reporting(Callable<Integer> work) throws Exception {
         try {
             return work.call();

@@ -25,8 +25,8 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The WebSocket of a session (exec-and-logs.md §2). Frames arrive on the socket's thread, one asked for at a time; sends are serialised by this
- * object's monitor. Answers pings by itself.
+ * The WebSocket of an exec or port-forward session. Frames arrive one at a time on the socket's thread, and this
+ * object's monitor serializes sends. Pings are answered automatically.
  */
 final class ExecSocket implements AutoCloseable {
     static final byte STDIN = 0x01;
@@ -38,7 +38,9 @@ final class ExecSocket implements AutoCloseable {
     /** IANA, WebSocket Close Code Number Registry: Try Again Later. */
     private static final int TRY_AGAIN = 1013;
 
-    /** Gets what is neither a ping nor the end; must not wait for anything that this socket brings. */
+    /**
+     * Receives all frames except pings and the exit frame. It must not block waiting for another frame of this socket.
+     */
     @FunctionalInterface
     interface Receiver {
         void frame(byte[] frame) throws IOException;
@@ -55,10 +57,10 @@ final class ExecSocket implements AutoCloseable {
     }
 
     /**
-     * Connects and says hello.
+     * Connects and sends the hello message.
      *
-     * @param grant the answer that holds the address and the token
-     * @param greeting more members of the hello
+     * @param grant the API response with the session's URL and token
+     * @param greeting additional fields of the hello message
      */
     static ExecSocket connect(Session session, Doc grant, Map<String, Object> greeting, Receiver receiver)
             throws InterruptedException {
@@ -94,7 +96,7 @@ final class ExecSocket implements AutoCloseable {
         return made;
     }
 
-    /** The exit frame's document, or why there is none. */
+    /** Completes with the exit message, or exceptionally if the connection fails. */
     CompletableFuture<Doc> end() {
         return end;
     }
@@ -108,7 +110,7 @@ final class ExecSocket implements AutoCloseable {
                 ByteBuffer.allocate(payload.length + 1).put(type).put(payload).array());
     }
 
-    /** Blocks while the server does not take it; false if it never will. */
+    /** Sends a frame, blocking under backpressure. Returns false if the connection is closed. */
     synchronized boolean send(byte[] frame) {
         WebSocket open = socket;
         if (open == null || open.isOutputClosed()) {
@@ -118,7 +120,7 @@ final class ExecSocket implements AutoCloseable {
             open.sendBinary(ByteBuffer.wrap(frame), true).join();
             return true;
         } catch (CompletionException cut) {
-            // Whoever waits for the end hears why.
+            // The error is reported through end().
             return false;
         }
     }
@@ -133,7 +135,7 @@ final class ExecSocket implements AutoCloseable {
             return known;
         }
         String text = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-        return new CliException(CliError.network("the connection of the session failed: " + text));
+        return new CliException(CliError.network("the session's connection failed: " + text));
     }
 
     /** Called by the client's thread, one frame at a time. */
@@ -182,7 +184,7 @@ final class ExecSocket implements AutoCloseable {
                                     "transient",
                                     6,
                                     reason,
-                                    "the server cannot carry the session at the moment",
+                                    "the server is temporarily unable to handle the session",
                                     "run the command again"))
                             : new IOException("closed with " + code + (reason.isEmpty() ? "" : " " + reason)));
             return null;

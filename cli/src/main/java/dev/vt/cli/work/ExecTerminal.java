@@ -33,8 +33,8 @@ final class ExecTerminal implements AutoCloseable {
         if (!tty || !session.shell().terminals().in()) {
             return new ExecTerminal(session, null, null);
         }
-        // Unless told otherwise JLine asks the terminal what it can do, and eats what was typed ahead while it waits
-        // for an answer.
+        // By default JLine queries the terminal's capabilities, and discards typed-ahead input while it waits for the
+        // reply.
         Terminal terminal = TerminalBuilder.builder()
                 .system(true)
                 .ffm(true)
@@ -46,7 +46,10 @@ final class ExecTerminal implements AutoCloseable {
         return new ExecTerminal(session, terminal, saved);
     }
 
-    /** Every byte as it comes, both ways: cfmakeraw of termios(3). The remote terminal echoes, edits lines and makes signals. */
+    /**
+     * Returns raw mode attributes, as cfmakeraw in termios(3). The remote terminal handles echo, line editing and
+     * signals.
+     */
     private static Attributes raw(Attributes of) {
         Attributes raw = new Attributes(of);
         raw.setInputFlags(
@@ -87,7 +90,7 @@ final class ExecTerminal implements AutoCloseable {
         }
     }
 
-    /** Not the terminal's own stream: closing that waits for a read that may never end. */
+    /** Returns stdin instead of the terminal's own stream, whose close() can block on a pending read forever. */
     InputStream input() {
         return session.shell().in();
     }

@@ -6,15 +6,16 @@ import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import java.util.List;
 
-/** Prints the last log lines of what failed to start, without the lines of the healthy instances beside it. */
+/** Prints the last log lines of the instances that failed to start, without those of healthy instances. */
 final class FailureLogs {
     private static final int LINES = 20;
 
     private FailureLogs() {}
 
     /**
-     * @param processes as they were when the failure was seen
-     * @param releaseId whose lines to print if no process names a failed instance; empty: print nothing then
+     * @param processes the processes at the time of the failure
+     * @param releaseId the release whose logs to print if no process names a failed instance; empty to print nothing in
+     *     that case
      */
     static void print(Session session, List<Doc> processes, String releaseId) {
         List<Doc> failed = processes.stream()

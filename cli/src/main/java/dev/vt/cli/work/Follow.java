@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Reads a stream until Ctrl-C or until nobody reads the output, resuming from its cursor after a lost connection. A loss of access ends it with an error. */
+/**
+ * Follows an API stream until Ctrl-C or until stdout is closed, resuming from its cursor after a lost connection. Fails
+ * if the caller loses access.
+ */
 final class Follow {
     private static final Duration MAX_PAUSE = Duration.ofSeconds(8);
 
@@ -21,7 +24,7 @@ final class Follow {
 
     /**
      * @param cursorName the query parameter that takes a cursor
-     * @param onlyFirst query parameters that hold for the first connection only
+     * @param onlyFirst query parameters that apply only to the first connection
      */
     static int run(
             Session session,
@@ -82,7 +85,7 @@ final class Follow {
         return ApiClient.path(path, parameters.toArray(String[]::new));
     }
 
-    /** One connection: how far it came. */
+    /** Tracks the cursor and the end reason of one connection. */
     private static final class Connection {
         private final Session session;
         private final Consumer<Doc> lines;

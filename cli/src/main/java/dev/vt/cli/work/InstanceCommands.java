@@ -20,11 +20,10 @@ import picocli.CommandLine.Parameters;
 public final class InstanceCommands {
     private InstanceCommands() {}
 
-    /** Replaces one instance. */
-    @Command(name = "restart", description = "replace one instance: it drains, another starts in its place")
+    @Command(name = "restart", description = "Drain an instance and start a replacement")
     @SuppressWarnings("NullAway.Init")
     public static final class Restart extends VtCommand {
-        @Parameters(paramLabel = "INSTANCE", description = "id")
+        @Parameters(paramLabel = "INSTANCE", description = "Instance ID")
         private String id;
 
         @Override
@@ -35,7 +34,7 @@ public final class InstanceCommands {
                     Map.of(),
                     "restarting instance " + id);
             new Receipt(
-                            "started the replacement of instance " + id,
+                            "started replacing instance " + id,
                             session.target().label(),
                             answer,
                             session.idempotencyKey(),
@@ -45,19 +44,19 @@ public final class InstanceCommands {
         }
     }
 
-    /** One page about an instance that does not do what it should: state, conditions, timeline, last lines. */
+    /** Prints an instance's state, conditions, recent events and last log lines. */
     @Command(
             name = "diagnose",
-            description = "show why an instance is not ready: state, reasons, events, last log lines")
+            description = "Show why an instance is not ready: state, reasons, events, last log lines")
     @SuppressWarnings("NullAway.Init")
     public static final class Diagnose extends VtCommand {
-        @Parameters(paramLabel = "INSTANCE", description = "id")
+        @Parameters(paramLabel = "INSTANCE", description = "Instance ID")
         private String id;
 
         @Option(
                 names = "--limit",
                 paramLabel = "N",
-                description = "how many log lines, default 50",
+                description = "Number of log lines to show (default: 50)",
                 defaultValue = "50")
         private int limit;
 
@@ -73,7 +72,7 @@ public final class InstanceCommands {
             }
             PrintStream out = session.out();
             out.println("instance " + id + " of " + instance.str("process_type") + " is " + instance.str("status")
-                    + ", shall be " + instance.str("desired.state"));
+                    + ", desired state " + instance.str("desired.state"));
             reason(out, "reason", instance.str("reason_code"));
             reason(out, "detail", instance.str("detail"));
             reason(out, "exit code", instance.str("exit_code"));
@@ -87,7 +86,7 @@ public final class InstanceCommands {
                                     + (condition.str("detail").isEmpty() ? "" : ": " + condition.str("detail"))));
             out.println("events");
             events.forEach(event -> out.println("  " + EventLine.of(event)));
-            out.println("last lines");
+            out.println("last log lines");
             lines.forEach(line -> out.println("  " + LogLine.of(line, true)));
             return 0;
         }

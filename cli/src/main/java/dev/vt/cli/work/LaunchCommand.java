@@ -24,43 +24,46 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code vt launch}: from an image to an app, an environment and a manifest; overwrites nothing (C16). */
-@Command(name = "launch", description = "begin: make an app, an environment and a vt.toml from an image")
+/**
+ * {@code vt launch}: creates an app, an environment and a manifest for an image or Dockerfile. It never overwrites
+ * anything.
+ */
+@Command(name = "launch", description = "Create an app, an environment and a vt.toml from an image or Dockerfile")
 @SuppressWarnings("NullAway.Init")
 public final class LaunchCommand extends VtCommand {
     @Option(
             names = "--image",
             paramLabel = "REF",
-            description = "image to run, for example registry.example.com/shop:1; not needed beside a Dockerfile")
+            description = "Image to run, for example registry.example.com/shop:1; optional if there is a Dockerfile")
     private @Nullable String image;
 
     @Option(
             names = "--hostname",
             paramLabel = "NAME",
-            description = "where a web app is served; default: a name under the cluster's app domain")
+            description = "Hostname of a web app (default: a name under the cluster's app domain)")
     private @Nullable String hostname;
 
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "port on which the process listens; default: one that the image exposes")
+            description = "Port on which the process listens (default: a port that the image exposes)")
     private @Nullable Integer port;
 
     @Option(
             names = "--starter",
             paramLabel = "NAME",
-            description = "which manifest to begin with, see vt starters list; default web",
+            description = "Manifest template; see vt starters list (default: web)",
             defaultValue = "web")
     private String starter;
 
-    @Option(names = "--name", required = true, paramLabel = "APP", description = "name of the app")
+    @Option(names = "--name", required = true, paramLabel = "APP", description = "Name of the app")
     private String name;
 
-    @Option(names = "--no-deploy", description = "accepted for scripts: launch never deploys by itself")
+    @Option(names = "--no-deploy", description = "No effect: launch never deploys")
     @SuppressWarnings("UnusedVariable")
     private boolean noDeploy;
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "where vt.toml goes, default here")
+    @Option(names = "--dir", paramLabel = "DIR", description = "Directory for vt.toml (default: the current directory)")
     private @Nullable String dir;
 
     @Override
@@ -72,7 +75,7 @@ public final class LaunchCommand extends VtCommand {
         Path manifest = directory.resolve("vt.toml");
         if (Files.exists(manifest)) {
             throw new CliException(CliError.of(
-                    "conflict", 5, "name_taken", manifest.getFileName() + " is already there", "vt deploy"));
+                    "conflict", 5, "name_taken", manifest.getFileName() + " already exists", "vt deploy"));
         }
         checkOptions(template, directory);
         Doc project = session.target().project();
@@ -100,7 +103,7 @@ public final class LaunchCommand extends VtCommand {
 
     private void checkOptions(Starter template, Path directory) {
         if (image == null && ImageBuild.defaultFile(directory).isEmpty()) {
-            throw usage("give --image, or run this in a directory with a Dockerfile");
+            throw usage("specify --image, or run this in a directory with a Dockerfile");
         }
         if (image != null && !image.matches("[\\p{Graph}&&[^\"\\\\]]+")) {
             throw usage("--image must be an image reference, for example registry.example.com/shop:1");

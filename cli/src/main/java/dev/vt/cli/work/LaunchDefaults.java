@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds what {@code vt launch} was not told. A lookup that fails becomes a warning, since the manifest can be edited. */
+/**
+ * Determines the values that {@code vt launch} was not given. A failed lookup becomes a warning, because the user can
+ * edit the manifest.
+ */
 final class LaunchDefaults {
     private static final Pattern TCP_PORT = Pattern.compile("([1-9][0-9]{0,4})(?:/tcp)?");
 
@@ -48,7 +51,7 @@ final class LaunchDefaults {
             }
         }
         if (hostname.isEmpty()) {
-            warnings.add("no https address: give --hostname, or ask an operator to set edge.app_domain");
+            warnings.add("no https address: specify --hostname, or ask an operator to set edge.app_domain");
             return null;
         }
         return hostname;
@@ -75,7 +78,7 @@ final class LaunchDefaults {
         }
     }
 
-    /** By the EXPOSE lines of its last stage. */
+    /** Chooses a port from the EXPOSE lines of the Dockerfile's last stage. */
     static int portOfDockerfile(Starter starter, Path dockerfile) throws IOException {
         String[] stages =
                 Files.readString(dockerfile, StandardCharsets.ISO_8859_1).split("(?im)^\\s*FROM\\s", -1);

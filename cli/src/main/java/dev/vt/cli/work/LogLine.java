@@ -5,7 +5,7 @@ import dev.vt.cli.output.Text;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-/** One log record as text: {@code time process/<last 6 of the instance id> stream line} (C11). */
+/** Formats a log record as one line: {@code time process/<last 6 characters of the instance ID> stream line}. */
 final class LogLine {
     private LogLine() {}
 
@@ -16,7 +16,7 @@ final class LogLine {
         }
         if ("partial".equals(type)) {
             return "-- node " + record.str("node_id")
-                    + (record.flag("ended") ? " answers again" : " does not answer; its lines are missing");
+                    + (record.flag("ended") ? " is reachable again" : " is unreachable; its lines are missing");
         }
         String id = record.str("instance_id");
         String line = record.str("line");

@@ -9,36 +9,36 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which lines of a log are wanted, and the reading of them: for {@code vt logs} and {@code vt vms logs}. */
+/** The filter flags shared by {@code vt logs} and {@code vt vms logs}, and the code that reads the log. */
 @SuppressWarnings("NullAway.Init")
 final class LogOptions {
-    @Option(names = "--stream", paramLabel = "NAME", description = "stdout, stderr or system")
+    @Option(names = "--stream", paramLabel = "NAME", description = "Only this stream: stdout, stderr or system")
     private @Nullable String stream;
 
-    @Option(names = "--since", paramLabel = "TIME", description = "RFC 3339, or a duration before now such as 10m")
+    @Option(names = "--since", paramLabel = "TIME", description = "Only lines since this RFC 3339 time, or a duration ago such as 10m")
     private @Nullable String since;
 
-    @Option(names = "--until", paramLabel = "TIME", description = "RFC 3339, or a duration before now")
+    @Option(names = "--until", paramLabel = "TIME", description = "Only lines until this RFC 3339 time, or a duration ago")
     private @Nullable String until;
 
-    @Option(names = "--grep", paramLabel = "TEXT", description = "only lines that hold this text")
+    @Option(names = "--grep", paramLabel = "TEXT", description = "Only lines that contain this text")
     private @Nullable String grep;
 
-    @Option(names = "--limit", paramLabel = "N", description = "newest lines, default 200", defaultValue = "200")
+    @Option(names = "--limit", paramLabel = "N", description = "Number of recent lines to show (default: 200)", defaultValue = "200")
     private int limit;
 
-    @Option(names = "--timestamps", description = "print the time of each line")
+    @Option(names = "--timestamps", description = "Print the time of each line")
     private boolean timestamps;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "go on until Ctrl-C")
+            description = "Follow new lines until Ctrl-C")
     private boolean follow;
 
     /**
-     * @param base the path of the log
-     * @param more parameters and their values in turn
-     * @param tail follow, even if not asked to
+     * @param base the API path of the log
+     * @param more additional query parameters, as alternating names and values
+     * @param tail follow the log even without {@code --follow}
      */
     int run(Session session, String base, List<String> more, boolean tail) {
         List<String> query = new ArrayList<>(more);

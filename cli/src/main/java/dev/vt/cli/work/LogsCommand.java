@@ -10,18 +10,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vt logs} (the last 200 lines), {@code logs tail} (= {@code -f}) and {@code logs query}. */
-@Command(description = "show what the app printed: its last 200 lines, or as they come with -f")
+@Command(description = "Show or follow the logs of an environment")
 @SuppressWarnings("NullAway.Init")
 public final class LogsCommand extends VtCommand {
     private final boolean tail;
 
-    @Option(names = "--process", paramLabel = "TYPE", description = "only this process type")
+    @Option(names = "--process", paramLabel = "TYPE", description = "Only this process type")
     private @Nullable String process;
 
-    @Option(names = "--instance", paramLabel = "ID", description = "only this instance")
+    @Option(names = "--instance", paramLabel = "ID", description = "Only this instance")
     private @Nullable String instance;
 
-    @Option(names = "--release", paramLabel = "ID", description = "only instances of this release")
+    @Option(names = "--release", paramLabel = "ID", description = "Only instances of this release")
     private @Nullable String release;
 
     @Mixin

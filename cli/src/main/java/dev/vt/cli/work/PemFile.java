@@ -30,7 +30,7 @@ final class PemFile {
             if (Files.isDirectory(file)) {
                 throw refusal(
                         name + " is a directory",
-                        "name its files: --cert " + name + "/fullchain.pem --key " + name + "/privkey.pem");
+                        "specify its files: --cert " + name + "/fullchain.pem --key " + name + "/privkey.pem");
             }
             try (InputStream in = Files.newInputStream(file)) {
                 bytes = in.readNBytes(MAX_BYTES + 1);
@@ -39,7 +39,7 @@ final class PemFile {
         if (bytes.length > MAX_BYTES) {
             throw refusal(
                     name + " is larger than 60 KiB",
-                    "give only the certificate and its intermediates, not a bundle of root CAs");
+                    "pass only the certificate and its intermediates, not a bundle of root CAs");
         }
         return text(name, bytes);
     }

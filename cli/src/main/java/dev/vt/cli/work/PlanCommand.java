@@ -10,20 +10,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code vt plan}: what a deploy would change; changes nothing. */
-@Command(name = "plan", aliases = "diff", description = "show what a deploy would change, and change nothing")
+/** {@code vt plan}: shows what a deploy would change, without changing anything. */
+@Command(name = "plan", aliases = "diff", description = "Show what a deploy would change")
 @SuppressWarnings("NullAway.Init")
 public final class PlanCommand extends VtCommand {
     @Mixin
     private ReleaseSource source;
 
-    @Option(names = "--process", paramLabel = "TYPE", description = "only this process type; repeat for more")
+    @Option(names = "--process", paramLabel = "TYPE", description = "Only this process type; repeatable")
     private List<String> processes = List.of();
 
-    @Option(names = "--show-values", description = "show the values of variables, too")
+    @Option(names = "--show-values", description = "Show variable values in the plan")
     private boolean showValues;
 
-    @Option(names = "--exit-code", description = "exit 10 if there are changes")
+    @Option(names = "--exit-code", description = "Exit with code 10 if there are changes")
     private boolean exitCode;
 
     @Override

@@ -8,13 +8,13 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 
-/** A plan as text (cli.md §4). */
+/** Formats and classifies deploy plans. */
 final class Plans {
     private static final int KIND_WIDTH = 10;
 
     private Plans() {}
 
-    /** @param values lines about variables by process type, for {@code --show-values} */
+    /** @param values the variable changes of each process type, for {@code --show-values} */
     static void print(Session session, Doc plan, Map<String, List<String>> values, PrintStream out) {
         out.println("Plan for " + Text.safe(session.target().label()) + " at event " + plan.str("event_id"));
         int destructive = 0;

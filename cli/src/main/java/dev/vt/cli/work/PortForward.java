@@ -21,8 +21,9 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The listening ports of a {@code vt port-forward}, and the session that carries their connections. Each port has a thread that accepts, each
- * connection two that copy. Ports stay open while one session follows another; who connects meanwhile waits.
+ * The local listening sockets of {@code vt port-forward}, and the session that tunnels their connections. Each port has
+ * an accept thread, and each connection has two copy threads. The ports stay open between sessions, and new connections
+ * wait for the next session.
  */
 final class PortForward implements AutoCloseable {
     private static final int BACKLOG = 64;
@@ -38,9 +39,9 @@ final class PortForward implements AutoCloseable {
     }
 
     /**
-     * Takes all ports, or none.
+     * Binds all ports, or none.
      *
-     * @param address of this machine; null for its loopback, by IPv4 and, where there is one, by IPv6
+     * @param address the local address; null for IPv4 loopback and, if available, IPv6 loopback
      */
     static PortForward listen(Session session, @Nullable String address, List<PortForwardCommand.Pair> pairs)
             throws IOException {
@@ -63,7 +64,7 @@ final class PortForward implements AutoCloseable {
         }
     }
 
-    /** Prints which port of this machine leads where. */
+    /** Prints the mapping of local to remote ports. */
     void announce() {
         said.forEach(session.out()::println);
         session.out().flush();
@@ -79,19 +80,21 @@ final class PortForward implements AutoCloseable {
                     "conflict",
                     5,
                     "port_taken",
-                    "cannot listen at " + address + ":" + port + ": " + e.getMessage(),
-                    "choose another port of this machine: LOCAL:REMOTE, or 0:REMOTE for any"));
+                    "cannot listen on " + address + ":" + port + ": " + e.getMessage(),
+                    "choose another local port with LOCAL:REMOTE, or any free port with 0:REMOTE"));
         }
         sockets.add(socket);
         return socket;
     }
 
-    /** What calls {@code localhost} may mean either; a machine without IPv6, or with somebody else there, is served by IPv4. */
+    /**
+     * Also listens on IPv6, because {@code localhost} may resolve to either family. If that fails, IPv4 alone is used.
+     */
     private void acceptOnIpv6(int port, int remote) {
         try {
             accept(bind("::1", port), remote);
         } catch (IOException | CliException e) {
-            session.err().println("note: not listening at [::1]:" + port);
+            session.err().println("note: not listening on [::1]:" + port);
         }
     }
 
@@ -120,7 +123,7 @@ final class PortForward implements AutoCloseable {
         })) {
             made[0] = Tunnel.client(frame -> {
                 if (!socket.send(frame)) {
-                    throw new IOException("the session is over");
+                    throw new IOException("the session has ended");
                 }
             });
             Closeable atInterrupt = () -> socket.end().completeExceptionally(new CliException(CliError.interrupted()));
@@ -188,13 +191,13 @@ final class PortForward implements AutoCloseable {
         }
     }
 
-    /** Tells the program at this end that the connection was cut, not ended: with RST, not FIN. */
+    /** Closes with RST instead of FIN, so that the local program sees a failure and not a normal end of stream. */
     private static void abort(Socket client) {
         try {
             client.setSoLinger(true, 0);
             client.close();
         } catch (IOException closedAlready) {
-            // Nobody is left to be told.
+            // The client has already disconnected.
         }
     }
 
@@ -208,10 +211,10 @@ final class PortForward implements AutoCloseable {
 
     private static String meaning(String code) {
         return switch (code) {
-            case "refused" -> "nothing listens there in the instance";
-            case "busy" -> "too many connections at once";
-            case "timeout" -> "the instance did not answer in time";
-            case "instance_stopped" -> "the instance does not run";
+            case "refused" -> "connection refused by the instance";
+            case "busy" -> "too many concurrent connections";
+            case "timeout" -> "the connection to the instance timed out";
+            case "instance_stopped" -> "the instance is not running";
             default -> code.replace('_', ' ');
         };
     }

@@ -22,17 +22,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code vt port-forward}: ports of an instance as ports of this machine, until Ctrl-C. Without a named instance it goes on with another when
- * the one that it used is gone, for example after a deploy.
+ * {@code vt port-forward}: forwards local ports to an instance until Ctrl-C. Unless an instance was specified, it
+ * switches to another one when the current one stops, for example after a deploy.
  */
 @Command(
-        description = "reach ports of an instance from this machine, until Ctrl-C",
-        footer = {
-            "",
-            "  vt port-forward 5432                   port 5432 of a ready instance, as 127.0.0.1:5432",
-            "  vt port-forward --process db 15432:5432 9090",
-            "  vt port-forward inst_... 0:8080        any free port here; it is printed"
-        })
+        description = "Forward local ports to an instance")
 @SuppressWarnings("NullAway.Init")
 public final class PortForwardCommand extends VtCommand {
     private static final int MAX_PORTS = 16;
@@ -40,46 +34,50 @@ public final class PortForwardCommand extends VtCommand {
     @Parameters(
             paramLabel = "[INSTANCE] [LOCAL:]REMOTE",
             arity = "1..*",
-            description = "instance id, then ports; without an id one that is ready")
+            description = "Optional instance ID (default: a ready instance), then the ports to forward")
     private List<String> words;
 
-    @Option(names = "--process", paramLabel = "TYPE", description = "a ready instance of this process type")
+    @Option(names = "--process", paramLabel = "TYPE", description = "Use a ready instance of this process type")
     private @Nullable String process;
 
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "of this machine, to listen at; the default is its loopback, which others cannot reach")
+            description = "Local address to listen on (default: loopback, which other machines cannot reach)")
     private @Nullable String address;
 
     @Option(
             names = "--reason",
             paramLabel = "TEXT",
-            description = "why; needed in protected environments, kept in the audit")
+            description = "Reason to record in the audit log; required in protected environments")
     private @Nullable String reason;
 
-    /** @param local 0 for any that is free */
+    /**
+     * A local port and the remote port it forwards to.
+     *
+     * @param local 0 for any free port
+     */
     record Pair(int local, int remote) {}
 
     @Override
     protected int run(Session session) throws Exception {
         boolean named = words.getFirst().startsWith("inst_");
         if (named && process != null) {
-            throw usage("give an instance or --process, not both");
+            throw usage("specify an instance or --process, not both");
         }
         List<Pair> pairs = new ArrayList<>();
         for (String word : words.subList(named ? 1 : 0, words.size())) {
             pairs.add(pair(word));
         }
         if (pairs.isEmpty() || pairs.size() > MAX_PORTS) {
-            throw usage("give 1 to " + MAX_PORTS + " ports, for example 5432 or 15432:5432");
+            throw usage("specify 1 to " + MAX_PORTS + " ports, for example 5432 or 15432:5432");
         }
         String instance = named ? words.getFirst() : ready(session);
         try (PortForward forward = PortForward.listen(session, address, pairs)) {
             Doc grant = grant(session, instance, pairs);
             forward.announce();
             while (true) {
-                session.err().println("forwarding to " + instance + "; Ctrl-C ends it");
+                session.err().println("forwarding to " + instance + "; press Ctrl-C to stop");
                 Doc exit = forward.serve(grant);
                 String ended = exit.str("reason");
                 Optional<AccessLoss> loss = AccessLoss.of(exit.str("cause"));
@@ -98,9 +96,9 @@ public final class PortForwardCommand extends VtCommand {
                             ended,
                             "the forwarding ended: "
                                     + exit.get("cause").text().orElse(ended).replace('_', ' '),
-                            named ? "vt port-forward --process TYPE goes on after a deploy" : "run the command again"));
+                            named ? "vt port-forward --process TYPE continues after a deploy" : "run the command again"));
                 }
-                session.err().println(instance + " is gone, looking for another");
+                session.err().println(instance + " is no longer available; looking for another instance");
                 instance = another(session);
                 grant = grant(session, instance, pairs);
             }
@@ -125,7 +123,7 @@ public final class PortForwardCommand extends VtCommand {
         if (text.matches("\\d{1,5}") && Integer.parseInt(text) <= 65535) {
             return Integer.parseInt(text);
         }
-        throw usage("'" + word + "' is no port; write REMOTE or LOCAL:REMOTE, for example 15432:5432");
+        throw usage("'" + word + "' is not a port; use REMOTE or LOCAL:REMOTE, for example 15432:5432");
     }
 
     private Doc grant(Session session, String instance, List<Pair> pairs) {
@@ -143,7 +141,7 @@ public final class PortForwardCommand extends VtCommand {
                         "forwarding ports of " + instance);
     }
 
-    /** The newest ready instance: after a rollout the one that stays. */
+    /** Returns the newest ready instance, which is the one that remains after a rollout. */
     private String ready(Session session) {
         List<Doc> ready = session.api().list(session.target().envPath() + "/instances", "listing instances").stream()
                 .filter(item -> "ready".equals(item.str("status")))
@@ -159,7 +157,7 @@ public final class PortForwardCommand extends VtCommand {
         }
         throw new CliException(CliError.usage(
                 "target_missing",
-                types.isEmpty() ? "no instance is ready" : "which process? Ready: " + String.join(", ", types),
+                types.isEmpty() ? "no instance is ready" : "specify a process type; ready types: " + String.join(", ", types),
                 types.isEmpty()
                         ? "vt status --env " + session.target().env().str("name")
                         : "vt port-forward --process " + types.first() + " PORT"));

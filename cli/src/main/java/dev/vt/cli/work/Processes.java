@@ -8,13 +8,13 @@ import java.util.Map;
 final class Processes {
     private Processes() {}
 
-    /** Every wanted instance is ready or has completed, and no old one is left. */
+    /** Returns whether every desired instance is ready or has completed, and no old instance remains. */
     static boolean converged(Doc process) {
         return process.number("ready") + process.number("completed") == process.number("wanted")
                 && process.number("old") == 0;
     }
 
-    /** Waiting longer will not make it converge. */
+    /** Returns whether the process will not converge without intervention. */
     static boolean failed(Doc process) {
         return process.get("failure").isObject() || process.str("reason_code").equals("rollout_stalled");
     }
@@ -31,7 +31,7 @@ final class Processes {
                 : type + " " + process.str("reason_code") + (detail.isEmpty() ? "" : ": " + detail);
     }
 
-    /** For a table cell. */
+    /** Returns the process's reason for a table cell. */
     static String reason(Doc process) {
         if (process.get("failure").isObject()) {
             return withExitCode(process.str("failure.reason_code"), process.get("failure"));
@@ -40,7 +40,7 @@ final class Processes {
         return completed ? "completed (exit code 0)" : process.str("reason_code");
     }
 
-    /** For a table cell. */
+    /** Returns the instance's reason for a table cell. */
     static String instanceReason(Doc instance) {
         return withExitCode(instance.str("reason_code"), instance);
     }

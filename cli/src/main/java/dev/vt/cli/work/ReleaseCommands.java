@@ -17,17 +17,16 @@ import picocli.CommandLine.Parameters;
 public final class ReleaseCommands {
     private ReleaseCommands() {}
 
-    /** Makes a release without deploying it. */
-    @Command(name = "create", description = "keep an image and a manifest as a release, without deploying it")
+    @Command(name = "create", description = "Create a release from an image and a manifest, without deploying it")
     @SuppressWarnings("NullAway.Init")
     public static final class Create extends VtCommand {
-        @Option(names = "--manifest", paramLabel = "FILE", description = "default vt.toml")
+        @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
         private @Nullable String manifest;
 
         @Option(
                 names = "--image",
                 paramLabel = "REF",
-                description = "tag or digest; wins over image.ref of the manifest")
+                description = "Image tag or digest; overrides image.ref in the manifest")
         private @Nullable String image;
 
         @Override
@@ -48,17 +47,16 @@ public final class ReleaseCommands {
         }
     }
 
-    /** What differs between two releases. */
-    @Command(name = "diff", description = "show what differs between two releases")
+    @Command(name = "diff", description = "Compare two releases")
     @SuppressWarnings("NullAway.Init")
     public static final class Diff extends VtCommand {
-        @Parameters(index = "0", paramLabel = "FROM", description = "id or number")
+        @Parameters(index = "0", paramLabel = "FROM", description = "ID or number of the old release")
         private String from;
 
-        @Parameters(index = "1", paramLabel = "TO", description = "id or number")
+        @Parameters(index = "1", paramLabel = "TO", description = "ID or number of the new release")
         private String to;
 
-        @Option(names = "--exit-code", description = "exit 10 if they differ")
+        @Option(names = "--exit-code", description = "Exit with code 10 if there are differences")
         private boolean exitCode;
 
         @Override

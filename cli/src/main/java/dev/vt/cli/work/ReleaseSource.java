@@ -16,21 +16,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What to deploy: a known release, or a manifest and an image. Without an image, a Dockerfile is built. */
+/**
+ * The flags that select what to deploy: an existing release, or a manifest and an image. Without an image, a Dockerfile
+ * is built.
+ */
 public final class ReleaseSource {
-    @Option(names = "--manifest", paramLabel = "FILE", description = "default vt.toml")
+    @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
     private @Nullable String manifest;
 
-    @Option(names = "--image", paramLabel = "REF", description = "tag or digest; wins over image.ref of the manifest")
+    @Option(names = "--image", paramLabel = "REF", description = "Image tag or digest; overrides image.ref in the manifest")
     private @Nullable String image;
 
-    @Option(names = "--release", paramLabel = "RELEASE", description = "a release made earlier: id or number")
+    @Option(names = "--release", paramLabel = "RELEASE", description = "ID or number of an existing release")
     private @Nullable String release;
 
     private @Nullable ManifestFile file;
     private ImageBuild build = new ImageBuild();
 
-    /** For {@code releases promote}, which names the release in another way. */
+    /** Selects an existing release, for {@code releases promote}. */
     static ReleaseSource ofRelease(String release) {
         ReleaseSource source = new ReleaseSource();
         source.release = release;
@@ -50,19 +53,19 @@ public final class ReleaseSource {
         build = flags;
     }
 
-    /** Reads and validates what is on this machine, before anything is asked of the server. */
+    /** Validates the flags and the local files before any request is sent. */
     void check(Session session) throws IOException {
         if (release != null && (manifest != null || image != null)) {
             throw new CliException(CliError.usage(
                     "invalid_argument",
-                    "--release names the image and the manifest already",
-                    "leave out --image and --manifest"));
+                    "--release cannot be combined with --image or --manifest",
+                    "remove --image and --manifest"));
         }
         if ((release != null || image != null) && build.isRequested()) {
             throw new CliException(CliError.usage(
                     "invalid_argument",
                     "the build flags have no effect with --image or --release",
-                    "leave out one or the other"));
+                    "remove the build flags, or --image and --release"));
         }
         if (release == null && imageRef(session).isEmpty()) {
             Path _ = build.check(session, context(session));
@@ -84,7 +87,7 @@ public final class ReleaseSource {
         return create(session, session.idempotencyKey("release")).get("resource");
     }
 
-    /** The whole answer of the server, with its receipt. */
+    /** Creates the release and returns the server's whole response, including the receipt. */
     Doc create(Session session, String key) throws IOException {
         Optional<String> named = imageRef(session);
         String ref = named.isPresent() ? named.get() : build.buildAndPush(session, context(session));
@@ -108,7 +111,7 @@ public final class ReleaseSource {
         return session.target().orgPath() + "/apps/" + session.target().app().str("id") + "/releases";
     }
 
-    /** The manifest as this machine has it; null with {@code --release}. */
+    /** Returns the local manifest; null with {@code --release}. */
     @Nullable
     ManifestFile file(Session session) throws IOException {
         if (file == null && release == null) {
@@ -134,7 +137,7 @@ public final class ReleaseSource {
                 .normalize();
     }
 
-    /** A plan creates nothing, so it builds and pushes nothing either. */
+    /** Returns the image of the latest release, because a plan does not build or push. */
     private static String latestImage(Session session) {
         Doc latest = session.api().list(releases(session), "listing releases").stream()
                 .max(Comparator.comparingLong(item -> item.number("number")))

@@ -11,13 +11,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code vt restart}: a rolling restart of some or all process types. */
-@Command(name = "restart", description = "restart process types one instance after the other")
+@Command(name = "restart", description = "Restart an environment's instances one at a time")
 @SuppressWarnings("NullAway.Init")
 public final class RestartCommand extends VtCommand {
     @Option(
             names = "--process",
             paramLabel = "TYPE",
-            description = "only this process type; repeat for more, default all")
+            description = "Only this process type; repeatable (default: all)")
     private List<String> processes = List.of();
 
     @Mixin

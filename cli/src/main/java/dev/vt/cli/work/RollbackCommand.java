@@ -15,17 +15,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code vt rollback}: deploys the release before this one, or a named one. */
-@Command(name = "rollback", description = "deploy an earlier release again")
+/** {@code vt rollback}: deploys the previous successful release, or the one given with {@code --to}. */
+@Command(name = "rollback", description = "Redeploy an earlier release")
 @SuppressWarnings("NullAway.Init")
 public final class RollbackCommand extends VtCommand {
     @Option(
             names = "--to",
             paramLabel = "RELEASE",
-            description = "id or number; default: the last that succeeded before this one")
+            description = "Release ID or number (default: the previous release that deployed successfully)")
     private @Nullable String to;
 
-    @Option(names = "--allow-destructive", description = "let the rollback remove routes or process types")
+    @Option(names = "--allow-destructive", description = "Allow the rollback to remove routes or process types")
     private boolean allowDestructive;
 
     @Mixin
@@ -86,7 +86,7 @@ public final class RollbackCommand extends VtCommand {
                         "conflict",
                         5,
                         "invalid_state",
-                        "no earlier release was ever deployed here with success",
+                        "no earlier release was deployed successfully to this environment",
                         "vt rollback --to RELEASE")));
     }
 }

@@ -6,7 +6,7 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import java.util.List;
 
-/** The URLs of an environment's HTTP routes, each with what still keeps it from answering. */
+/** Lists the URLs of an environment's HTTP routes, each with the reason it is not being served yet, if any. */
 final class RouteUrls {
     private RouteUrls() {}
 

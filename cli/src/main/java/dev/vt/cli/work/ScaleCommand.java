@@ -11,11 +11,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt scale web=3 worker=1}. */
-@Command(name = "scale", description = "set how many instances each process type has")
+/** {@code vt scale}: sets the number of instances of process types. */
+@Command(name = "scale", description = "Set the number of instances of each process type")
 @SuppressWarnings("NullAway.Init")
 public final class ScaleCommand extends VtCommand {
-    @Parameters(arity = "1..*", paramLabel = "TYPE=N", description = "process type and how many, for example web=3")
+    @Parameters(arity = "1..*", paramLabel = "TYPE=N", description = "Process type and instance count, for example web=3")
     private List<String> scales;
 
     @Mixin
@@ -26,7 +26,7 @@ public final class ScaleCommand extends VtCommand {
         List<Object> wanted = new ArrayList<>();
         for (String scale : scales) {
             if (!scale.matches("[a-z][a-z0-9-]{0,31}=[0-9]{1,4}")) {
-                throw usage("write TYPE=N, for example web=3, not '" + scale + "'");
+                throw usage("expected TYPE=N, for example web=3, got '" + scale + "'");
             }
             int equals = scale.indexOf('=');
             wanted.add(Map.of(

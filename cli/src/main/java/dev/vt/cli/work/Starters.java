@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Manifests to begin with (C16). */
+/** The manifest templates of {@code vt launch}, and the {@code vt starters} commands. */
 public final class Starters {
     /**
-     * What {@code vt launch} has found out.
+     * The values that {@code vt launch} fills into a template.
      *
      * @param image null if a Dockerfile builds it
-     * @param port on which the process listens
+     * @param port the port on which the process listens
      * @param hostname null if there is none
      */
     record Values(
@@ -29,13 +29,18 @@ public final class Starters {
             int port,
             @Nullable String hostname) {}
 
-    /** @param ports that the process usually listens on: the default first, then those to prefer among an image's; none for a worker */
+    /**
+     * A manifest template.
+     *
+     * @param ports the usual ports of such a process: the default first, then those to prefer among an image's exposed
+     *     ports; empty for a worker
+     */
     public record Starter(String name, String description, List<Integer> ports, boolean takesHostname) {
         public Starter {
             ports = List.copyOf(ports);
         }
 
-        /** With the default port and no hostname. */
+        /** Renders the manifest with the default port and no hostname. */
         public String manifest(String app, String project, String image) {
             return manifest(new Values(app, project, image, port(List.of()), null));
         }
@@ -105,13 +110,13 @@ public final class Starters {
     public static final List<Starter> ALL = List.of(
             new Starter(
                     "web",
-                    "an HTTP service: at an https address if it has a hostname, else at a port of its own",
+                    "an HTTP service, at an https URL if it has a hostname, otherwise on its own port",
                     List.of(8080, 80, 3000, 8000, 5000),
                     true),
             new Starter("worker", "a process without ports", List.of(), false),
             new Starter("tcp", "a TCP service", List.of(9000), false),
             new Starter(
-                    "static", "a web server that terminates TLS itself, reached by name", List.of(8443, 443), true));
+                    "static", "a web server that terminates TLS itself, routed by hostname", List.of(8443, 443), true));
 
     private Starters() {}
 
@@ -122,14 +127,14 @@ public final class Starters {
                 .findFirst()
                 .orElseThrow(() -> new CliException(CliError.usage(
                         "invalid_argument",
-                        "there is no starter '" + name + "'"
+                        "unknown starter '" + name + "'"
                                 + NearestName.of(name, names)
                                         .map(near -> "; did you mean '" + near + "'?")
                                         .orElse(""),
                         "use one of " + String.join(", ", names))));
     }
 
-    @Command(name = "list", description = "list the manifests that launch can begin with")
+    @Command(name = "list", description = "List the manifest templates")
     public static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
@@ -149,10 +154,10 @@ public final class Starters {
         }
     }
 
-    @Command(name = "show", description = "print the manifest of a starter")
+    @Command(name = "show", description = "Print the manifest of a starter")
     @SuppressWarnings("NullAway.Init")
     public static final class Show extends VtCommand {
-        @Parameters(paramLabel = "NAME", description = "see vt starters list")
+        @Parameters(paramLabel = "NAME", description = "Starter name; see vt starters list")
         private String name;
 
         @Override

@@ -14,9 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vt status}: the desired and actual state of an environment, with the reason for each difference. */
-@Command(name = "status", description = "show the desired and actual state of an environment, and why they differ")
+@Command(name = "status", description = "Show an environment's desired and actual state, and why they differ")
 public final class StatusCommand extends VtCommand {
-    @Option(names = "--watch", description = "show it again every two seconds until Ctrl-C")
+    @Option(names = "--watch", description = "Refresh every two seconds until Ctrl-C")
     private boolean watch;
 
     @Override
@@ -130,7 +130,7 @@ public final class StatusCommand extends VtCommand {
         table.print(session.out(), session.width());
     }
 
-    /** Below a table, because a narrow terminal would cut a sentence in a cell. */
+    /** Prints a note below a table, because a narrow terminal would truncate it in a cell. */
     private static void note(Session session, String text) {
         session.out().println("  " + Text.safe(text));
     }

@@ -4,7 +4,7 @@ import dev.vt.cli.core.Durations;
 import dev.vt.cli.core.Session;
 import org.jspecify.annotations.Nullable;
 
-/** Points in time as people give them: absolute, or a duration before now. */
+/** Converts a time argument, either absolute or a duration ago, to an absolute time. */
 final class Times {
     private Times() {}
 

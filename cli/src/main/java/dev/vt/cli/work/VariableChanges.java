@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What becomes of the variables of each process type, with values ({@code --show-values}). The server's plan names variables only;
- * values are in the manifests, which the person may read anyway. Secrets are in neither.
+ * Computes the variable changes of each process type for {@code --show-values}. The server's plan contains only
+ * variable names, so the values come from the manifests, which the user may read anyway. Neither contains secrets.
  */
 final class VariableChanges {
     private VariableChanges() {}
 
-    /** @param next the manifest that the plan is about */
+    /** @param next the manifest being planned */
     static Map<String, List<String>> of(Session session, Manifest next) {
         String env = session.target().env().str("name");
         Map<String, EffectiveManifest> releases = new TreeMap<>();

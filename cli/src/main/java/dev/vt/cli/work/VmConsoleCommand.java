@@ -13,16 +13,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt vms console VM [-- CMD]}. */
+/** {@code vt vms console}: opens a shell or the serial console of a VM, or runs a command in it. */
 @Command(
         name = "console",
-        description = "open a shell in a VM, or run a command there; of one with a disk of its own: its serial line")
+        description = "Open a shell or run a command in a VM; for a --firmware VM, open its serial console")
 @SuppressWarnings("NullAway.Init")
 public final class VmConsoleCommand extends VtCommand {
-    @Parameters(index = "0", paramLabel = "VM", description = "name or id")
+    @Parameters(index = "0", paramLabel = "VM", description = "VM name or ID")
     private String id;
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "-- CMD", description = "instead of a shell")
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "-- CMD", description = "Command to run instead of a shell")
     private List<String> command = List.of();
 
     @Mixin
@@ -35,8 +35,8 @@ public final class VmConsoleCommand extends VtCommand {
             if (!command.isEmpty() && !vm.get("image").get("firmware").isNull()) {
                 throw new CliException(CliError.usage(
                         "invalid_argument",
-                        "VM " + vm.str("name") + " boots a disk of its own: nobody there runs commands",
-                        "leave the command out to get its serial line"));
+                        "VM " + vm.str("name") + " boots its own operating system, so vt cannot run commands in it",
+                        "omit the command to open its serial console"));
             }
             return options.run(
                     session, "/v1/vms/" + vm.str("id") + "/console", "VM " + vm.str("name"), command, Duration.ZERO);

@@ -9,11 +9,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt vms logs VM}. */
-@Command(name = "logs", description = "show what a VM printed: its last 200 lines, or as they come with -f")
+/** {@code vt vms logs}: prints or follows the output of a VM. */
+@Command(name = "logs", description = "Show or follow the logs of a VM")
 @SuppressWarnings("NullAway.Init")
 public final class VmLogsCommand extends VtCommand {
-    @Parameters(paramLabel = "VM", description = "name or id")
+    @Parameters(paramLabel = "VM", description = "VM name or ID")
     private String id;
 
     @Mixin

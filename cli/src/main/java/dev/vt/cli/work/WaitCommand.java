@@ -18,26 +18,26 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt wait <kind> <id>}: until converged, gone, or in a given status. */
-@Command(name = "wait", description = "wait until something has converged, is gone or has a status")
+/** {@code vt wait KIND ID}: waits until a resource is ready, is deleted, or has a given status. */
+@Command(name = "wait", description = "Wait until a resource is ready, is deleted or has a given status")
 @SuppressWarnings("NullAway.Init")
 public final class WaitCommand extends VtCommand {
     private static final Set<String> READY = Set.of("ready", "active", "online", "serving", "succeeded");
-    /** Instances and tokens stay to be read when they are over. */
+    /** The final statuses that count as {@code gone}, because instances and tokens remain readable after they end. */
     private static final Set<String> GONE = Set.of("stopped", "revoked", "ended");
 
     private static final Set<String> FAILED = Set.of("failed", "superseded", "cancelled", "stopped", "revoked");
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "for example deploy, env, instance or node")
+    @Parameters(index = "0", paramLabel = "KIND", description = "Resource type, for example deploy, env, instance or node")
     private String kind;
 
-    @Parameters(index = "1", paramLabel = "ID", description = "name or id")
+    @Parameters(index = "1", paramLabel = "ID", description = "Name or ID")
     private String id;
 
     @Option(
             names = "--for",
             paramLabel = "WHAT",
-            description = "ready, gone or a status; default ready",
+            description = "Condition to wait for: ready, gone or a status (default: ready)",
             defaultValue = "ready")
     private String what;
 
@@ -64,7 +64,7 @@ public final class WaitCommand extends VtCommand {
     private int print(Session session, Kind found, Waiting.Result result) {
         Outcome outcome = result.outcome();
         if (outcome == Outcome.INTERRUPTED) {
-            session.err().println("interrupted: only the waiting ended");
+            session.err().println("interrupted: stopped waiting; the operation continues");
         }
         if (session.globals().isJson()) {
             Map<String, @Nullable Object> item = new LinkedHashMap<>();

@@ -8,22 +8,22 @@ import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Whether and how a mutation is followed until it has converged (cli.md §7). */
+/** The flags that control whether and how a command waits for its change to roll out. */
 public final class WaitOptions implements VtCommand.Checked {
-    @Option(names = "--wait", description = "follow until done; the exit code tells how it ended")
+    @Option(names = "--wait", description = "Wait for the change to finish; the exit code reports the outcome")
     public boolean wait;
 
-    @Option(names = "--no-wait", description = "return when the change is accepted; the default")
+    @Option(names = "--no-wait", description = "Return as soon as the change is accepted (default)")
     public boolean noWait;
 
     @Option(
             names = "--wait-timeout",
             paramLabel = "DURATION",
-            description = "end the waiting after this, default 10m; the change goes on",
+            description = "Stop waiting after this long; the change continues (default: 10m)",
             defaultValue = "10m")
     public String timeout = "10m";
 
-    @Option(names = "--progress", paramLabel = "KIND", description = "auto, plain, json or none", defaultValue = "auto")
+    @Option(names = "--progress", paramLabel = "KIND", description = "Progress output: auto, plain, json or none (default: auto)", defaultValue = "auto")
     public String progress = "auto";
 
     @Override
@@ -32,7 +32,7 @@ public final class WaitOptions implements VtCommand.Checked {
         if (!List.of("auto", "plain", "json", "none").contains(progress)) {
             throw new CliException(CliError.usage(
                     "invalid_argument",
-                    "there is no progress '" + progress + "'",
+                    "unknown progress format '" + progress + "'",
                     "use --progress auto, plain, json or none"));
         }
     }

@@ -14,30 +14,34 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows something until it has converged, failed, or the time is over: the environment's event stream wakes, the state is read,
- * what changed is shown. Ctrl-C ends the waiting and not the operation.
+ * Waits until a resource converges or fails, or a timeout expires. It rereads the state after each event of the
+ * environment, or polls, and shows what changed. Ctrl-C stops the waiting, not the operation.
  */
 final class Waiting {
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration MAX_SILENCE = Duration.ofSeconds(15);
 
     /**
-     * What was seen at one look.
+     * One observation of the watched resource.
      *
-     * @param outcome null while it goes on
-     * @param reasons why, as far as known
-     * @param lines for people, by what they are about
-     * @param data for programs
+     * @param outcome null while it is in progress
+     * @param reasons the reasons for its state, as far as known
+     * @param lines progress text, keyed by subject
+     * @param data the same information for JSON output
      */
     record Look(@Nullable Outcome outcome, List<String> reasons, Map<String, String> lines, Map<String, Object> data) {}
 
-    /** Reads the state of what is waited for. */
+    /** Reads the state of the watched resource. */
     @FunctionalInterface
     interface Watched {
         Look look();
     }
 
-    /** @param reasons of the last look */
+    /**
+     * The result of waiting.
+     *
+     * @param reasons those of the last observation
+     */
     record Result(Outcome outcome, List<String> reasons) {}
 
     private final Session session;
@@ -65,17 +69,17 @@ final class Waiting {
     }
 
     /**
-     * For what belongs to the target's environment.
+     * Waits for a resource of the target environment, using its event stream.
      *
-     * @param afterEvent where the event stream starts; 0: before the first look
+     * @param afterEvent the event after which the stream starts; 0 to start just before the first observation
      */
     static Result follow(Session session, WaitOptions options, Instant deadline, long afterEvent, Watched watched) {
-        session.target().env(); // its answer says which event is the newest
+        session.target().env(); // The response updates lastEventId().
         long cursor = afterEvent > 0 ? afterEvent : session.api().lastEventId();
         return new Waiting(session, options, deadline, watched, true, cursor).untilOutcome();
     }
 
-    /** For anything else, of which that environment's events say nothing: a look after each short pause. */
+    /** Waits by polling, for resources that the environment's event stream does not cover. */
     static Result poll(Session session, WaitOptions options, Watched watched) {
         Instant deadline = session.shell().clock().instant().plus(options.limit());
         return new Waiting(session, options, deadline, watched, false, 0).untilOutcome();
@@ -89,10 +93,9 @@ final class Waiting {
         return new Result(outcome.get(), reasons);
     }
 
-    /** Empty while it goes on and there is time. */
+    /** Observes the resource once. Returns empty if it is still in progress and time remains. */
     private Optional<Outcome> look() {
-        // What is read below is at least as new as the answers before it, but not always as new as the last of these
-        // reads.
+        // The observation includes all events seen so far, but not necessarily those reported by its own last response.
         seen = session.api().lastEventId();
         try {
             Look look = watched.look();
@@ -119,7 +122,10 @@ final class Waiting {
         return Duration.between(session.shell().clock().instant(), deadline);
     }
 
-    /** Looks again after every event that the last look cannot have seen; a lost stream is a short pause, never an end. */
+    /**
+     * Observes again after each event that is newer than the last observation. After a lost stream it pauses and
+     * continues.
+     */
     private Optional<Outcome> listen() {
         String path = ApiClient.path(
                 session.target().orgPath() + "/events/stream",
@@ -139,7 +145,7 @@ final class Waiting {
                 return found[0] == null;
             });
         } catch (IOException lost) {
-            // A pause and a look below; the next stream goes on from the cursor.
+            // Pause and observe below; the next stream resumes from the cursor.
         } catch (CliException refused) {
             if (!refused.error().retryable()) {
                 throw refused;
