@@ -1,9 +1,10 @@
 package dev.vt.cli;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
-import dev.vt.cli.core.Shell;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.output.ErrorPrinter;
+import dev.vt.cli.shell.Shell;
+import dev.vt.kernel.NearestName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -26,10 +27,9 @@ public final class Cli {
         }
         String[] args = Arguments.flagsLast(given);
         boolean json = Arguments.wantJson(args);
-        CommandLine root = commands(shell, firstWord(args));
+        CommandLine root = CommandTree.forCommand(shell, firstWord(args));
         root.setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8));
         root.setErr(new PrintWriter(shell.err(), true, StandardCharsets.UTF_8));
-        root.setUsageHelpWidth(100);
         root.setParameterExceptionHandler((e, arguments) -> fail(shell, misuse(e), json));
         root.setExecutionExceptionHandler((e, line, result) -> fail(shell, explain(e), json));
         if (args.length == 0) {
@@ -40,17 +40,6 @@ public final class Cli {
         shell.out().flush();
         shell.err().flush();
         return exit;
-    }
-
-    /** Builds only the part of the command tree that a command line with this first word needs. */
-    static CommandLine commands(Shell shell, String first) {
-        if (!first.isEmpty()) {
-            CommandLine root = new CommandTree(shell, first).build();
-            if (root.getSubcommands().containsKey(first)) {
-                return root;
-            }
-        }
-        return CommandTree.ofFirstWords(shell).build();
     }
 
     private static String firstWord(String[] args) {
@@ -80,12 +69,12 @@ public final class Cli {
             String word = unmatched.getUnmatched().getFirst();
             Set<String> known = new TreeSet<>(line.getSubcommands().keySet());
             known.addAll(line.getCommandSpec().optionsMap().keySet());
-            message = "'" + word + "' is not a command or flag of " + line.getCommandSpec().qualifiedName()
-                    + dev.vt.kernel.NearestName.of(word, known)
+            message = "'" + word + "' is not a command or flag of "
+                    + line.getCommandSpec().qualifiedName()
+                    + NearestName.of(word, known)
                             .map(near -> "; did you mean '" + near + "'?")
                             .orElse("");
-        } else if (line.getCommandSpec().userObject() instanceof CommandTree.Group
-                || line.getCommandSpec().userObject() instanceof CommandTree.Root) {
+        } else if (line.getCommandSpec().userObject() instanceof CommandTree.Parent) {
             message = line.getCommandSpec().qualifiedName() + " requires a subcommand: "
                     + String.join(", ", new TreeSet<>(line.getSubcommands().keySet()));
         }

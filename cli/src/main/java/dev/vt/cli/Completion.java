@@ -1,12 +1,21 @@
 package dev.vt.cli;
 
+import dev.vt.cli.app.AppCli;
 import dev.vt.cli.config.Settings;
 import dev.vt.cli.core.Globals;
 import dev.vt.cli.core.Session;
-import dev.vt.cli.core.Shell;
+import dev.vt.cli.env.EnvCli;
+import dev.vt.cli.exec.ExecCli;
+import dev.vt.cli.instance.InstanceCli;
 import dev.vt.cli.json.Doc;
-import dev.vt.cli.resource.Kind;
-import dev.vt.cli.work.Starters;
+import dev.vt.cli.launch.Starters;
+import dev.vt.cli.org.OrgCli;
+import dev.vt.cli.process.ProcessCli;
+import dev.vt.cli.project.ProjectCli;
+import dev.vt.cli.release.ReleaseCli;
+import dev.vt.cli.resource.ResourceType;
+import dev.vt.cli.resource.ResourceTypes;
+import dev.vt.cli.shell.Shell;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +37,7 @@ final class Completion {
     /** The hidden command that requests completions: {@code vt __complete envs describe p}. */
     static final String WORD = "__complete";
 
-    private static final Duration LIMIT = Duration.ofMillis(200);
+    private static final Duration SERVER_TIMEOUT = Duration.ofMillis(200);
     private static final List<String> SETTINGS = List.of("server", "org", "project", "app", "env", "ca_file");
 
     private final Shell shell;
@@ -42,11 +51,19 @@ final class Completion {
         this.shell = shell;
         this.before = words.isEmpty() ? List.of() : words.subList(0, words.size() - 1);
         this.prefix = words.isEmpty() ? "" : words.getLast();
-        String first = before.stream()
-                .filter(word -> !word.startsWith("-"))
-                .findFirst()
-                .orElse("");
-        this.command = Cli.commands(shell, first);
+        this.command = CommandTree.forCommand(shell, commandName(before));
+    }
+
+    /** Returns the first word that is neither a flag nor the value of a global flag. */
+    private static String commandName(List<String> words) {
+        for (int i = 0; i < words.size(); i++) {
+            if (Arguments.takesValue(words.get(i))) {
+                i++;
+            } else if (!words.get(i).startsWith("-")) {
+                return words.get(i);
+            }
+        }
+        return "";
     }
 
     /** @param words the arguments after the program name; the last one is completed */
@@ -109,13 +126,13 @@ final class Completion {
 
     private Collection<String> values(String flag) {
         return switch (flag) {
-            case "--org" -> names(Kind.ORG);
-            case "--project" -> names(Kind.PROJECT);
-            case "--app" -> names(Kind.APP);
-            case "--env" -> names(Kind.ENV);
-            case "--process" -> names(Kind.PROCESS);
-            case "--release", "--to" -> names(Kind.RELEASE);
-            case "--instance" -> names(Kind.INSTANCE);
+            case "--org" -> names(OrgCli.ORG);
+            case "--project" -> names(ProjectCli.PROJECT);
+            case "--app" -> names(AppCli.APP);
+            case "--env" -> names(EnvCli.ENV);
+            case "--process" -> names(ProcessCli.PROCESS);
+            case "--release", "--to" -> names(ReleaseCli.RELEASE);
+            case "--instance" -> names(InstanceCli.INSTANCE);
             case "--context" -> contexts();
             case "--format" -> List.of("table", "json", "ids");
             case "--progress" -> List.of("auto", "plain", "json", "none");
@@ -137,13 +154,18 @@ final class Completion {
         return switch (noun) {
             case "describe", "wait" ->
                 position == 0
-                        ? Kind.ALL.stream().map(Kind::singular).toList()
+                        ? ResourceTypes.names()
                         : position == 1
-                                ? kind(positionals.getFirst()).map(this::names).orElse(List.of())
+                                ? ResourceTypes.find(positionals.getFirst())
+                                        .map(this::names)
+                                        .orElse(List.of())
                                 : List.of();
             case "exec", "ssh" ->
-                verb.equals("revoke") ? names(Kind.EXEC_SESSION) : position == 0 ? names(Kind.INSTANCE) : List.of();
-            case "scale" -> names(Kind.PROCESS).stream().map(name -> name + "=").toList();
+                verb.equals("revoke")
+                        ? names(ExecCli.EXEC_SESSION)
+                        : position == 0 ? names(InstanceCli.INSTANCE) : List.of();
+            case "scale" ->
+                names(ProcessCli.PROCESS).stream().map(name -> name + "=").toList();
             case "secrets" -> List.of("set", "unset", "rotate").contains(verb) ? secretKeys() : List.of();
             case "context" -> List.of("use", "delete").contains(verb) && position == 0 ? contexts() : List.of();
             case "settings" -> List.of("get", "set").contains(verb) && position == 0 ? SETTINGS : List.of();
@@ -162,19 +184,13 @@ final class Completion {
                         : List.of();
             default ->
                 path.size() == 2 && takesOne(verb) && (position == 0 || verb.equals("diff"))
-                        ? kind(noun).map(this::names).orElse(List.of())
+                        ? ResourceTypes.find(noun).map(this::names).orElse(List.of())
                         : List.of();
         };
     }
 
     private static boolean takesOne(String verb) {
         return !List.of("list", "create").contains(verb);
-    }
-
-    private static Optional<Kind> kind(String word) {
-        return Kind.ALL.stream()
-                .filter(kind -> kind.singular().equals(word) || kind.plural().equals(word))
-                .findFirst();
     }
 
     private Collection<String> contexts() {
@@ -190,46 +206,46 @@ final class Completion {
     }
 
     /** Returns the names of the resources of a type, or their IDs if they have no name. Omits stopped ones. */
-    private List<String> names(Kind kind) {
-        return remote(kind.plural(), session -> {
+    private List<String> names(ResourceType type) {
+        return remote(type.plural(), session -> {
             List<String> names = new ArrayList<>();
-            for (Doc item : session.api().list(kind.collection().apply(session.target()), "")) {
-                var calls = kind.calls();
-                List<String> called = calls == null ? List.of(item.str("name")) : calls.apply(item);
+            for (Doc item : session.api().list(type.collection().apply(session.target()), "")) {
+                var namesOf = type.names();
+                List<String> known = namesOf == null ? List.of(item.str("name")) : namesOf.apply(item);
                 if (!"stopped".equals(item.str("status"))) {
-                    names.addAll(called.isEmpty() ? List.of(item.str("id")) : called);
+                    names.addAll(known.isEmpty() ? List.of(item.str("id")) : known);
                 }
             }
             return names;
         });
     }
 
-    private interface Question {
-        List<String> ask(Session session);
+    private interface Lookup {
+        List<String> run(Session session);
     }
 
     /** Queries the server with a short timeout, and falls back to the cached result. */
-    private List<String> remote(String what, Question question) {
-        Session session = Session.inHurry(shell, globals(), LIMIT);
+    private List<String> remote(String what, Lookup lookup) {
+        Session session = Session.withoutRetries(shell, globals(), SERVER_TIMEOUT);
         CompletionCache cache = new CompletionCache(shell, session, what);
         Optional<List<String>> fresh = cache.fresh();
         if (fresh.isPresent()) {
             return fresh.get();
         }
-        AtomicReference<@Nullable List<String>> answer = new AtomicReference<>();
-        Thread asking = Thread.ofVirtual().name("complete").start(() -> {
+        AtomicReference<@Nullable List<String>> result = new AtomicReference<>();
+        Thread thread = Thread.ofVirtual().name("complete").start(() -> {
             try {
-                answer.set(question.ask(session));
+                result.set(lookup.run(session));
             } catch (RuntimeException unknown) {
                 // Completion ignores errors.
             }
         });
         try {
-            asking.join(LIMIT);
+            thread.join(SERVER_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        List<String> names = answer.get();
+        List<String> names = result.get();
         if (names == null) {
             shell.interrupts().raise();
             return cache.stale();

@@ -1,7 +1,7 @@
 package dev.vt.cli;
 
 import dev.vt.cli.core.Session;
-import dev.vt.cli.core.Shell;
+import dev.vt.cli.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Caches the completions of one query for one target in the user's cache directory. */
 final class CompletionCache {
-    private static final Duration LIFE = Duration.ofSeconds(15);
+    private static final Duration MAX_AGE = Duration.ofSeconds(15);
 
     private final Shell shell;
     private final Path file;
@@ -29,7 +29,7 @@ final class CompletionCache {
         try {
             Duration age = Duration.between(
                     Files.getLastModifiedTime(file).toInstant(), shell.clock().instant());
-            return age.compareTo(LIFE) < 0 && !age.isNegative() ? Optional.of(stale()) : Optional.empty();
+            return age.compareTo(MAX_AGE) < 0 && !age.isNegative() ? Optional.of(stale()) : Optional.empty();
         } catch (IOException absent) {
             return Optional.empty();
         }

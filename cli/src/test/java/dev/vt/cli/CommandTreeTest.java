@@ -3,17 +3,9 @@ package dev.vt.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.cli.core.Globals;
-import dev.vt.cli.core.Interrupts;
-import dev.vt.cli.core.Shell;
-import dev.vt.cli.roles.RoleCommand;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -39,26 +31,13 @@ import picocli.CommandLine.Option;
 class CommandTreeTest {
     private static final Path CONTRACT = Path.of(System.getProperty("vt.root"), "cli/src/test/contract/commands.txt");
     private static final boolean WRITE = Boolean.getBoolean("vt.golden.write");
+    private static final List<String> ROLES = List.of("admin", "agent", "bench", "dev", "edge", "image", "server");
 
     @TempDir
     Path home;
 
     private static CommandLine tree() {
-        PrintStream nowhere = new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8);
-        return new CommandTree(
-                        new Shell(
-                                nowhere,
-                                nowhere,
-                                new ByteArrayInputStream(new byte[0]),
-                                Map.of(),
-                                Path.of(""),
-                                Clock.systemUTC(),
-                                () -> "key-1",
-                                Shell.Terminals.NONE,
-                                new Interrupts(),
-                                (role, args) -> 0),
-                        "")
-                .build();
+        return CommandTree.full();
     }
 
     /** Every command by its words, with its own flags. */
@@ -270,7 +249,9 @@ class CommandTreeTest {
     /** Roles explain themselves. */
     static Stream<String> leaves() {
         return commands().keySet().stream()
-                .filter(words -> !RoleCommand.ABOUT.containsKey(words.split(" ")[0]) || words.startsWith("server "));
+                .filter(words -> !ROLES.contains(words.split(" ")[0])
+                        || words.startsWith("server ")
+                        || words.equals("image push"));
     }
 
     @ParameterizedTest
@@ -310,6 +291,6 @@ class CommandTreeTest {
     }
 
     static Stream<String> roles() {
-        return RoleCommand.ABOUT.keySet().stream();
+        return ROLES.stream();
     }
 }

@@ -43,6 +43,7 @@ class CompletionTest {
         try (StubApi api = new StubApi()) {
             assertThat(complete(api, "dep")).containsExactly("deploy", "deploys");
             assertThat(complete(api, "orgs", "")).containsExactly("create", "delete", "describe", "list", "update");
+            assertThat(complete(api, "--org", "acme", "logs", "t")).containsExactly("tail");
             assertThat(complete(api, "deploy", "--wa")).containsExactly("--wait", "--wait-timeout");
             assertThat(complete(api, "orgs", "list", "--format", "")).containsExactly("table", "json", "ids");
             assertThat(complete(api, "completion", "")).containsExactly("bash", "fish", "zsh");

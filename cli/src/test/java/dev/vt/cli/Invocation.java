@@ -1,7 +1,7 @@
 package dev.vt.cli;
 
-import dev.vt.cli.core.Interrupts;
-import dev.vt.cli.core.Shell;
+import dev.vt.cli.shell.Interrupts;
+import dev.vt.cli.shell.Shell;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

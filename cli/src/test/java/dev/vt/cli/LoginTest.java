@@ -2,8 +2,8 @@ package dev.vt.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.cli.core.Interrupts;
-import dev.vt.cli.core.Shell;
+import dev.vt.cli.shell.Interrupts;
+import dev.vt.cli.shell.Shell;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

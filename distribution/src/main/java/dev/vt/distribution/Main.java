@@ -1,8 +1,8 @@
 package dev.vt.distribution;
 
 import dev.vt.cli.Cli;
-import dev.vt.cli.core.Interrupts;
-import dev.vt.cli.core.Shell;
+import dev.vt.cli.shell.Interrupts;
+import dev.vt.cli.shell.Shell;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -1,6 +1,6 @@
 package dev.vt.distribution;
 
-import dev.vt.cli.core.Shell;
+import dev.vt.cli.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

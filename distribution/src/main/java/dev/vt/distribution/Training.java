@@ -2,8 +2,8 @@ package dev.vt.distribution;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.vt.cli.Cli;
-import dev.vt.cli.core.Interrupts;
-import dev.vt.cli.core.Shell;
+import dev.vt.cli.shell.Interrupts;
+import dev.vt.cli.shell.Shell;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

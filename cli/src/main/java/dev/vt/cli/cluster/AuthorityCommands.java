@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vt cluster authority}: shows and rotates the CA that signs the certificates of servers, nodes and edges. */
-public final class AuthorityCommands {
+final class AuthorityCommands {
     private static final String PATH = "/v1/cluster/authority";
     private static final List<Receipt.Next> NEXT = List.of(
             new Receipt.Next("look", "vt cluster authority show"),
@@ -21,7 +21,7 @@ public final class AuthorityCommands {
     private AuthorityCommands() {}
 
     @Command(name = "show", description = "Show the cluster CA and, during a rotation, the pending members")
-    public static final class Show extends VtCommand {
+    static final class Show extends VtCommand {
         @Option(names = "--pem", description = "Print only the trusted certificates, for use with --ca-file")
         private boolean pem;
 
@@ -53,18 +53,26 @@ public final class AuthorityCommands {
         }
     }
 
-    @Command(name = "rotate", description = "Start a CA rotation; the new CA issues certificates once all members trust it")
-    public static final class Rotate extends VtCommand {
+    @Command(
+            name = "rotate",
+            description = "Start a CA rotation; the new CA issues certificates once all members trust it")
+    static final class Rotate extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc answer = session.change("POST", PATH + "/rotate", null, "starting a CA rotation");
-            new Receipt("started a CA rotation; the old and the new CA are both trusted", "", answer, session.idempotencyKey(), NEXT).print(session);
+            Doc response = session.change("POST", PATH + "/rotate", null, "starting a CA rotation");
+            new Receipt(
+                            "started a CA rotation; the old and the new CA are both trusted",
+                            "",
+                            response,
+                            session.idempotencyKey(),
+                            NEXT)
+                    .print(session);
             return 0;
         }
     }
 
     @Command(name = "advance", description = "Advance the CA rotation to its next step now")
-    public static final class Advance extends VtCommand {
+    static final class Advance extends VtCommand {
         @Option(names = "--force", description = "Do not wait for pending members; they must enroll again")
         private boolean force;
 
@@ -73,15 +81,15 @@ public final class AuthorityCommands {
             if (force) {
                 String cluster =
                         session.api().get("/v1/cluster", "reading the cluster").str("name");
-                Confirm.typing(session, cluster, "cut off all pending members");
+                Confirm.byTyping(session, cluster, "cut off all pending members");
             }
-            Doc answer = session.change(
-                    "POST", PATH + "/advance", Map.of("force", force), "advancing the CA rotation");
+            Doc response =
+                    session.change("POST", PATH + "/advance", Map.of("force", force), "advancing the CA rotation");
             new Receipt(
                             "advanced the CA rotation to step "
-                                    + answer.get("resource").str("step"),
+                                    + response.get("resource").str("step"),
                             "",
-                            answer,
+                            response,
                             session.idempotencyKey(),
                             NEXT)
                     .print(session);

@@ -15,11 +15,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt cluster backups}: manages the control plane backups that the servers store. */
-public final class BackupCommands {
+final class BackupCommands {
     private BackupCommands() {}
 
     @Command(name = "list", description = "List control plane backups and the server that stores each")
-    public static final class ListAll extends VtCommand {
+    static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
             List<Doc> items = session.api().list("/v1/cluster/backups", "listing backups");
@@ -40,13 +40,13 @@ public final class BackupCommands {
     }
 
     @Command(name = "create", description = "Back up the control plane; the leader stores the file")
-    public static final class Create extends VtCommand {
+    static final class Create extends VtCommand {
         @Option(names = "--note", paramLabel = "TEXT", description = "Note to show in the backup list")
         private @Nullable String note;
 
         @Override
         protected int run(Session session) {
-            Doc answer = session.change(
+            Doc response = session.change(
                     "POST",
                     "/v1/cluster/backups",
                     note == null ? Map.of() : Map.of("note", note),
@@ -54,7 +54,7 @@ public final class BackupCommands {
             new Receipt(
                             "requested a control plane backup",
                             "",
-                            answer,
+                            response,
                             session.idempotencyKey(),
                             List.of(new Receipt.Next("list", "vt cluster backups list")))
                     .print(session);
@@ -62,11 +62,9 @@ public final class BackupCommands {
         }
     }
 
-    @Command(
-            name = "verify",
-            description = "Verify a backup by replaying it separately on the server that stores it")
+    @Command(name = "verify", description = "Verify a backup by replaying it separately on the server that stores it")
     @SuppressWarnings("NullAway.Init")
-    public static final class Verify extends VtCommand {
+    static final class Verify extends VtCommand {
         @Parameters(paramLabel = "BACKUP", description = "Backup ID; see vt cluster backups list")
         private String id;
 

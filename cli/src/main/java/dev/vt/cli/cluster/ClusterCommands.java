@@ -11,11 +11,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt cluster}: shows the cluster's status and servers, and verifies and rebuilds the views of the event log. */
-public final class ClusterCommands {
+final class ClusterCommands {
     private ClusterCommands() {}
 
     @Command(name = "status", description = "Show the cluster's name, leader and latest event")
-    public static final class Status extends VtCommand {
+    static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc cluster = session.api().get("/v1/cluster", "reading the cluster");
@@ -31,7 +31,7 @@ public final class ClusterCommands {
     }
 
     @Command(name = "views", description = "List the views built from the event log and the last event applied to each")
-    public static final class Views extends VtCommand {
+    static final class Views extends VtCommand {
         @Override
         protected int run(Session session) {
             List<Doc> items =
@@ -52,24 +52,24 @@ public final class ClusterCommands {
 
     @Command(name = "rebuild", description = "Drop a view and rebuild it from the event log")
     @SuppressWarnings("NullAway.Init")
-    public static final class Rebuild extends VtCommand {
+    static final class Rebuild extends VtCommand {
         @Parameters(paramLabel = "VIEW", description = "View name; see vt cluster views")
         private String view;
 
         @Override
         protected int run(Session session) {
-            Doc answer = session.change("POST", "/v1/cluster/views/" + view + "/rebuild", null, "rebuilding " + view);
+            Doc response = session.change("POST", "/v1/cluster/views/" + view + "/rebuild", null, "rebuilding " + view);
             if (session.globals().isJson()) {
-                session.print("vt.view/v1", "item", answer);
+                session.print("vt.view/v1", "item", response);
             } else {
-                session.out().println("OK    rebuilt view " + view + " up to event " + answer.str("last_event_id"));
+                session.out().println("OK    rebuilt view " + view + " up to event " + response.str("last_event_id"));
             }
             return 0;
         }
     }
 
     @Command(name = "servers", description = "List the control plane servers")
-    public static final class Servers extends VtCommand {
+    static final class Servers extends VtCommand {
         @Override
         protected int run(Session session) {
             List<Doc> items = session.api().list("/v1/servers", "listing servers");
@@ -92,12 +92,14 @@ public final class ClusterCommands {
         }
     }
 
-    @Command(name = "verify", description = "Replay the event log separately and compare the result with the live views")
-    public static final class Verify extends VtCommand {
+    @Command(
+            name = "verify",
+            description = "Replay the event log separately and compare the result with the live views")
+    static final class Verify extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc answer = session.change("POST", "/v1/cluster/verify", null, "verifying the log and its views");
-            Doc result = answer.get("resource").isNull() ? answer : answer.get("resource");
+            Doc response = session.change("POST", "/v1/cluster/verify", null, "verifying the log and its views");
+            Doc result = response.get("resource").isNull() ? response : response.get("resource");
             if (session.globals().isJson()) {
                 session.print("vt.verify/v1", "item", result);
             } else if (result.flag("clean")) {

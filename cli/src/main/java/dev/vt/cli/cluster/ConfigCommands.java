@@ -1,9 +1,9 @@
 package dev.vt.cli.cluster;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonReader;
@@ -28,14 +28,14 @@ import picocli.CommandLine.Parameters;
  * the output of {@code get}.
  */
 @SuppressWarnings("NullAway.Init")
-public final class ConfigCommands {
+final class ConfigCommands {
     static final String CONFIG = "/v1/cluster/config";
     private static final int MAX_FILE = 1 << 20;
 
     private ConfigCommands() {}
 
     @Command(name = "get", description = "Print the active configuration, including defaults")
-    public static final class Get extends VtCommand {
+    static final class Get extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc config = session.api().get(CONFIG, "reading the configuration");
@@ -49,17 +49,19 @@ public final class ConfigCommands {
         }
     }
 
-    @Command(
-            name = "set",
-            description = "Change configuration keys, or replace the whole configuration")
-    public static final class Set extends VtCommand {
+    @Command(name = "set", description = "Change configuration keys, or replace the whole configuration")
+    static final class Set extends VtCommand {
         @Parameters(
                 arity = "0..*",
                 paramLabel = "KEY=VALUE",
                 description = "Key to change; other keys keep their values. Write a list as JSON")
         private List<String> keys = new ArrayList<>();
 
-        @Option(names = "--file", paramLabel = "FILE", description = "JSON file with the whole configuration, or - for stdin; omitted keys are reset to their defaults")
+        @Option(
+                names = "--file",
+                paramLabel = "FILE",
+                description =
+                        "JSON file with the whole configuration, or - for stdin; omitted keys are reset to their defaults")
         private @Nullable String file;
 
         @Option(
@@ -84,9 +86,9 @@ public final class ConfigCommands {
                 body.put("comment", comment);
             }
             long read = revision == null ? now.number("resource_version") : revision;
-            Doc answer = session.api()
+            Doc response = session.api()
                     .mutateIf(read, "PUT", CONFIG, body, session.idempotencyKey(), "changing the configuration");
-            printChanged(session, "set the configuration", answer);
+            printChanged(session, "set the configuration", response);
             return 0;
         }
     }
@@ -122,14 +124,14 @@ public final class ConfigCommands {
     }
 
     @Command(name = "validate", description = "Validate a configuration file and show what it would change")
-    public static final class Validate extends VtCommand {
+    static final class Validate extends VtCommand {
         @Option(names = "--file", required = true, paramLabel = "FILE", description = "JSON file, or - for stdin")
         private String file;
 
         @Override
         protected int run(Session session) {
             Doc verdict = session.api()
-                    .ask(
+                    .query(
                             CONFIG + "/validate",
                             Map.of("document", document(session, file)),
                             "validating a configuration");
@@ -151,7 +153,7 @@ public final class ConfigCommands {
     }
 
     @Command(name = "versions", description = "List the configuration revisions")
-    public static final class Versions extends VtCommand {
+    static final class Versions extends VtCommand {
         @Override
         protected int run(Session session) {
             List<Doc> items = session.api().list(CONFIG + "/versions", "listing revisions");
@@ -180,7 +182,7 @@ public final class ConfigCommands {
     }
 
     @Command(name = "diff", description = "Compare two revisions; revision 0 is the defaults")
-    public static final class Diff extends VtCommand {
+    static final class Diff extends VtCommand {
         @Parameters(
                 index = "0",
                 arity = "0..1",
@@ -199,12 +201,12 @@ public final class ConfigCommands {
                     from == null ? "" : from.toString(),
                     "to",
                     to == null ? "" : to.toString());
-            Doc answer = session.api().get(path, "comparing revisions");
+            Doc response = session.api().get(path, "comparing revisions");
             if (session.globals().isJson()) {
-                session.print("vt.config_diff/v1", "item", answer);
+                session.print("vt.config_diff/v1", "item", response);
             } else {
-                answer.list("changes").forEach(change -> session.out().println(changeLine(change)));
-                if (answer.list("changes").isEmpty()) {
+                response.list("changes").forEach(change -> session.out().println(changeLine(change)));
+                if (response.list("changes").isEmpty()) {
                     session.out().println("no difference");
                 }
             }
@@ -213,7 +215,7 @@ public final class ConfigCommands {
     }
 
     @Command(name = "rollback", description = "Restore an earlier configuration as a new revision")
-    public static final class Rollback extends VtCommand {
+    static final class Rollback extends VtCommand {
         @Parameters(paramLabel = "REVISION", description = "Revision to restore")
         private long wanted;
 
@@ -234,7 +236,7 @@ public final class ConfigCommands {
             if (comment != null) {
                 body.put("comment", comment);
             }
-            Doc answer = session.api()
+            Doc response = session.api()
                     .mutateIf(
                             revision,
                             "POST",
@@ -242,13 +244,15 @@ public final class ConfigCommands {
                             body,
                             session.idempotencyKey(),
                             "rolling the configuration back");
-            printChanged(session, "rolled the configuration back to revision " + wanted, answer);
+            printChanged(session, "rolled the configuration back to revision " + wanted, response);
             return 0;
         }
     }
 
-    @Command(name = "status", description = "Show the active revision of each component, and changes that need a restart")
-    public static final class Status extends VtCommand {
+    @Command(
+            name = "status",
+            description = "Show the active revision of each component, and changes that need a restart")
+    static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc status = session.api().get(CONFIG + "/status", "reading the configuration status");
@@ -306,14 +310,14 @@ public final class ConfigCommands {
                 + JsonWriter.line(change.get("new")));
     }
 
-    private static void printChanged(Session session, String sentence, Doc answer) {
-        List<String> warnings = answer.get("resource").list("advice").stream()
+    private static void printChanged(Session session, String sentence, Doc response) {
+        List<String> warnings = response.get("resource").list("advice").stream()
                 .map(advice -> advice.str("path") + ": " + advice.str("message"))
                 .toList();
         new Receipt(
                         sentence,
                         "",
-                        answer,
+                        response,
                         session.idempotencyKey(),
                         null,
                         warnings,

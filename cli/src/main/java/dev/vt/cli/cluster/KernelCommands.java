@@ -1,9 +1,9 @@
 package dev.vt.cli.cluster;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Table;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
  * {@code kernel.bundle} and {@code kernel.fallback}, and reads the bundle states that nodes report.
  */
 @SuppressWarnings("NullAway.Init")
-public final class KernelCommands {
+final class KernelCommands {
     private KernelCommands() {}
 
     private static Doc config(Session session) {
@@ -35,7 +35,7 @@ public final class KernelCommands {
     @Command(
             name = "list",
             description = "List each node's kernel bundles, with boot counts of the default for the last 10 minutes")
-    public static final class ListBundles extends VtCommand {
+    static final class ListBundles extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc kernel = config(session).at("document.kernel");
@@ -67,14 +67,14 @@ public final class KernelCommands {
         }
 
         private static Doc item(Doc node, String name, Doc kernel) {
-            Doc said = node.at("observed.kernel");
-            Doc counted = name.equals(said.str("wanted")) ? said : Doc.NULL;
+            Doc reported = node.at("observed.kernel");
+            Doc counted = name.equals(reported.str("wanted")) ? reported : Doc.NULL;
             Map<String, @Nullable Object> out = new LinkedHashMap<>();
             out.put("node", node.str("name"));
             out.put("name", name);
             out.put("state", state(node, name));
             out.put("default", name.equals(kernel.str("bundle")));
-            out.put("in_use", name.equals(said.str("in_use")));
+            out.put("in_use", name.equals(reported.str("in_use")));
             out.put("boots", counted.get("boots").value());
             out.put("failed_boots", counted.get("failed_boots").value());
             return new Doc(out);
@@ -88,13 +88,15 @@ public final class KernelCommands {
     @Command(
             name = "set-default",
             description = "Set the default kernel bundle; it is rolled back automatically if too many boots fail")
-    public static final class SetDefault extends VtCommand {
+    static final class SetDefault extends VtCommand {
         @Parameters(
                 paramLabel = "BUNDLE",
                 description = "Bundle name, or 'own' for the bundle that each node's agent was started with")
         private String name;
 
-        @Option(names = "--force", description = "Proceed even if some nodes cannot boot the bundle; those nodes use their own")
+        @Option(
+                names = "--force",
+                description = "Proceed even if some nodes cannot boot the bundle; those nodes use their own")
         private boolean force;
 
         @Override
@@ -120,7 +122,7 @@ public final class KernelCommands {
     }
 
     @Command(name = "rollback", description = "Restore the previous default kernel bundle")
-    public static final class Rollback extends VtCommand {
+    static final class Rollback extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc now = config(session);
@@ -132,7 +134,7 @@ public final class KernelCommands {
     private static int set(Session session, Doc now, String bundle, String fallback) {
         Map<String, Object> document = ConfigCommands.changed(
                 now.get("document"), List.of("kernel.bundle=" + bundle, "kernel.fallback=" + fallback));
-        Doc answer = session.api()
+        Doc response = session.api()
                 .mutateIf(
                         now.number("resource_version"),
                         "PUT",
@@ -143,7 +145,7 @@ public final class KernelCommands {
         new Receipt(
                         "the default kernel bundle is " + bundle + "; running guests are not affected",
                         "",
-                        answer,
+                        response,
                         session.idempotencyKey(),
                         List.of(new Receipt.Next("list", "vt kernel list")))
                 .print(session);

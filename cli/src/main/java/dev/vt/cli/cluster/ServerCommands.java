@@ -1,15 +1,16 @@
 package dev.vt.cli.cluster;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Confirm;
 import dev.vt.cli.output.Receipt;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Parameters;
  * Commands that manage control plane servers: {@code vt cluster
  * promote|demote|remove|zone|snapshot|transfer-leadership} and {@code vt server status|leave}.
  */
-public final class ServerCommands {
+final class ServerCommands {
     private static final List<Receipt.Next> NEXT = List.of(new Receipt.Next("look", "vt cluster servers"));
 
     private ServerCommands() {}
@@ -29,23 +30,24 @@ public final class ServerCommands {
      */
     @Command(description = "Change a server's membership")
     @SuppressWarnings("NullAway.Init")
-    public static final class Change extends VtCommand {
+    static final class Change extends VtCommand {
         private final String action;
 
         @Parameters(paramLabel = "SERVER", description = "Server name or ID; see vt cluster servers")
         private String server;
 
-        public Change(String action) {
+        Change(String action) {
             this.action = action;
         }
 
-        /** For {@code --help}. */
-        public String about() {
-            return switch (action) {
-                case "promote" -> "let a server have a vote, if there are fewer voters than desired";
-                case "demote" -> "take a server's vote; it goes on following the log";
-                default -> "take a server out for good: its certificate is refused, and it must join again";
-            };
+        @Override
+        public Optional<String> summary() {
+            return Optional.of(
+                    switch (action) {
+                        case "promote" -> "Make a server a voter, if there are fewer voters than desired";
+                        case "demote" -> "Make a server a non-voter that still replicates the log";
+                        default -> "Permanently remove a server and revoke its certificate";
+                    });
         }
 
         @Override
@@ -55,15 +57,15 @@ public final class ServerCommands {
             String path = "/v1/servers/" + item.str("id");
             boolean remove = action.equals("remove");
             if (remove) {
-                Confirm.typing(session, name, "remove server " + name);
+                Confirm.byTyping(session, name, "remove server " + name);
             }
-            Doc answer = remove
+            Doc response = remove
                     ? session.change("DELETE", path, null, "removing server " + name)
                     : session.change("POST", path + "/" + action, null, action + " of server " + name);
             new Receipt(
                             (remove ? "removed" : action + "d") + " server " + name,
                             "",
-                            answer,
+                            response,
                             session.idempotencyKey(),
                             NEXT)
                     .print(session);
@@ -73,7 +75,7 @@ public final class ServerCommands {
 
     @Command(name = "zone", description = "Set a server's zone; voters are spread across zones")
     @SuppressWarnings("NullAway.Init")
-    public static final class Zone extends VtCommand {
+    static final class Zone extends VtCommand {
         @Parameters(index = "0", paramLabel = "SERVER", description = "Server name or ID; see vt cluster servers")
         private String server;
 
@@ -84,42 +86,42 @@ public final class ServerCommands {
         protected int run(Session session) {
             Doc item = find(session, server);
             String name = item.str("name");
-            Doc answer = session.change(
+            Doc response = session.change(
                     "PATCH",
                     "/v1/servers/" + item.str("id"),
                     Map.of("zone", zone),
                     "setting the zone of server " + name);
-            new Receipt("set the zone of server " + name, "", answer, session.idempotencyKey(), NEXT).print(session);
+            new Receipt("set the zone of server " + name, "", response, session.idempotencyKey(), NEXT).print(session);
             return 0;
         }
     }
 
-    @Command(
-            name = "transfer-leadership",
-            description = "Transfer Raft leadership to another voter")
+    @Command(name = "transfer-leadership", description = "Transfer Raft leadership to another voter")
     @SuppressWarnings("NullAway.Init")
-    public static final class TransferLeadership extends VtCommand {
-        @Parameters(paramLabel = "SERVER", arity = "0..1", description = "Server name or ID (default: the first other voter that is online)")
+    static final class TransferLeadership extends VtCommand {
+        @Parameters(
+                paramLabel = "SERVER",
+                arity = "0..1",
+                description = "Server name or ID (default: the first other voter that is online)")
         private @Nullable String server;
 
         @Override
         protected int run(Session session) {
             Doc item = server != null ? find(session, server) : another(session);
             String name = item.str("name");
-            Doc answer = session.change(
+            Doc response = session.change(
                     "POST",
                     "/v1/servers/" + item.str("id") + "/transfer-leadership",
                     null,
                     "transferring leadership to server " + name);
-            new Receipt("transferred leadership to server " + name, "", answer, session.idempotencyKey(), NEXT)
+            new Receipt("transferred leadership to server " + name, "", response, session.idempotencyKey(), NEXT)
                     .print(session);
             return 0;
         }
 
         private static Doc another(Session session) {
-            String leader = session.api()
-                    .get("/v1/cluster", "reading the cluster")
-                    .str("leader_id");
+            String leader =
+                    session.api().get("/v1/cluster", "reading the cluster").str("leader_id");
             return session.api().list("/v1/servers", "listing servers").stream()
                     .filter(item -> !item.str("id").equals(leader))
                     .filter(item -> item.str("member").equals("voter")
@@ -144,7 +146,7 @@ public final class ServerCommands {
     }
 
     @Command(name = "status", description = "Show the membership and state of the connected server")
-    public static final class Status extends VtCommand {
+    static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc cluster = session.api().get("/v1/cluster", "reading the cluster");
@@ -169,10 +171,8 @@ public final class ServerCommands {
         }
     }
 
-    @Command(
-            name = "snapshot",
-            description = "Take a Raft snapshot on the connected server and truncate its Raft log")
-    public static final class Snapshot extends VtCommand {
+    @Command(name = "snapshot", description = "Take a Raft snapshot on the connected server and truncate its Raft log")
+    static final class Snapshot extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc self = self(session, session.api().get("/v1/cluster", "reading the cluster"));
@@ -195,15 +195,19 @@ public final class ServerCommands {
     @Command(
             name = "leave",
             description = "Remove the connected server from the cluster: it transfers leadership, leaves and stops")
-    public static final class Leave extends VtCommand {
+    static final class Leave extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc self = self(session, session.api().get("/v1/cluster", "reading the cluster"));
             String name = self.str("name");
-            Confirm.typing(session, name, "remove server " + name + " from its cluster");
-            Doc answer = session.change(
-                    "POST", "/v1/servers/" + self.str("id") + "/leave", null, "removing server " + name + " from its cluster");
-            new Receipt("server " + name + " is leaving the cluster", "", answer, session.idempotencyKey(), List.of()).print(session);
+            Confirm.byTyping(session, name, "remove server " + name + " from its cluster");
+            Doc response = session.change(
+                    "POST",
+                    "/v1/servers/" + self.str("id") + "/leave",
+                    null,
+                    "removing server " + name + " from its cluster");
+            new Receipt("server " + name + " is leaving the cluster", "", response, session.idempotencyKey(), List.of())
+                    .print(session);
             return 0;
         }
     }

@@ -1,4 +1,4 @@
-/** Commands for what an operator owns: nodes, edges, enrollment tokens, the cluster. */
+/** Commands for the control plane: its servers, event log, backups, CA, configuration and default kernel. */
 @NullMarked
 package dev.vt.cli.cluster;
 

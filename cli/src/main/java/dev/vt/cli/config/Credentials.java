@@ -1,7 +1,7 @@
 package dev.vt.cli.config;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonReader;
 import dev.vt.cli.json.JsonWriter;
@@ -46,8 +46,8 @@ public final class Credentials {
         try {
             Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
             if (mode.stream().anyMatch(FORBIDDEN::contains)) {
-                throw new CliException(
-                        CliError.of("auth", 3, "not_logged_in", file + " is accessible to other users", "chmod 600 " + file));
+                throw new CliException(CliError.of(
+                        "auth", 3, "not_logged_in", file + " is accessible to other users", "chmod 600 " + file));
             }
             Doc doc = JsonReader.read(Files.readAllBytes(file));
             return new Credentials(file, new TreeMap<>(doc.get("servers").members()));
@@ -64,8 +64,8 @@ public final class Credentials {
      * refreshes it.
      */
     public Optional<String> token(String server) {
-        Doc kept = entry(server);
-        return kept.get("token").text().or(() -> kept.get("access_token").text());
+        Doc entry = entry(server);
+        return entry.get("token").text().or(() -> entry.get("access_token").text());
     }
 
     /** Returns the entry for a server: either {@code token}, or an access token and a refresh token. */

@@ -1,7 +1,7 @@
 package dev.vt.cli.config;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

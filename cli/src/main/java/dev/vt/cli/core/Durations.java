@@ -1,5 +1,7 @@
 package dev.vt.cli.core;
 
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import java.time.Duration;
 
 /** Parses durations such as {@code 30s}, {@code 5m}, {@code 2h} and {@code 7d}. */

@@ -1,5 +1,7 @@
 package dev.vt.cli.core;
 
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,13 +24,14 @@ public final class Globals {
     @Option(names = "--context", paramLabel = "NAME", description = "Context to use; see vt context")
     public @Nullable String context;
 
-    @Option(
-            names = "--server",
-            paramLabel = "URL",
-            description = "API URL, or several separated by commas")
+    @Option(names = "--server", paramLabel = "URL", description = "API URL, or several separated by commas")
     public @Nullable String server;
 
-    @Option(names = "--format", paramLabel = "FORMAT", description = "Output format: table, json or ids (default: table)", defaultValue = "table")
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "Output format: table, json or ids (default: table)",
+            defaultValue = "table")
     public String format = "table";
 
     @Option(names = "--json", description = "Same as --format json")
@@ -49,7 +52,10 @@ public final class Globals {
             description = "Key that makes the command safe to retry: it takes effect only once")
     public @Nullable String idempotencyKey;
 
-    @Option(names = "--timeout", paramLabel = "DURATION", description = "Read timeout of each API request (default: 30s)")
+    @Option(
+            names = "--timeout",
+            paramLabel = "DURATION",
+            description = "Read timeout of each API request (default: 30s)")
     public @Nullable String timeout;
 
     @Option(names = "--verbose", description = "Show where the org, project, app and environment were taken from")

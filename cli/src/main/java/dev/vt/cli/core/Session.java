@@ -1,9 +1,12 @@
 package dev.vt.cli.core;
 
 import dev.vt.cli.config.Settings;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.http.Servers;
 import dev.vt.cli.json.Doc;
+import dev.vt.cli.shell.Shell;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Map;
@@ -36,7 +39,7 @@ public final class Session {
     }
 
     /** Creates a session whose requests are not retried and time out after {@code limit}, for shell completion. */
-    public static Session inHurry(Shell shell, Globals globals, Duration limit) {
+    public static Session withoutRetries(Shell shell, Globals globals, Duration limit) {
         Session session = new Session(shell, globals);
         session.limit = limit;
         return session;
@@ -127,7 +130,7 @@ public final class Session {
             String server = server();
             String token = token().orElseThrow(() -> new CliException(CliError.of(
                     "auth", 3, "not_logged_in", "not signed in to " + server, "vt auth login --server " + server)));
-            ApiClient client = client(token).announcing(this::announce);
+            ApiClient client = client(token).beforeEachChange(this::announce);
             api = limit == null ? client : client.once();
         }
         return api;

@@ -1,6 +1,8 @@
 package dev.vt.cli.core;
 
 import dev.vt.cli.config.Credentials;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ import java.util.Optional;
  * refreshed one minute before they expire, by one process at a time.
  */
 public final class SignIn {
-    private static final Duration EARLY = Duration.ofMinutes(1);
+    private static final Duration REFRESH_MARGIN = Duration.ofMinutes(1);
 
     private final Session session;
     private final String server;
@@ -43,16 +45,20 @@ public final class SignIn {
     }
 
     private Optional<String> stored() {
-        Doc kept = Credentials.load(directory).entry(server);
-        if (kept.get("refresh_token").isNull()) {
-            return kept.get("token").text();
+        Doc entry = Credentials.load(directory).entry(server);
+        if (entry.get("refresh_token").isNull()) {
+            return entry.get("token").text();
         }
-        return Optional.of(fresh(kept) ? kept.str("access_token") : refresh());
+        return Optional.of(fresh(entry) ? entry.str("access_token") : refresh());
     }
 
-    private boolean fresh(Doc kept) {
+    private boolean fresh(Doc entry) {
         try {
-            return session.shell().clock().instant().plus(EARLY).isBefore(Instant.parse(kept.str("expires_at")));
+            return session.shell()
+                    .clock()
+                    .instant()
+                    .plus(REFRESH_MARGIN)
+                    .isBefore(Instant.parse(entry.str("expires_at")));
         } catch (DateTimeParseException e) {
             return false;
         }
@@ -66,21 +72,21 @@ public final class SignIn {
     private String refresh() {
         return Credentials.locked(directory, () -> {
             Credentials credentials = Credentials.load(directory);
-            Doc kept = credentials.entry(server);
-            if (fresh(kept)) {
-                return kept.str("access_token");
+            Doc entry = credentials.entry(server);
+            if (fresh(entry)) {
+                return entry.str("access_token");
             }
-            String nonce = kept.str("nonce").isEmpty() ? session.shell().keys().get() : kept.str("nonce");
-            Map<String, Object> pending = new LinkedHashMap<>(kept.members());
+            String nonce = entry.str("nonce").isEmpty() ? session.shell().keys().get() : entry.str("nonce");
+            Map<String, Object> pending = new LinkedHashMap<>(entry.members());
             pending.put("nonce", nonce);
             credentials.set(server, pending);
-            Doc pair = ask(kept.str("refresh_token"), nonce);
+            Doc pair = requestTokens(entry.str("refresh_token"), nonce);
             credentials.set(server, pair(pair));
             return pair.str("access_token");
         });
     }
 
-    private Doc ask(String refreshToken, String nonce) {
+    private Doc requestTokens(String refreshToken, String nonce) {
         try {
             return session.publicApi()
                     .post(
@@ -102,11 +108,11 @@ public final class SignIn {
     }
 
     /** Extracts the fields to store from a token response. */
-    public static Map<String, Object> pair(Doc answer) {
+    public static Map<String, Object> pair(Doc response) {
         Map<String, Object> out = new LinkedHashMap<>();
-        out.put("access_token", answer.str("access_token"));
-        out.put("refresh_token", answer.str("refresh_token"));
-        out.put("expires_at", answer.str("expires_at"));
+        out.put("access_token", response.str("access_token"));
+        out.put("refresh_token", response.str("refresh_token"));
+        out.put("expires_at", response.str("expires_at"));
         return out;
     }
 
@@ -118,9 +124,9 @@ public final class SignIn {
         String name = server + "#" + clientId;
         return Credentials.locked(directory, () -> {
             Credentials credentials = Credentials.load(directory);
-            Doc kept = credentials.entry(name);
-            if (fresh(kept)) {
-                return kept.str("access_token");
+            Doc entry = credentials.entry(name);
+            if (fresh(entry)) {
+                return entry.str("access_token");
             }
             Doc minted = session.publicApi()
                     .post(
@@ -134,9 +140,9 @@ public final class SignIn {
     }
 
     /** Revokes the session of a browser sign-in. Does nothing for a personal token. */
-    public static void revoke(ApiClient api, Doc kept) {
-        String token = kept.str("refresh_token").isEmpty() ? kept.str("token") : kept.str("refresh_token");
-        if (!token.isEmpty() && !kept.str("refresh_token").isEmpty()) {
+    public static void revoke(ApiClient api, Doc entry) {
+        String token = entry.str("refresh_token").isEmpty() ? entry.str("token") : entry.str("refresh_token");
+        if (!token.isEmpty() && !entry.str("refresh_token").isEmpty()) {
             api.post("/v1/auth/revoke", Map.of("token", token), "signing out");
         }
     }

@@ -1,5 +1,7 @@
 package dev.vt.cli.core;
 
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.vt.cli.core;
 
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

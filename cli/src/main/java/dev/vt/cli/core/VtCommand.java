@@ -1,6 +1,7 @@
 package dev.vt.cli.core;
 
-import java.util.concurrent.Callable;
+import dev.vt.cli.error.CliException;
+import dev.vt.cli.shell.Shell;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Spec;
  * The base class of CLI commands. A subclass declares its flags as picocli fields and implements {@link #run(Session)}.
  */
 @SuppressWarnings("NullAway.Init")
-public abstract class VtCommand implements Callable<Integer> {
+public abstract class VtCommand implements ShellCommand {
     @Mixin
     protected Globals globals;
 
@@ -35,8 +36,9 @@ public abstract class VtCommand implements Callable<Integer> {
         void check();
     }
 
-    public final void enter(Shell world) {
-        this.shell = world;
+    @Override
+    public final void setShell(Shell shell) {
+        this.shell = shell;
     }
 
     /** @return the exit code */

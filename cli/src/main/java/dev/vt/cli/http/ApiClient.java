@@ -1,11 +1,11 @@
 package dev.vt.cli.http;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
-import dev.vt.cli.core.Interrupts;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonReader;
 import dev.vt.cli.json.JsonWriter;
+import dev.vt.cli.shell.Interrupts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
     private static final int TRIES = 4;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration STREAM_SILENCE = Duration.ofSeconds(30);
+    private static final Duration STREAM_READ_TIMEOUT = Duration.ofSeconds(30);
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long MAX_PAUSE_MILLIS = 8_000;
 
@@ -72,7 +72,7 @@ public final class ApiClient {
     }
 
     /** Returns a copy of this client that runs {@code action} before every mutation. */
-    public ApiClient announcing(Runnable action) {
+    public ApiClient beforeEachChange(Runnable action) {
         return new ApiClient(connection, tries, action);
     }
 
@@ -119,9 +119,9 @@ public final class ApiClient {
         List<Doc> items = new ArrayList<>();
         String cursor = "";
         do {
-            Doc answer = get(path(path, "limit", "200", "cursor", cursor), activity);
-            items.addAll(answer.list("items"));
-            cursor = answer.str("next_cursor");
+            Doc content = get(path(path, "limit", "200", "cursor", cursor), activity);
+            items.addAll(content.list("items"));
+            cursor = content.str("next_cursor");
         } while (!cursor.isEmpty() && items.size() < 10_000);
         return items;
     }
@@ -139,7 +139,7 @@ public final class ApiClient {
     }
 
     /** Sends a POST request that changes nothing, such as a plan or a preview. */
-    public Doc ask(String path, Object body, String activity) {
+    public Doc query(String path, Object body, String activity) {
         return call("POST", path, body, null, null, true, activity);
     }
 
@@ -176,15 +176,15 @@ public final class ApiClient {
             CliError failure;
             try (Http.Response response =
                     exchange(method, path, bytes, idempotencyKey, ifMatch, "application/json", connection.timeout())) {
-                byte[] answer = response.readAll();
+                byte[] content = response.readAll();
                 debug(method, path, response.status());
                 if (response.status() < 300) {
                     if (response.headers().get("vt-event-id") instanceof String id) {
                         lastEventId = Math.max(lastEventId, Long.parseLong(id));
                     }
-                    return answer.length == 0 ? Doc.NULL : document(response, answer, activity);
+                    return content.length == 0 ? Doc.NULL : document(response, content, activity);
                 }
-                failure = CliError.fromProblem(response.status(), problem(answer), activity);
+                failure = CliError.fromProblem(response.status(), problem(content), activity);
                 if (response.status() == 503) {
                     connection.servers().advance();
                 }
@@ -222,12 +222,12 @@ public final class ApiClient {
      * @throws IOException if the connection is lost
      */
     public boolean stream(String path, String activity, LineConsumer lines) throws IOException {
-        return stream(path, activity, STREAM_SILENCE, lines);
+        return stream(path, activity, STREAM_READ_TIMEOUT, lines);
     }
 
-    /** @param silence the read timeout, after which the connection is considered lost */
-    public boolean stream(String path, String activity, Duration silence, LineConsumer lines) throws IOException {
-        try (Http.Response response = exchange("GET", path, null, null, null, "application/x-ndjson", silence)) {
+    /** @param readTimeout the read timeout, after which the connection is considered lost */
+    public boolean stream(String path, String activity, Duration readTimeout, LineConsumer lines) throws IOException {
+        try (Http.Response response = exchange("GET", path, null, null, null, "application/x-ndjson", readTimeout)) {
             debug("GET", path, response.status());
             if (response.status() == 503) {
                 // For example a server that is cut off from the leader; another one may serve the stream.
@@ -307,9 +307,9 @@ public final class ApiClient {
     }
 
     /** @throws IOException if the response is not JSON and a retry or another server may succeed */
-    private Doc document(Http.Response response, byte[] answer, String activity) throws IOException {
+    private Doc document(Http.Response response, byte[] content, String activity) throws IOException {
         try {
-            return JsonReader.read(answer);
+            return JsonReader.read(content);
         } catch (IOException e) {
             if (response.headers().getOrDefault("content-type", "").contains("json")
                     || connection.servers().size() > 1) {
@@ -323,9 +323,9 @@ public final class ApiClient {
         }
     }
 
-    private static Doc problem(byte[] answer) {
+    private static Doc problem(byte[] content) {
         try {
-            return JsonReader.read(answer);
+            return JsonReader.read(content);
         } catch (IOException notJson) {
             return Doc.NULL;
         }

@@ -1,6 +1,6 @@
 package dev.vt.cli.http;
 
-import dev.vt.cli.core.Interrupts;
+import dev.vt.cli.shell.Interrupts;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

@@ -1,7 +1,7 @@
 package dev.vt.cli.image;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.images.layout.LocalImages;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package dev.vt.cli.image;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageReference;
 import dev.vt.images.layout.ImageLayout;
@@ -39,7 +39,10 @@ public final class ImageBuild {
             description = "Build tool: docker, podman or buildah (default: the first that works)")
     private @Nullable String builder;
 
-    @Option(names = "--platform", paramLabel = "OS/ARCH", description = "Platform to build for (default: the platform of the nodes)")
+    @Option(
+            names = "--platform",
+            paramLabel = "OS/ARCH",
+            description = "Platform to build for (default: the platform of the nodes)")
     private @Nullable String platform;
 
     /** The file that a build in this directory uses by default. */
@@ -85,7 +88,7 @@ public final class ImageBuild {
         Path file = check(session, context);
         ImageReference repository =
                 PushTarget.inBuiltIn(session, session.target().app().str("name"));
-        try (Scratch scratch = new Scratch(session)) {
+        try (TempDirectory scratch = new TempDirectory(session)) {
             Programs programs = new Programs(session);
             Builder tool = builder(session, programs);
             String target = platform == null ? platformOfNodes(session) : platform;

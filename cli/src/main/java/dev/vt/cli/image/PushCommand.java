@@ -27,11 +27,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt image push}. Prints {@code REPOSITORY@DIGEST} for each image. */
-@Command(
-        name = "push",
-        description = "Push a docker save archive, an OCI archive or an OCI layout to a registry")
+@Command(name = "push", description = "Push a docker save archive, an OCI archive or an OCI layout to a registry")
 @SuppressWarnings("NullAway.Init")
-public final class PushCommand extends VtCommand {
+final class PushCommand extends VtCommand {
     private static final String STDIN = "-";
 
     @Parameters(
@@ -64,7 +62,7 @@ public final class PushCommand extends VtCommand {
                             : "stdin is a terminal; pipe an archive in: docker save IMAGE | vt image push -");
         }
         ImageReference given = destination == null ? null : reference(session, destination);
-        try (Scratch scratch = new Scratch(session)) {
+        try (TempDirectory scratch = new TempDirectory(session)) {
             List<LocalImages.Image> images = selected(read(session, scratch.directory()));
             Map<ImageReference, LocalImages.Image> pushes =
                     given == null ? byOwnNames(session, images) : Map.of(given, only(images));

@@ -1,8 +1,8 @@
 package dev.vt.cli.image;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.images.ImageException;
 import dev.vt.images.ImageReference;

@@ -1,9 +1,9 @@
 package dev.vt.cli.image;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Table;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
  * may pull from.
  */
 @SuppressWarnings("NullAway.Init")
-public final class RegistryCommands {
+final class RegistryCommands {
     private static final Receipt.Next LIST = new Receipt.Next("list", "vt registries list");
 
     private RegistryCommands() {}
@@ -44,10 +44,8 @@ public final class RegistryCommands {
         }
     }
 
-    @Command(
-            name = "login",
-            description = "Verify a registry login and store it for the org's deploys")
-    public static final class Login extends VtCommand {
+    @Command(name = "login", description = "Verify a registry login and store it for the org's deploys")
+    static final class Login extends VtCommand {
         @Parameters(paramLabel = "HOST", description = "Registry as HOST or HOST:PORT; docker.io for Docker Hub")
         private String registry;
 
@@ -68,15 +66,15 @@ public final class RegistryCommands {
                 body.put("password", password);
             });
             // Without an idempotency key, for which the server would store a hash of the body.
-            Doc answer = session.api().ask(path, body, "logging in to " + host);
+            Doc response = session.api().query(path, body, "logging in to " + host);
             String sentence = login.username == null ? "stored the CA of " + host : "logged in to " + host;
-            new Receipt(sentence, session.target().label(), answer, "", List.of(LIST)).print(session);
+            new Receipt(sentence, session.target().label(), response, "", List.of(LIST)).print(session);
             return 0;
         }
     }
 
     @Command(name = "list", description = "List the org's registry logins; passwords are never shown")
-    public static final class ListAll extends VtCommand {
+    static final class ListAll extends VtCommand {
         @Override
         protected int run(Session session) {
             List<Doc> items = session.api().list(logins(session), "listing registry logins");
@@ -97,7 +95,7 @@ public final class RegistryCommands {
     }
 
     @Command(name = "logout", description = "Delete the org's login for a registry; running instances are not affected")
-    public static final class Logout extends VtCommand {
+    static final class Logout extends VtCommand {
         @Parameters(paramLabel = "HOST", description = "Registry as HOST or HOST:PORT")
         private String registry;
 
@@ -109,12 +107,12 @@ public final class RegistryCommands {
                     .findFirst()
                     .orElseThrow(() -> new CliException(CliError.of(
                             "not_found", 4, "not_found", "the org has no login at " + host, LIST.command())));
-            Doc answer =
+            Doc response =
                     session.change("DELETE", logins(session) + "/" + login.str("id"), null, "logging out of " + host);
             new Receipt(
                             "logged out of " + host,
                             session.target().label(),
-                            answer,
+                            response,
                             session.idempotencyKey(),
                             List.of(LIST))
                     .print(session);
@@ -125,7 +123,7 @@ public final class RegistryCommands {
     @Command(
             name = "allow",
             description = "Allow pulls from a private address by adding it to registry.private_hosts (operators only)")
-    public static final class Allow extends VtCommand {
+    static final class Allow extends VtCommand {
         private static final String CONFIG = "/v1/cluster/config";
 
         @Parameters(paramLabel = "HOST", description = "HOST, HOST:PORT, or a CIDR range")
@@ -144,7 +142,7 @@ public final class RegistryCommands {
             Map<String, Object> document =
                     new LinkedHashMap<>(config.get("document").members());
             document.put("registry", section);
-            Doc answer = session.api()
+            Doc response = session.api()
                     .mutateIf(
                             config.number("resource_version"),
                             "PUT",
@@ -152,7 +150,8 @@ public final class RegistryCommands {
                             Map.of("document", document),
                             session.idempotencyKey(),
                             "changing registry.private_hosts");
-            new Receipt("allowed pulls from " + entry, "", answer, session.idempotencyKey(), List.of()).print(session);
+            new Receipt("allowed pulls from " + entry, "", response, session.idempotencyKey(), List.of())
+                    .print(session);
             return 0;
         }
     }

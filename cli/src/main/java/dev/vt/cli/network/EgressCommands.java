@@ -13,11 +13,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt egress}: shows and sets an environment's outbound traffic policy. */
-public final class EgressCommands {
+final class EgressCommands {
     private EgressCommands() {}
 
     @Command(name = "show", description = "Show which external addresses the environment's instances may reach")
-    public static final class Show extends VtCommand {
+    static final class Show extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc egress = session.api().get(session.target().envPath() + "/egress", "reading the egress policy");
@@ -51,11 +51,9 @@ public final class EgressCommands {
         }
     }
 
-    @Command(
-            name = "set",
-            description = "Set the egress policy; open connections that it forbids are closed")
+    @Command(name = "set", description = "Set the egress policy; open connections that it forbids are closed")
     @SuppressWarnings("NullAway.Init")
-    public static final class SetMode extends VtCommand {
+    static final class SetMode extends VtCommand {
         @Parameters(paramLabel = "MODE", description = "Egress mode: internet, none, or list (with --allow)")
         private String mode;
 
@@ -86,7 +84,7 @@ public final class EgressCommands {
             if (ipv4) {
                 body.put("ipv4", "nat64");
             }
-            Doc answer = session.change(
+            Doc response = session.change(
                     "PUT",
                     session.target().envPath() + "/egress",
                     body,
@@ -94,7 +92,7 @@ public final class EgressCommands {
             new Receipt(
                             "set egress to " + mode,
                             session.target().label(),
-                            answer,
+                            response,
                             session.idempotencyKey(),
                             List.of(new Receipt.Next(
                                     "show",

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** {@code vt explain-path}: shows the network rule that allows or drops a connection. */
 @Command(name = "explain-path", description = "Show which rule allows or drops a connection")
 @SuppressWarnings("NullAway.Init")
-public final class ExplainPathCommand extends VtCommand {
+final class ExplainPathCommand extends VtCommand {
     @Parameters(index = "0", paramLabel = "FROM", description = "Source: an instance ID, or edge")
     private String from;
 

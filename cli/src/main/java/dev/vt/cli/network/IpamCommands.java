@@ -11,18 +11,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt ipam leaks} and {@code reclaim}: find and release leaked overlay addresses. */
-public final class IpamCommands {
+final class IpamCommands {
     private IpamCommands() {}
 
     @Command(
             name = "leaks",
             description =
                     "List addresses whose owner was deleted (leak) or that a node uses without an allocation (stray)")
-    public static final class Leaks extends VtCommand {
+    static final class Leaks extends VtCommand {
         @Override
         protected int run(Session session) {
-            List<Doc> leaks =
-                    session.api().get("/v1/ipam/leaks", "listing leaked addresses").list("items");
+            List<Doc> leaks = session.api()
+                    .get("/v1/ipam/leaks", "listing leaked addresses")
+                    .list("items");
             session.printList("address_leak", leaks, () -> {
                 Table table = new Table("ADDRESS", "KIND", "OWNER", "NODE", "SINCE");
                 leaks.forEach(leak -> table.row(
@@ -39,18 +40,18 @@ public final class IpamCommands {
 
     @Command(name = "reclaim", description = "Release a leaked address; it can be reused after a cooldown")
     @SuppressWarnings("NullAway.Init")
-    public static final class Reclaim extends VtCommand {
+    static final class Reclaim extends VtCommand {
         @Parameters(paramLabel = "ADDRESS", description = "Address from vt ipam leaks")
         private String address;
 
         @Override
         protected int run(Session session) {
-            Doc answer =
+            Doc response =
                     session.change("POST", "/v1/ipam/" + address + "/reclaim", null, "reclaiming address " + address);
             new Receipt(
                             "released address " + address + "; it can be reused after a cooldown",
                             "",
-                            answer,
+                            response,
                             session.idempotencyKey(),
                             List.of(new Receipt.Next("describe", "vt ipam describe " + address)))
                     .print(session);

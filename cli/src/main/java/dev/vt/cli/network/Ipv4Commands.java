@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vt ipv4}: allocates, shows and releases an environment's public IPv4 address. */
-public final class Ipv4Commands {
+final class Ipv4Commands {
     private Ipv4Commands() {}
 
     private static String path(Session session) {
@@ -23,7 +23,7 @@ public final class Ipv4Commands {
     }
 
     @Command(name = "status", description = "Show the IPv4 address of the environment")
-    public static final class Status extends VtCommand {
+    static final class Status extends VtCommand {
         @Override
         protected int run(Session session) {
             Doc ipv4 = session.api().get(path(session), "reading the IPv4 address");
@@ -39,18 +39,18 @@ public final class Ipv4Commands {
     @Command(
             name = "enable",
             description = "Allocate an IPv4 address for the environment; routes with --ipv4 are served on it")
-    public static final class Enable extends VtCommand {
+    static final class Enable extends VtCommand {
         @Override
         protected int run(Session session) {
-            Doc answer = session.change(
+            Doc response = session.change(
                     "PUT",
                     path(session),
                     null,
                     "allocating an IPv4 address for " + session.target().label());
             new Receipt(
-                            "IPv4 address " + answer.get("resource").str("address"),
+                            "IPv4 address " + response.get("resource").str("address"),
                             session.target().label(),
-                            answer,
+                            response,
                             session.idempotencyKey(),
                             next(session))
                     .print(session);
@@ -59,18 +59,18 @@ public final class Ipv4Commands {
     }
 
     @Command(name = "disable", description = "Release the IPv4 address; enabling it again may allocate a different one")
-    public static final class Disable extends VtCommand {
+    static final class Disable extends VtCommand {
         @Option(names = "--force", description = "Release the address even if routes require it (operators only)")
         private boolean force;
 
         @Override
         protected int run(Session session) {
             String env = session.target().env().str("name");
-            Confirm.typing(
+            Confirm.byTyping(
                     session,
                     env,
                     "release the IPv4 address of " + session.target().label());
-            Doc answer = session.change(
+            Doc response = session.change(
                     "DELETE",
                     path(session) + (force ? "?force=true" : ""),
                     null,
@@ -78,7 +78,7 @@ public final class Ipv4Commands {
             new Receipt(
                             "released the IPv4 address",
                             session.target().label(),
-                            answer,
+                            response,
                             session.idempotencyKey(),
                             next(session))
                     .print(session);

@@ -15,13 +15,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt networks}: manages the private networks that standalone VMs can join. */
-public final class NetworkCommands {
+final class NetworkCommands {
     private static final String PATH = "/v1/networks";
 
     private NetworkCommands() {}
 
-    private static int done(Session session, String sentence, Doc answer, Receipt.Next next) {
-        new Receipt(sentence, "", answer, session.idempotencyKey(), List.of(next)).print(session);
+    private static int done(Session session, String sentence, Doc response, Receipt.Next next) {
+        new Receipt(sentence, "", response, session.idempotencyKey(), List.of(next)).print(session);
         return 0;
     }
 
@@ -41,7 +41,7 @@ public final class NetworkCommands {
     }
 
     /** The flags for a network's addressing, which can be changed only while it has no VMs. */
-    static final class Shape {
+    static final class AddressOptions {
         @Option(names = "--cidr6", paramLabel = "PREFIX", description = "IPv6 prefix, for example fd55::/64")
         private @Nullable String cidr6;
 
@@ -54,7 +54,10 @@ public final class NetworkCommands {
                 description = "Which VMs can reach each other: cluster (all) or node (those on the same node)")
         private @Nullable String span;
 
-        @Option(names = "--mtu", paramLabel = "BYTES", description = "MTU: 1280 to 1350, or up to 9000 with --span node")
+        @Option(
+                names = "--mtu",
+                paramLabel = "BYTES",
+                description = "MTU: 1280 to 1350, or up to 9000 with --span node")
         private @Nullable Integer mtu;
 
         private void add(Map<String, Object> body) {
@@ -69,29 +72,29 @@ public final class NetworkCommands {
             name = "create",
             description = "Create a VM network; by default it has a random local IPv6 prefix and no IPv4")
     @SuppressWarnings("NullAway.Init")
-    public static final class Create extends VtCommand {
+    static final class Create extends VtCommand {
         @Parameters(paramLabel = "NAME", description = "Unique network name")
         private String name;
 
         @Mixin
-        private Shape shape;
+        private AddressOptions addressing;
 
         @Override
         protected int run(Session session) {
             Map<String, Object> body = new LinkedHashMap<>(Map.of("name", name));
-            shape.add(body);
-            Doc answer = session.change("POST", PATH, body, "creating network " + name);
+            addressing.add(body);
+            Doc response = session.change("POST", PATH, body, "creating network " + name);
             return done(
                     session,
                     "created network " + name,
-                    answer,
+                    response,
                     new Receipt.Next("join", "vt networks join " + name + " VM"));
         }
     }
 
     @Command(name = "update", description = "Change a network; only its name can change while it has VMs")
     @SuppressWarnings("NullAway.Init")
-    public static final class Update extends VtCommand {
+    static final class Update extends VtCommand {
         @Parameters(paramLabel = "NETWORK", description = "Network name or ID")
         private String id;
 
@@ -99,39 +102,45 @@ public final class NetworkCommands {
         private @Nullable String name;
 
         @Mixin
-        private Shape shape;
+        private AddressOptions addressing;
 
         @Override
         protected int run(Session session) {
             Map<String, Object> body = new LinkedHashMap<>();
             put(body, "name", name);
-            shape.add(body);
+            addressing.add(body);
             if (body.isEmpty()) {
                 throw usage("nothing to change: specify a flag such as --name or --cidr4");
             }
             Doc network = Target.lookUp(session.api(), "network", id, PATH);
-            Doc answer = session.change("PATCH", PATH + "/" + network.str("id"), body, "changing network " + id);
+            Doc response = session.change("PATCH", PATH + "/" + network.str("id"), body, "changing network " + id);
             return done(
                     session,
                     "updated network " + id,
-                    answer,
+                    response,
                     new Receipt.Next("describe", "vt networks describe " + (name == null ? id : name)));
         }
     }
 
     @Command(name = "join", description = "Add a stopped VM to a network; it gets the interface at its next start")
     @SuppressWarnings("NullAway.Init")
-    public static final class Join extends VtCommand {
+    static final class Join extends VtCommand {
         @Parameters(index = "0", paramLabel = "NETWORK", description = "Network name or ID")
         private String network;
 
         @Parameters(index = "1", paramLabel = "VM", description = "VM name or ID")
         private String vm;
 
-        @Option(names = "--ipv6", paramLabel = "ADDRESS", description = "IPv6 address of the VM (default: the next free one)")
+        @Option(
+                names = "--ipv6",
+                paramLabel = "ADDRESS",
+                description = "IPv6 address of the VM (default: the next free one)")
         private @Nullable String ipv6;
 
-        @Option(names = "--ipv4", paramLabel = "ADDRESS", description = "IPv4 address of the VM (default: the next free one)")
+        @Option(
+                names = "--ipv4",
+                paramLabel = "ADDRESS",
+                description = "IPv4 address of the VM (default: the next free one)")
         private @Nullable String ipv4;
 
         @Override
@@ -139,14 +148,14 @@ public final class NetworkCommands {
             Map<String, Object> body = new LinkedHashMap<>(Map.of("vm_id", vm(session, vm)));
             put(body, "ipv6", ipv6);
             put(body, "ipv4", ipv4);
-            Doc answer = session.change("POST", vms(session, network), body, "adding " + vm + " to " + network);
-            return done(session, vm + " joined " + network, answer, new Receipt.Next("start", "vt vms start " + vm));
+            Doc response = session.change("POST", vms(session, network), body, "adding " + vm + " to " + network);
+            return done(session, vm + " joined " + network, response, new Receipt.Next("start", "vt vms start " + vm));
         }
     }
 
     @Command(name = "leave", description = "Remove a stopped VM from a network")
     @SuppressWarnings("NullAway.Init")
-    public static final class Leave extends VtCommand {
+    static final class Leave extends VtCommand {
         @Parameters(index = "0", paramLabel = "NETWORK", description = "Network name or ID")
         private String network;
 
@@ -155,7 +164,7 @@ public final class NetworkCommands {
 
         @Override
         protected int run(Session session) {
-            Doc answer = session.change(
+            Doc response = session.change(
                     "DELETE",
                     vms(session, network) + "/" + vm(session, vm),
                     null,
@@ -163,7 +172,7 @@ public final class NetworkCommands {
             return done(
                     session,
                     vm + " left " + network,
-                    answer,
+                    response,
                     new Receipt.Next("describe", "vt networks describe " + network));
         }
     }

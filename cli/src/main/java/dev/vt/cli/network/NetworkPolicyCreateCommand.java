@@ -6,16 +6,17 @@ import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
-import dev.vt.cli.resource.Kind;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code vt network-policies create}: opens a port of this environment to another one. */
-@Command(name = "create", description = "Allow another environment to connect to a TCP port of this environment's instances")
+@Command(
+        name = "create",
+        description = "Allow another environment to connect to a TCP port of this environment's instances")
 @SuppressWarnings("NullAway.Init")
-public final class NetworkPolicyCreateCommand extends VtCommand {
+final class NetworkPolicyCreateCommand extends VtCommand {
     @Option(
             names = "--from",
             paramLabel = "ENV",
@@ -29,15 +30,15 @@ public final class NetworkPolicyCreateCommand extends VtCommand {
     @Override
     protected int run(Session session) {
         Doc source = source(session);
-        Doc answer = session.change(
+        Doc response = session.change(
                 "POST",
-                Kind.NETWORK_POLICY.collection().apply(session.target()),
+                NetworkCli.NETWORK_POLICY.collection().apply(session.target()),
                 Map.of("from_env_id", source.str("id"), "port", port),
                 "opening port " + port + " of " + session.target().label());
         new Receipt(
                         "opened port " + port + " to " + from,
                         session.target().label(),
-                        answer,
+                        response,
                         session.idempotencyKey(),
                         List.of(new Receipt.Next(
                                 "list",

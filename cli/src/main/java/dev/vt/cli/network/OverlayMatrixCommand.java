@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 
 /** {@code vt overlay matrix}: shows the state of the overlay link between each pair of nodes. */
 @Command(name = "matrix", description = "Show the state of the overlay link between each pair of nodes")
-public final class OverlayMatrixCommand extends VtCommand {
+final class OverlayMatrixCommand extends VtCommand {
     @Override
     protected int run(Session session) {
         Doc overlay = session.api().get("/v1/overlay/matrix", "reading the overlay");

@@ -1,8 +1,8 @@
 package dev.vt.cli.output;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -13,7 +13,7 @@ public final class Confirm {
     private Confirm() {}
 
     /** Returns if the user types {@code expected} or passed {@code --yes}, and throws otherwise. */
-    public static void typing(Session session, String expected, String action) {
+    public static void byTyping(Session session, String expected, String action) {
         if (session.globals().yes) {
             return;
         }

@@ -1,6 +1,6 @@
 package dev.vt.cli.output;
 
-import dev.vt.cli.core.CliError;
+import dev.vt.cli.error.CliError;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
 import java.io.PrintStream;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sentence the headline, in the past tense and without a full stop
  * @param target {@code acme/web/shop@prod}, or empty
- * @param answer the server's {@code {resource, receipt}} response
+ * @param response the server's {@code {resource, receipt}} response
  * @param outcome null if the command did not wait
  * @param reasons the reasons for the outcome
  * @param urls the URLs of the environment's HTTP routes
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Receipt(
         String sentence,
         String target,
-        Doc answer,
+        Doc response,
         String idempotencyKey,
         @Nullable Outcome outcome,
         List<String> reasons,
@@ -56,39 +56,39 @@ public record Receipt(
         }
     }
 
-    public Receipt(String sentence, String target, Doc answer, String idempotencyKey, List<Next> next) {
-        this(sentence, target, answer, idempotencyKey, null, List.of(), next);
+    public Receipt(String sentence, String target, Doc response, String idempotencyKey, List<Next> next) {
+        this(sentence, target, response, idempotencyKey, null, List.of(), next);
     }
 
     public Receipt(
             String sentence,
             String target,
-            Doc answer,
+            Doc response,
             String idempotencyKey,
             @Nullable Outcome outcome,
             List<String> warnings,
             List<Next> next) {
-        this(sentence, target, answer, idempotencyKey, outcome, List.of(), warnings, List.of(), next);
+        this(sentence, target, response, idempotencyKey, outcome, List.of(), warnings, List.of(), next);
     }
 
     public Receipt withSentence(String text) {
-        return new Receipt(text, target, answer, idempotencyKey, outcome, reasons, warnings, urls, next);
+        return new Receipt(text, target, response, idempotencyKey, outcome, reasons, warnings, urls, next);
     }
 
     public Receipt withOutcome(Outcome result, List<String> why) {
-        return new Receipt(sentence, target, answer, idempotencyKey, result, why, warnings, urls, next);
+        return new Receipt(sentence, target, response, idempotencyKey, result, why, warnings, urls, next);
     }
 
     public Receipt withWarnings(List<String> lines) {
-        return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, lines, urls, next);
+        return new Receipt(sentence, target, response, idempotencyKey, outcome, reasons, lines, urls, next);
     }
 
     public Receipt withUrls(List<Url> routes) {
-        return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, warnings, routes, next);
+        return new Receipt(sentence, target, response, idempotencyKey, outcome, reasons, warnings, routes, next);
     }
 
     public Receipt withNext(List<Next> commands) {
-        return new Receipt(sentence, target, answer, idempotencyKey, outcome, reasons, warnings, urls, commands);
+        return new Receipt(sentence, target, response, idempotencyKey, outcome, reasons, warnings, urls, commands);
     }
 
     /** Prints to the session's stdout in the requested format. */
@@ -97,13 +97,13 @@ public record Receipt(
     }
 
     public void print(PrintStream out, boolean json, boolean ids) {
-        Doc receipt = answer.get("receipt");
+        Doc receipt = response.get("receipt");
         if (json) {
             printJson(out, receipt);
             return;
         }
         if (ids) {
-            out.println(answer.at("resource.id").text().orElseGet(() -> receipt.str("wait.id")));
+            out.println(response.at("resource.id").text().orElseGet(() -> receipt.str("wait.id")));
             return;
         }
         out.println(pad(headline(receipt), 6) + Text.safe(sentence));
@@ -154,9 +154,9 @@ public record Receipt(
         Map<String, @Nullable Object> document = new LinkedHashMap<>();
         document.put("schema", "vt.receipt/v1");
         document.put("receipt", fields);
-        document.put("resource", answer.get("resource").value());
-        if (!answer.get("secret").isNull()) {
-            document.put("secret", answer.get("secret").value());
+        document.put("resource", response.get("resource").value());
+        if (!response.get("secret").isNull()) {
+            document.put("secret", response.get("secret").value());
         }
         out.print(JsonWriter.document(document));
     }

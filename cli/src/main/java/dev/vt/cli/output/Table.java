@@ -7,7 +7,7 @@ import java.util.List;
 
 /** A text table with upper-case headings, two spaces between columns and no borders. */
 public final class Table {
-    private static final int NARROWEST = 8;
+    private static final int MIN_COLUMN_WIDTH = 8;
 
     private final List<List<String>> rows = new ArrayList<>();
 
@@ -69,7 +69,7 @@ public final class Table {
         for (int over = Arrays.stream(widths).sum() + 2 * (widths.length - 1) - width; over > 0; over--) {
             int widest = -1;
             for (int i = 0; i < widths.length; i++) {
-                if (widths[i] > NARROWEST && !holdsIds(i) && (widest < 0 || widths[i] > widths[widest])) {
+                if (widths[i] > MIN_COLUMN_WIDTH && !holdsIds(i) && (widest < 0 || widths[i] > widths[widest])) {
                     widest = i;
                 }
             }

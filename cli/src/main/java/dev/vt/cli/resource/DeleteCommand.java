@@ -6,6 +6,7 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Confirm;
 import dev.vt.cli.output.Receipt;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -13,28 +14,33 @@ import picocli.CommandLine.Parameters;
 @Command(name = "delete", description = "Delete a resource")
 @SuppressWarnings("NullAway.Init")
 public final class DeleteCommand extends VtCommand {
-    private final Kind kind;
+    private final ResourceType type;
 
     @Parameters(paramLabel = "ID", description = "Name or ID")
     private String id;
 
-    public DeleteCommand(Kind kind) {
-        this.kind = kind;
+    public DeleteCommand(ResourceType type) {
+        this.type = type;
+    }
+
+    @Override
+    public Optional<String> summary() {
+        return Optional.of("Delete " + type.withArticle());
     }
 
     @Override
     protected int run(Session session) {
-        Doc item = DescribeCommand.find(session, kind, id);
+        Doc item = DescribeCommand.find(session, type, id);
         String name = item.str("name").isEmpty() ? id : item.str("name");
-        Confirm.typing(session, name, "delete " + kind.words() + " " + name);
-        String path = kind.itemBase().apply(session.target()) + "/" + item.str("id");
-        Doc answer = session.change("DELETE", path, null, "deleting " + kind.words() + " " + name);
+        Confirm.byTyping(session, name, "delete " + type.words() + " " + name);
+        String path = type.itemBase().apply(session.target()) + "/" + item.str("id");
+        Doc response = session.change("DELETE", path, null, "deleting " + type.words() + " " + name);
         new Receipt(
-                        "deleted " + kind.words() + " " + name,
+                        "deleted " + type.words() + " " + name,
                         session.target().label(),
-                        answer,
+                        response,
                         session.idempotencyKey(),
-                        List.of(new Receipt.Next("list", "vt " + kind.plural() + " list")))
+                        List.of(new Receipt.Next("list", "vt " + type.plural() + " list")))
                 .print(
                         session.out(),
                         session.globals().isJson(),

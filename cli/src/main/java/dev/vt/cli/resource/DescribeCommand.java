@@ -3,17 +3,18 @@ package dev.vt.cli.resource;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.Target;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.event.EventLine;
+import dev.vt.cli.event.EventPages;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
 import dev.vt.cli.output.Table;
 import dev.vt.cli.output.Text;
-import dev.vt.cli.work.EventLine;
-import dev.vt.cli.work.EventPages;
 import dev.vt.manifest.Hostnames;
 import java.io.PrintStream;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "describe", description = "Show the details of a resource")
 @SuppressWarnings("NullAway.Init")
 public final class DescribeCommand extends VtCommand {
-    private final Kind kind;
+    private final ResourceType type;
 
     @Parameters(paramLabel = "ID", description = "Name or ID")
     private String id;
@@ -37,19 +38,24 @@ public final class DescribeCommand extends VtCommand {
             defaultValue = "10")
     private int events;
 
-    public DescribeCommand(Kind kind) {
-        this.kind = kind;
+    public DescribeCommand(ResourceType type) {
+        this.type = type;
+    }
+
+    @Override
+    public Optional<String> summary() {
+        return Optional.of("Show the details of " + type.withArticle());
     }
 
     @Override
     protected int run(Session session) {
-        return describe(session, kind, id, events);
+        return describe(session, type, id, events);
     }
 
-    public static int describe(Session session, Kind kind, String nameOrId, int events) {
-        Doc item = find(session, kind, nameOrId);
+    public static int describe(Session session, ResourceType type, String nameOrId, int events) {
+        Doc item = find(session, type, nameOrId);
         if (session.globals().isJson()) {
-            session.print("vt." + kind.schemaName() + "/v1", "item", item);
+            session.print("vt." + type.schemaName() + "/v1", "item", item);
             return 0;
         }
         if (session.globals().isIds()) {
@@ -57,13 +63,13 @@ public final class DescribeCommand extends VtCommand {
             return 0;
         }
         PrintStream out = session.out();
-        out.println(Text.safe(kind.words() + " " + (item.str("name").isEmpty() ? item.str("id") : item.str("name"))));
+        out.println(Text.safe(type.words() + " " + (item.str("name").isEmpty() ? item.str("id") : item.str("name"))));
         Map<String, @Nullable Object> members = new TreeMap<>(item.members());
         members.remove("conditions");
         print(out, 2, members);
         conditions(session, item.list("conditions"));
-        if (events > 0 && EventPages.isAggregate(item.str("id")) && !kind.equals(Kind.ENDPOINT)) {
-            List<Doc> timeline = timeline(session, kind, item.str("id"), events);
+        if (events > 0 && EventPages.isAggregate(item.str("id")) && !type.listOnly()) {
+            List<Doc> timeline = timeline(session, type, item.str("id"), events);
             if (!timeline.isEmpty()) {
                 out.println("  timeline");
                 timeline.forEach(event -> out.println("    " + EventLine.of(event)));
@@ -73,25 +79,25 @@ public final class DescribeCommand extends VtCommand {
     }
 
     /** Finds a resource by ID, or by name within the target. */
-    public static Doc find(Session session, Kind kind, String nameOrId) {
-        if (Target.isId(nameOrId) && !kind.equals(Kind.ENDPOINT)) {
+    public static Doc find(Session session, ResourceType type, String nameOrId) {
+        if (Target.isId(nameOrId) && !type.listOnly()) {
             return session.api()
                     .get(
-                            kind.itemBase().apply(session.target()) + "/" + nameOrId,
-                            "reading " + kind.words() + " " + nameOrId);
+                            type.itemBase().apply(session.target()) + "/" + nameOrId,
+                            "reading " + type.words() + " " + nameOrId);
         }
-        String collection = kind.collection().apply(session.target());
-        var calls = kind.calls();
-        if (calls == null) {
-            return Target.lookUp(session.api(), kind.singular(), nameOrId, collection);
+        String collection = type.collection().apply(session.target());
+        var names = type.names();
+        if (names == null) {
+            return Target.lookUp(session.api(), type.singular(), nameOrId, collection);
         }
         Set<String> spellings = spellings(nameOrId);
         return Target.only(
-                kind.singular(),
+                type.singular(),
                 nameOrId,
-                session.api().list(collection, "finding " + kind.words() + " " + nameOrId).stream()
+                session.api().list(collection, "finding " + type.words() + " " + nameOrId).stream()
                         .filter(item -> item.str("id").equals(nameOrId)
-                                || calls.apply(item).stream().anyMatch(spellings::contains))
+                                || names.apply(item).stream().anyMatch(spellings::contains))
                         .toList());
     }
 
@@ -123,8 +129,8 @@ public final class DescribeCommand extends VtCommand {
         table.print(session.out(), "    ", session.width());
     }
 
-    private static List<Doc> timeline(Session session, Kind kind, String id, int limit) {
-        boolean tenant = kind.itemBase().apply(session.target()).startsWith("/v1/orgs/");
+    private static List<Doc> timeline(Session session, ResourceType type, String id, int limit) {
+        boolean tenant = type.itemBase().apply(session.target()).startsWith("/v1/orgs/");
         String base = tenant ? session.target().orgPath() : "/v1/cluster";
         return EventPages.newest(session, base + "/events", EventPages.ofAggregate(id), limit);
     }

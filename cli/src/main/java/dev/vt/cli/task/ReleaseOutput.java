@@ -1,7 +1,7 @@
 package dev.vt.cli.task;
 
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import java.time.Instant;

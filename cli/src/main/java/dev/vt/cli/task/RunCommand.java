@@ -1,15 +1,15 @@
 package dev.vt.cli.task;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Durations;
-import dev.vt.cli.core.Interrupts;
 import dev.vt.cli.core.Session;
-import dev.vt.cli.core.Shell;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
+import dev.vt.cli.shell.Interrupts;
+import dev.vt.cli.shell.Shell;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
         description = "Run a one-off command in a new instance of the deployed release",
         modelTransformer = RunCommand.TimeoutHelp.class)
 @SuppressWarnings("NullAway.Init")
-public final class RunCommand extends VtCommand {
+final class RunCommand extends VtCommand {
     /** The same exit code as {@code timeout(1)}. */
     private static final int TIMED_OUT = 124;
 
@@ -40,7 +40,8 @@ public final class RunCommand extends VtCommand {
     @Parameters(
             paramLabel = "CMD",
             arity = "0..*",
-            description = "Command to run, after --; it replaces the image's CMD. Omit it to run a scheduled process now")
+            description =
+                    "Command to run, after --; it replaces the image's CMD. Omit it to run a scheduled process now")
     private List<String> command = List.of();
 
     @Option(
@@ -52,13 +53,16 @@ public final class RunCommand extends VtCommand {
     @Option(names = "--detach", description = "Print the task ID and return without waiting")
     private boolean detach;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason for running the command; required in protected environments")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "Reason for running the command; required in protected environments")
     private @Nullable String reason;
 
     /**
      * Replaces the help text of the global {@code --timeout} flag, which limits the task's run time in this command.
      */
-    public static final class TimeoutHelp implements IModelTransformer {
+    static final class TimeoutHelp implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec spec) {
             OptionSpec global = spec.findOption("--timeout");
@@ -110,10 +114,10 @@ public final class RunCommand extends VtCommand {
     private int runTask(Session session, Map<String, Object> body) {
         String path = session.target().envPath() + "/tasks";
         String label = session.target().label();
-        Doc answer = create(session, path, body);
-        String id = answer.str("receipt.ids.task");
+        Doc response = create(session, path, body);
+        String id = response.str("receipt.ids.task");
         if (detach) {
-            new Receipt("started task " + id, label, answer, session.idempotencyKey(), TaskCommands.next(id))
+            new Receipt("started task " + id, label, response, session.idempotencyKey(), TaskCommands.next(id))
                     .print(session);
             return 0;
         }
@@ -172,6 +176,6 @@ public final class RunCommand extends VtCommand {
                                 shell.roles()),
                         session.globals())
                 .api()
-                .announcing(() -> {});
+                .beforeEachChange(() -> {});
     }
 }

@@ -1,9 +1,9 @@
 package dev.vt.cli.task;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
 import dev.vt.cli.output.Receipt;
@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code vt tasks list}, {@code logs} and {@code cancel}. */
-public final class TaskCommands {
+final class TaskCommands {
     private TaskCommands() {}
 
     static List<Receipt.Next> next(String id) {
@@ -34,7 +34,7 @@ public final class TaskCommands {
     }
 
     @Command(name = "list", description = "List unfinished and recent tasks, and the next run of each schedule")
-    public static final class ListTasks extends VtCommand {
+    static final class ListTasks extends VtCommand {
         private static final List<String> STATUSES =
                 List.of("pending", "running", "succeeded", "failed", "cancelled", "skipped");
 
@@ -79,7 +79,7 @@ public final class TaskCommands {
 
     @Command(name = "logs", description = "Print a task's standard output and standard error from the start")
     @SuppressWarnings("NullAway.Init")
-    public static final class Logs extends VtCommand {
+    static final class Logs extends VtCommand {
         @Parameters(paramLabel = "TASK", description = "Task ID; see vt tasks list")
         private String id;
 
@@ -97,25 +97,24 @@ public final class TaskCommands {
         }
     }
 
-    @Command(
-            name = "cancel",
-            description = "Stop a task with its stop signal, and kill it after the grace period")
+    @Command(name = "cancel", description = "Stop a task with its stop signal, and kill it after the grace period")
     @SuppressWarnings("NullAway.Init")
-    public static final class Cancel extends VtCommand {
+    static final class Cancel extends VtCommand {
         @Parameters(paramLabel = "TASK", description = "Task ID; see vt tasks list")
         private String id;
 
         @Override
         protected int run(Session session) {
             String path = session.target().orgPath() + "/tasks/" + requireId(id) + "/cancel";
-            Doc answer = session.change("POST", path, Map.of(), "cancelling task " + id);
-            String status = answer.str("resource.status");
+            Doc response = session.change("POST", path, Map.of(), "cancelling task " + id);
+            String status = response.str("resource.status");
             String sentence = switch (status) {
                 case "running" -> "task " + id + " is stopping";
                 case "cancelled" -> "cancelled task " + id;
                 default -> "task " + id + " had already finished: " + status;
             };
-            new Receipt(sentence, session.target().label(), answer, session.idempotencyKey(), next(id)).print(session);
+            new Receipt(sentence, session.target().label(), response, session.idempotencyKey(), next(id))
+                    .print(session);
             return 0;
         }
     }

@@ -1,8 +1,8 @@
 package dev.vt.cli.task;
 
-import dev.vt.cli.core.CliError;
-import dev.vt.cli.core.CliException;
 import dev.vt.cli.core.Session;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
 import dev.vt.cli.http.ApiClient;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.json.JsonWriter;
@@ -36,7 +36,7 @@ final class TaskOutput {
     private String lastNotice = "";
     private boolean complete = true;
     private boolean stderrMidLine;
-    private Instant lastHeard;
+    private Instant lastReceived;
     private @Nullable Result result;
 
     /**
@@ -48,7 +48,7 @@ final class TaskOutput {
         this.taskId = taskId;
         this.stdout = stdout;
         this.json = json;
-        this.lastHeard = now();
+        this.lastReceived = now();
     }
 
     /**
@@ -78,7 +78,7 @@ final class TaskOutput {
             if (result != null || isAbandoned(deadline) || !session.pause(RETRY_PAUSE)) {
                 return Optional.ofNullable(result);
             }
-            if (lastHeard.plus(MAX_OUTAGE).isBefore(now())) {
+            if (lastReceived.plus(MAX_OUTAGE).isBefore(now())) {
                 throw new CliException(CliError.of(
                         "transient",
                         6,
@@ -102,7 +102,7 @@ final class TaskOutput {
     }
 
     private void accept(Doc object) {
-        lastHeard = now();
+        lastReceived = now();
         String type = object.str("type");
         if (!object.str("cursor").isEmpty()) {
             cursor = object.str("cursor");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.vt.cli.core.CliException;
-import dev.vt.cli.core.Interrupts;
+import dev.vt.cli.error.CliException;
+import dev.vt.cli.shell.Interrupts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,0 +1,211 @@
+package dev.vt.cli;
+
+import dev.vt.cli.command.CommandRegistry;
+import dev.vt.cli.command.Example;
+import dev.vt.cli.command.HelpGroup;
+import dev.vt.cli.core.Globals;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/** Renders the output of {@code --help}. */
+final class HelpText {
+    private static final int WIDTH = 100;
+
+    /** A longer label gets a line of its own. */
+    private static final int MAX_LABEL_WIDTH = 30;
+
+    private static final List<Example> FIRST_STEPS = List.of(
+            new Example("Sign in", "vt auth login --server https://vt.example.com"),
+            new Example(
+                    "Create an app and its vt.toml",
+                    "vt launch --org acme --project web --name shop --image nginx:1.27"),
+            new Example("Confirm that it needs no secrets", "vt secrets confirm --none --org acme --env prod"),
+            new Example("Deploy it", "vt deploy --org acme --env prod --wait"));
+
+    private static final String EXIT_CODES = "0 success, 1 failure, 2 invalid usage, 3 not signed in or not permitted, "
+            + "4 not found, 5 conflict, 6 temporary failure, 7 internal error, 8 wait timed out, 9 operation failed, "
+            + "10 differences found, 130 interrupted";
+
+    private record Row(String label, String description) {}
+
+    private final StringBuilder out = new StringBuilder();
+
+    private HelpText() {}
+
+    /** Renders {@code vt --help}: the top-level commands by help group. */
+    static String ofRoot(CommandSpec root, CommandRegistry registry) {
+        Map<HelpGroup, List<Row>> groups = new EnumMap<>(HelpGroup.class);
+        for (HelpGroup group : HelpGroup.values()) {
+            groups.put(
+                    group,
+                    registry.commands(group).stream()
+                            .map(command -> row(
+                                    Objects.requireNonNull(root.subcommands().get(command.name()))))
+                            .toList());
+        }
+        int labelWidth =
+                labelWidth(groups.values().stream().flatMap(List::stream).toList());
+        HelpText help = new HelpText();
+        help.header(root);
+        groups.forEach((group, rows) -> help.table(group.title(), rows, labelWidth));
+        help.examples(FIRST_STEPS);
+        help.out.append("\nExit codes:\n  ");
+        help.wrap(EXIT_CODES, ", ", 2);
+        help.out.append("\nRun 'vt COMMAND --help' for the flags and examples of a command.\n");
+        return help.out.toString();
+    }
+
+    /** Renders the help of any other command. The global flags come last, apart from the command's own. */
+    static String ofCommand(CommandSpec spec, List<Example> examples) {
+        HelpText help = new HelpText();
+        help.header(spec);
+        if (spec.aliases().length > 0) {
+            help.out
+                    .append("\nAliases: ")
+                    .append(String.join(", ", spec.aliases()))
+                    .append('\n');
+        }
+        help.table(
+                "Commands",
+                spec.subcommands().values().stream()
+                        .distinct()
+                        .map(HelpText::row)
+                        .toList());
+        help.table(
+                "Arguments",
+                spec.positionalParameters().stream()
+                        .map(argument -> new Row(argument.paramLabel(), description(argument)))
+                        .toList());
+        help.table("Flags", flags(spec, false));
+        help.examples(examples);
+        if (isParent(spec)) {
+            help.out.append(
+                    "\nRun '" + spec.qualifiedName() + " COMMAND --help' for the flags and examples of a command.\n");
+        } else {
+            help.table("Global flags", flags(spec, true));
+        }
+        return help.out.toString();
+    }
+
+    private static boolean isParent(CommandSpec spec) {
+        return spec.userObject() instanceof CommandTree.Parent;
+    }
+
+    private static Row row(CommandLine command) {
+        return new Row(command.getCommandName(), summary(command.getCommandSpec()));
+    }
+
+    private static String summary(CommandSpec spec) {
+        return String.join(" ", spec.usageMessage().description());
+    }
+
+    private static String description(ArgSpec argument) {
+        return String.join(" ", argument.description());
+    }
+
+    /** Returns the global flags or the command's own. A global flag that the command redefines counts as its own. */
+    private static List<Row> flags(CommandSpec spec, boolean global) {
+        List<OptionSpec> globals = spec.mixins().values().stream()
+                .filter(mixin -> mixin.userObject() instanceof Globals)
+                .flatMap(mixin -> mixin.options().stream())
+                .toList();
+        return spec.options().stream()
+                .filter(option -> !option.hidden() && (option.usageHelp() || globals.contains(option)) == global)
+                .sorted(Comparator.comparing(OptionSpec::longestName))
+                .map(option -> new Row(
+                        (option.names().length > 1 ? option.shortestName() + ", " : "    ") + syntax(option),
+                        description(option) + (option.required() ? " (required)" : "")))
+                .toList();
+    }
+
+    private static String syntax(OptionSpec option) {
+        return option.longestName() + (option.arity().max() > 0 ? " " + option.paramLabel() : "");
+    }
+
+    private static String synopsis(CommandSpec spec) {
+        StringBuilder line = new StringBuilder(spec.qualifiedName());
+        if (isParent(spec)) {
+            return line.append(" COMMAND [flags]").toString();
+        }
+        spec.options().stream()
+                .filter(OptionSpec::required)
+                .forEach(option -> line.append(' ').append(syntax(option)));
+        line.append(" [flags]");
+        for (PositionalParamSpec argument : spec.positionalParameters()) {
+            String label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
+            // A label with brackets already shows which parts are optional.
+            boolean optional = argument.arity().min() == 0 && !label.contains("[");
+            line.append(' ').append(optional ? "[" + label + "]" : label);
+        }
+        return line.toString();
+    }
+
+    private void header(CommandSpec spec) {
+        wrap(summary(spec) + ".", " ", 0);
+        out.append("\nUsage: ").append(synopsis(spec)).append('\n');
+        if (!isParent(spec) && !spec.subcommands().isEmpty()) {
+            out.append("       ").append(spec.qualifiedName()).append(" COMMAND [flags]\n");
+        }
+    }
+
+    private void examples(List<Example> examples) {
+        String separator = "\nExamples:\n";
+        for (Example example : examples) {
+            out.append(separator).append("  # ").append(example.description()).append('\n');
+            out.append("  ").append(example.commandLine()).append('\n');
+            separator = "\n";
+        }
+    }
+
+    private static int labelWidth(List<Row> rows) {
+        return rows.stream()
+                .mapToInt(row -> row.label().length())
+                .filter(length -> length <= MAX_LABEL_WIDTH)
+                .max()
+                .orElse(MAX_LABEL_WIDTH);
+    }
+
+    private void table(String title, List<Row> rows) {
+        table(title, rows, labelWidth(rows));
+    }
+
+    private void table(String title, List<Row> rows, int labelWidth) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        out.append('\n').append(title).append(":\n");
+        int indent = labelWidth + 4;
+        for (Row row : rows) {
+            int length = row.label().length();
+            out.append("  ").append(row.label());
+            out.append(length > labelWidth ? "\n" + " ".repeat(indent) : " ".repeat(labelWidth - length + 2));
+            wrap(row.description(), " ", indent);
+        }
+    }
+
+    /** Appends text that starts at column {@code indent}, breaking lines after {@code separator}. */
+    private void wrap(String text, String separator, int indent) {
+        int column = indent;
+        for (String part : text.split("(?<=" + separator + ")", -1)) {
+            String word = part.strip();
+            if (column > indent && column + 1 + word.length() > WIDTH) {
+                out.append('\n').append(" ".repeat(indent));
+                column = indent;
+            } else if (column > indent) {
+                out.append(' ');
+                column++;
+            }
+            out.append(word);
+            column += word.length();
+        }
+        out.append('\n');
+    }
+}

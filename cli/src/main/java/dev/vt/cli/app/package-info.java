@@ -1,0 +1,5 @@
+/** Commands for apps. */
+@NullMarked
+package dev.vt.cli.app;
+
+import org.jspecify.annotations.NullMarked;

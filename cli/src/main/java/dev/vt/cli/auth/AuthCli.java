@@ -1,0 +1,31 @@
+package dev.vt.cli.auth;
+
+import dev.vt.cli.command.CommandProvider;
+import dev.vt.cli.command.CommandRegistry;
+import dev.vt.cli.command.CommandSet;
+import dev.vt.cli.command.HelpGroup;
+
+/** Registers {@code vt auth}. */
+public final class AuthCli implements CommandProvider {
+    @Override
+    public void register(CommandRegistry commands) {
+        commands.in(HelpGroup.GET_STARTED)
+                .addParent("auth", "Sign in and out, and manage personal tokens", AuthCli::addAuthCommands);
+    }
+
+    private static void addAuthCommands(CommandSet auth) {
+        auth.add("login", AuthCommands.Login::new)
+                .example("Sign in with a browser", "vt auth login --server https://vt.example.com")
+                .example("Sign in with a personal token", "vt auth login --token-file token.txt");
+        auth.add("logout", AuthCommands.Logout::new);
+        auth.add("status", AuthCommands.Status::new);
+        auth.addParent("tokens", "Manage personal tokens for scripts", tokens -> {
+            tokens.add("list", AuthCommands.TokenList::new);
+            tokens.add("create", AuthCommands.TokenCreate::new)
+                    .example(
+                            "Create a token for a week and print only its value",
+                            "vt auth tokens create ci --expires 7d --format ids");
+            tokens.add("revoke", AuthCommands.TokenRevoke::new);
+        });
+    }
+}

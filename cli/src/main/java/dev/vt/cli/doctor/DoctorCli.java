@@ -1,0 +1,15 @@
+package dev.vt.cli.doctor;
+
+import dev.vt.cli.command.CommandProvider;
+import dev.vt.cli.command.CommandRegistry;
+import dev.vt.cli.command.HelpGroup;
+
+/** Registers {@code vt doctor}. */
+public final class DoctorCli implements CommandProvider {
+    @Override
+    public void register(CommandRegistry commands) {
+        commands.in(HelpGroup.GET_STARTED)
+                .add("doctor", DoctorCommand::new)
+                .example("Also check that this machine can run VMs", "vt doctor --host");
+    }
+}

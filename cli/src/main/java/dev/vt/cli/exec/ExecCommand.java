@@ -1,0 +1,110 @@
+package dev.vt.cli.exec;
+
+import dev.vt.cli.core.Session;
+import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Receipt;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/**
+ * {@code vt exec} and {@code vt ssh}: run a command or shell in an instance. They exit with the remote exit code, or
+ * with 125 if vt itself fails.
+ */
+@Command(description = "Run a command in an instance and exit with its exit code")
+@SuppressWarnings("NullAway.Init")
+final class ExecCommand extends VtCommand {
+    private static final Duration TERMINAL_GRACE = Duration.ofSeconds(60);
+
+    private final boolean shell;
+
+    @Parameters(
+            paramLabel = "[INSTANCE] -- CMD",
+            arity = "0..*",
+            description = "Instance ID, then the command after --")
+    private List<String> words = List.of();
+
+    @Option(names = "--process", paramLabel = "TYPE", description = "Use the only ready instance of this process type")
+    private @Nullable String process;
+
+    @Mixin
+    private ExecOptions options;
+
+    @Spec
+    private CommandSpec spec;
+
+    ExecCommand(boolean shell) {
+        this.shell = shell;
+    }
+
+    @Override
+    protected int run(Session session) throws Exception {
+        List<String> original = spec.commandLine().getParseResult().originalArgs();
+        int delimiter = original.indexOf("--");
+        List<String> tail = delimiter < 0 ? List.of() : original.subList(delimiter + 1, original.size());
+        List<String> head = words.subList(0, words.size() - tail.size());
+        if (head.size() > 1 || !shell && tail.isEmpty()) {
+            throw usage("specify the command after --, for example: vt exec INSTANCE -- ls -l");
+        }
+        return ExecOptions.withExecExitCodes(() -> {
+            String instance = head.isEmpty() ? only(session) : head.getFirst();
+            session.err().println("instance " + instance);
+            return options.run(
+                    session,
+                    session.target().orgPath() + "/instances/" + instance + "/exec",
+                    instance,
+                    shell ? List.of() : tail,
+                    TERMINAL_GRACE);
+        });
+    }
+
+    /** Returns the only ready instance of the process type. Fails instead of choosing among several. */
+    private String only(Session session) {
+        List<Doc> ready = session.api().list(session.target().envPath() + "/instances", "listing instances").stream()
+                .filter(item -> "ready".equals(item.str("status")))
+                .filter(item -> process == null || process.equals(item.str("process_type")))
+                .toList();
+        if (process != null && ready.size() == 1) {
+            return ready.getFirst().str("id");
+        }
+        String ids =
+                String.join(", ", ready.stream().map(item -> item.str("id")).toList());
+        throw new CliException(CliError.usage(
+                "target_missing",
+                "specify an instance; ready instances: " + (ids.isEmpty() ? "none" : ids),
+                ready.isEmpty()
+                        ? "vt status --env " + session.target().env().str("name")
+                        : "vt exec " + ready.getFirst().str("id") + " -- CMD"));
+    }
+
+    /** {@code vt exec revoke <id>}. */
+    @Command(name = "revoke", description = "Terminate an exec session, including another user's")
+    @SuppressWarnings("NullAway.Init")
+    static final class Revoke extends VtCommand {
+        @Parameters(paramLabel = "EXEC", description = "Session ID; see vt exec-sessions list")
+        private String id;
+
+        @Override
+        protected int run(Session session) {
+            Doc response = session.change(
+                    "DELETE", session.target().orgPath() + "/exec-sessions/" + id, null, "revoking " + id);
+            new Receipt(
+                            "revoked " + id,
+                            session.target().label(),
+                            response,
+                            session.idempotencyKey(),
+                            List.of(new Receipt.Next("list", "vt exec-sessions list")))
+                    .print(session);
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Commands that list, restart and diagnose instances. */
+@NullMarked
+package dev.vt.cli.instance;
+
+import org.jspecify.annotations.NullMarked;

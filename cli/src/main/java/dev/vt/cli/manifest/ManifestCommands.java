@@ -1,0 +1,103 @@
+package dev.vt.cli.manifest;
+
+import dev.vt.cli.core.Session;
+import dev.vt.cli.core.VtCommand;
+import dev.vt.kernel.CanonicalJson;
+import dev.vt.kernel.Json;
+import dev.vt.manifest.Manifests;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code vt manifest}: validates, formats and prints vt.toml without a server. */
+final class ManifestCommands {
+    private ManifestCommands() {}
+
+    @Command(name = "validate", description = "Validate the manifest and report every error")
+    static final class Validate extends VtCommand {
+        @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
+        private @Nullable String manifest;
+
+        @Override
+        protected int run(Session session) throws IOException {
+            ManifestFile file = ManifestFile.read(session, manifest);
+            if (session.globals().isJson()) {
+                session.print(
+                        "vt.manifest/v1",
+                        "item",
+                        Map.of(
+                                "hash",
+                                file.manifest().hash(),
+                                "processes",
+                                file.manifest().processNames(),
+                                "warnings",
+                                file.warnings().size()));
+            } else {
+                session.out()
+                        .println("OK    " + file.path().getFileName() + " is valid, "
+                                + file.manifest().hash());
+            }
+            return 0;
+        }
+    }
+
+    @Command(
+            name = "show",
+            description =
+                    "Print the manifest as JSON with defaults filled in; --env applies that environment's overrides")
+    static final class Show extends VtCommand {
+        @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
+        private @Nullable String manifest;
+
+        @Override
+        protected int run(Session session) throws IOException {
+            ManifestFile file = ManifestFile.read(session, manifest);
+            String environment = session.globals().env;
+            Object shown = environment == null
+                    ? file.manifest().normalized()
+                    : file.manifest().effective(environment).processes();
+            session.out().println(CanonicalJson.text(Json.toTree(shown)));
+            return 0;
+        }
+    }
+
+    @Command(name = "fmt", description = "Rewrite the manifest in canonical order, keeping comments")
+    static final class Format extends VtCommand {
+        @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
+        private @Nullable String manifest;
+
+        @Option(names = "--check", description = "Do not write the file; exit with code 10 if it is not formatted")
+        private boolean check;
+
+        @Override
+        protected int run(Session session) throws IOException {
+            Path path = ManifestFile.locate(session, manifest);
+            byte[] before = Files.readAllBytes(path);
+            return switch (Manifests.format(before)) {
+                case Manifests.FormatResult.Invalid(var errors) -> throw ManifestFile.invalid(path, errors);
+                case Manifests.FormatResult.Formatted(String text) -> {
+                    boolean same = text.equals(new String(before, java.nio.charset.StandardCharsets.UTF_8));
+                    if (!same && !check) {
+                        Files.writeString(path, text);
+                    }
+                    session.out()
+                            .println(same ? "SAME  " + path.getFileName() : "OK    formatted " + path.getFileName());
+                    yield !same && check ? 10 : 0;
+                }
+            };
+        }
+    }
+
+    @Command(name = "schema", description = "Print the JSON Schema of the manifest, for editors")
+    static final class Schema extends VtCommand {
+        @Override
+        protected int run(Session session) {
+            session.out().print(Manifests.jsonSchema());
+            return 0;
+        }
+    }
+}

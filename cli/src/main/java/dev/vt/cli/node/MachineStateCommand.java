@@ -1,0 +1,92 @@
+package dev.vt.cli.node;
+
+import dev.vt.cli.core.Session;
+import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Confirm;
+import dev.vt.cli.output.Receipt;
+import dev.vt.cli.resource.DescribeCommand;
+import dev.vt.cli.resource.ResourceType;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Drains, activates, disables or revokes a node or an edge, or fences a node. */
+@Command(description = "Change the state of a node or an edge")
+@SuppressWarnings("NullAway.Init")
+final class MachineStateCommand extends VtCommand {
+    private final ResourceType type;
+    private final String action;
+
+    @Parameters(paramLabel = "ID", description = "Name or ID")
+    private String id;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the event")
+    private @Nullable String reason;
+
+    @Option(names = "--force", description = "Also stop workloads that cannot be moved")
+    private boolean force;
+
+    @Override
+    public Optional<String> summary() {
+        return Optional.of(
+                switch (action) {
+                    case "drain" ->
+                        "Drain " + type.withArticle() + ": it finishes its current work and accepts no new work";
+                    case "activate" -> "Put " + type.withArticle() + " into service";
+                    case "disable" -> "Take " + type.withArticle() + " out of service immediately";
+                    case "fence" ->
+                        "Confirm that an offline node runs nothing, so that its workloads can start elsewhere";
+                    default -> "Permanently revoke the membership and certificate of " + type.withArticle();
+                });
+    }
+
+    MachineStateCommand(ResourceType type, String action) {
+        this.type = type;
+        this.action = action;
+    }
+
+    @Override
+    protected int run(Session session) {
+        Doc item = DescribeCommand.find(session, type, id);
+        String name = item.str("name");
+        if (List.of("revoke", "disable", "fence").contains(action)) {
+            Confirm.byTyping(session, name, action + " " + type.singular() + " " + name);
+        }
+        Map<String, Object> body = new LinkedHashMap<>();
+        if (reason != null) {
+            body.put("reason", reason);
+        }
+        if (force) {
+            body.put("force", true);
+        }
+        Doc response = session.change(
+                "POST",
+                type.itemBase().apply(session.target()) + "/" + item.str("id") + "/" + action,
+                body,
+                action + " of " + type.singular() + " " + name);
+        new Receipt(
+                        past() + " " + type.singular() + " " + name,
+                        "",
+                        response,
+                        session.idempotencyKey(),
+                        List.of(new Receipt.Next("describe", "vt " + type.plural() + " describe " + name)))
+                .print(session);
+        return 0;
+    }
+
+    private String past() {
+        return switch (action) {
+            case "drain" -> "started draining";
+            case "fence" -> "fenced";
+            case "activate" -> "activated";
+            case "disable" -> "disabled";
+            default -> "revoked";
+        };
+    }
+}

@@ -1,0 +1,39 @@
+package dev.vt.cli.org;
+
+import dev.vt.cli.command.CommandRegistry;
+import dev.vt.cli.command.CommandSet;
+import dev.vt.cli.command.HelpGroup;
+import dev.vt.cli.resource.CreateCommand;
+import dev.vt.cli.resource.DeleteCommand;
+import dev.vt.cli.resource.DescribeCommand;
+import dev.vt.cli.resource.ListCommand;
+import dev.vt.cli.resource.ResourceProvider;
+import dev.vt.cli.resource.ResourceType;
+import dev.vt.cli.resource.ResourceType.Column;
+import java.util.List;
+
+/** Registers {@code vt orgs}. */
+public final class OrgCli implements ResourceProvider {
+    public static final ResourceType ORG = ResourceType.inCluster(
+            "org", "/v1/orgs", Column.of("ID", "id"), Column.of("NAME", "name"), Column.time("CREATED", "created_at"));
+
+    @Override
+    public List<ResourceType> resourceTypes() {
+        return List.of(ORG);
+    }
+
+    @Override
+    public void register(CommandRegistry commands) {
+        commands.in(HelpGroup.ORGANIZE)
+                .addParent("orgs", "Manage organizations, which own projects and have members", OrgCli::addOrgsCommands)
+                .alias("org");
+    }
+
+    private static void addOrgsCommands(CommandSet orgs) {
+        orgs.add("list", () -> new ListCommand(ORG));
+        orgs.add("describe", () -> new DescribeCommand(ORG));
+        orgs.add("create", () -> new CreateCommand(ORG)).example("Create an org", "vt orgs create acme");
+        orgs.add("update", OrgUpdateCommand::new);
+        orgs.add("delete", () -> new DeleteCommand(ORG));
+    }
+}

@@ -1,0 +1,5 @@
+/** Commands for organizations. */
+@NullMarked
+package dev.vt.cli.org;
+
+import org.jspecify.annotations.NullMarked;

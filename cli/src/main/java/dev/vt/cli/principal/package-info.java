@@ -1,0 +1,5 @@
+/** Commands for service principals. */
+@NullMarked
+package dev.vt.cli.principal;
+
+import org.jspecify.annotations.NullMarked;

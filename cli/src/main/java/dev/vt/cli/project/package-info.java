@@ -1,0 +1,5 @@
+/** Commands for projects. */
+@NullMarked
+package dev.vt.cli.project;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package dev.vt.cli.release;
+
+import dev.vt.cli.core.Session;
+import dev.vt.cli.core.Target;
+import dev.vt.cli.error.CliError;
+import dev.vt.cli.error.CliException;
+import dev.vt.cli.image.ImageBuild;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.manifest.ManifestFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * The flags that select what to deploy: an existing release, or a manifest and an image. Without an image, a Dockerfile
+ * is built.
+ */
+public final class ReleaseSource {
+    @Option(names = "--manifest", paramLabel = "FILE", description = "Manifest file (default: vt.toml)")
+    private @Nullable String manifest;
+
+    @Option(
+            names = "--image",
+            paramLabel = "REF",
+            description = "Image tag or digest; overrides image.ref in the manifest")
+    private @Nullable String image;
+
+    @Option(names = "--release", paramLabel = "RELEASE", description = "ID or number of an existing release")
+    private @Nullable String release;
+
+    private @Nullable ManifestFile file;
+    private ImageBuild build = new ImageBuild();
+
+    /** Selects an existing release, for {@code releases promote}. */
+    public static ReleaseSource ofRelease(String release) {
+        ReleaseSource source = new ReleaseSource();
+        source.release = release;
+        return source;
+    }
+
+    /** For {@code releases create}. */
+    static ReleaseSource ofManifest(@Nullable String manifest, @Nullable String image) {
+        ReleaseSource source = new ReleaseSource();
+        source.manifest = manifest;
+        source.image = image;
+        return source;
+    }
+
+    /** For {@code deploy}, which has the build flags. */
+    public void buildWith(ImageBuild flags) {
+        build = flags;
+    }
+
+    /** Validates the flags and the local files before any request is sent. */
+    public void check(Session session) throws IOException {
+        if (release != null && (manifest != null || image != null)) {
+            throw new CliException(CliError.usage(
+                    "invalid_argument",
+                    "--release cannot be combined with --image or --manifest",
+                    "remove --image and --manifest"));
+        }
+        if ((release != null || image != null) && build.isRequested()) {
+            throw new CliException(CliError.usage(
+                    "invalid_argument",
+                    "the build flags have no effect with --image or --release",
+                    "remove the build flags, or --image and --release"));
+        }
+        if (release == null && imageRef(session).isEmpty()) {
+            Path _ = build.check(session, context(session));
+        }
+    }
+
+    /** The body of {@code POST plan} that names this source without creating anything. */
+    public Map<String, Object> planBody(Session session) throws IOException {
+        return release == null
+                ? manifestBody(session, imageRef(session).orElseGet(() -> latestImage(session)))
+                : Map.of("release_id", release(session).str("id"));
+    }
+
+    /** The release, created if image and manifest are new. */
+    public Doc release(Session session) throws IOException {
+        if (release != null) {
+            return find(session, release);
+        }
+        return create(session, session.idempotencyKey("release")).get("resource");
+    }
+
+    /** Creates the release and returns the server's whole response, including the receipt. */
+    Doc create(Session session, String key) throws IOException {
+        Optional<String> named = imageRef(session);
+        String ref = named.isPresent() ? named.get() : build.buildAndPush(session, context(session));
+        return session.api().mutate("POST", releases(session), manifestBody(session, ref), key, "creating a release");
+    }
+
+    /** @param wanted id or number */
+    public static Doc find(Session session, String wanted) {
+        if (Target.isId(wanted)) {
+            return session.api().get(session.target().orgPath() + "/releases/" + wanted, "reading release " + wanted);
+        }
+        String number = wanted.replaceFirst("^v", "");
+        return session.api().list(releases(session), "listing releases").stream()
+                .filter(item -> item.str("number").equals(number))
+                .findFirst()
+                .orElseThrow(() -> new CliException(CliError.of(
+                        "not_found", 4, "not_found", "there is no release '" + wanted + "'", "vt releases list")));
+    }
+
+    private static String releases(Session session) {
+        return session.target().orgPath() + "/apps/" + session.target().app().str("id") + "/releases";
+    }
+
+    /** Returns the local manifest; null with {@code --release}. */
+    public @Nullable ManifestFile file(Session session) throws IOException {
+        if (file == null && release == null) {
+            file = ManifestFile.read(session, manifest);
+        }
+        return file;
+    }
+
+    /** Empty if the image is to be built; a build flag overrides the manifest's image.ref. */
+    private Optional<String> imageRef(Session session) throws IOException {
+        ManifestFile read = file(session);
+        String ref = image != null ? image : read == null || build.isRequested() ? "" : read.imageRef();
+        if (image != null && image.isEmpty()) {
+            throw new CliException(CliError.usage("invalid_argument", "--image is empty", "add --image REFERENCE"));
+        }
+        return Optional.of(ref).filter(text -> !text.isEmpty());
+    }
+
+    private Path context(Session session) {
+        return ManifestFile.locate(session, manifest)
+                .toAbsolutePath()
+                .resolveSibling("")
+                .normalize();
+    }
+
+    /** Returns the image of the latest release, because a plan does not build or push. */
+    private static String latestImage(Session session) {
+        Doc latest = session.api().list(releases(session), "listing releases").stream()
+                .max(Comparator.comparingLong(item -> item.number("number")))
+                .orElseThrow(() -> new CliException(CliError.usage(
+                        "invalid_argument",
+                        "a plan does not build the Dockerfile, and the app has no release whose image it could use",
+                        "vt releases create")));
+        session.err()
+                .println("warning: a plan does not build the Dockerfile; it assumes the image of release v"
+                        + latest.number("number"));
+        return latest.str("image_ref").replaceFirst("@.*", "") + "@" + latest.str("image_digest");
+    }
+
+    private Map<String, Object> manifestBody(Session session, String imageRef) throws IOException {
+        Map<String, Object> body = new LinkedHashMap<>();
+        body.put("image_ref", imageRef);
+        ManifestFile read = file(session);
+        body.put("manifest", read == null ? "" : read.text());
+        return body;
+    }
+}

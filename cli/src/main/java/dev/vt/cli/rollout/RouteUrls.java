@@ -1,0 +1,39 @@
+package dev.vt.cli.rollout;
+
+import dev.vt.cli.core.Session;
+import dev.vt.cli.error.CliException;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Receipt;
+import java.util.List;
+
+/** Lists the URLs of an environment's HTTP routes, each with the reason it is not being served yet, if any. */
+public final class RouteUrls {
+    private RouteUrls() {}
+
+    /** Empty if the endpoints cannot be read: a token may be allowed to deploy and not to read routes. */
+    static List<Receipt.Url> read(Session session) {
+        try {
+            return of(session.api().list(session.target().envPath() + "/endpoints", "reading endpoints"));
+        } catch (CliException unreadable) {
+            return List.of();
+        }
+    }
+
+    public static List<Receipt.Url> of(List<Doc> endpoints) {
+        return endpoints.stream()
+                .filter(endpoint -> !endpoint.str("url").isEmpty())
+                .map(endpoint -> new Receipt.Url(endpoint.str("url"), note(endpoint)))
+                .toList();
+    }
+
+    private static String note(Doc endpoint) {
+        return switch (endpoint.str("reason_code")) {
+            case "" -> "";
+            case "certificate_pending" -> "certificate not issued yet: " + endpoint.str("detail");
+            case "certificate_failed" -> "no valid certificate: " + endpoint.str("detail");
+            case "ipv4_not_enabled" -> "IPv6 only";
+            case "no_ready_backend" -> "no instance is ready";
+            default -> "not serving yet: " + endpoint.str("reason_code");
+        };
+    }
+}

@@ -1,0 +1,44 @@
+package dev.vt.cli.volume;
+
+import dev.vt.cli.core.Session;
+import dev.vt.cli.core.VtCommand;
+import dev.vt.cli.json.Doc;
+import dev.vt.cli.output.Table;
+import dev.vt.cli.output.Text;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+
+/** {@code vt pools list}: lists the storage pools of all nodes. */
+@Command(name = "list", description = "List the storage pools of all nodes and their usage")
+final class PoolListCommand extends VtCommand {
+    @Override
+    protected int run(Session session) {
+        List<Doc> pools = session.api().get("/v1/pools", "listing pools").list("items");
+        if (session.globals().isIds()) {
+            pools.forEach(pool -> session.out().println(Text.safe(pool.str("node_id") + "/" + pool.str("name"))));
+            return 0;
+        }
+        session.printList("pool", pools, () -> {
+            Table table = new Table("NODE", "POOL", "STATE", "METHOD", "CAPACITY", "ALLOCATED", "FREE", "DETAIL");
+            pools.forEach(pool -> table.row(
+                    pool.str("node_name"),
+                    pool.str("name"),
+                    pool.str("state"),
+                    pool.str("method"),
+                    gibibytes(pool, "capacity_bytes"),
+                    gibibytes(pool, "allocated_bytes"),
+                    gibibytes(pool, "free_bytes"),
+                    pool.str("detail")));
+            table.print(session.out(), session.width());
+        });
+        return 0;
+    }
+
+    /** Formats a size in GiB, rounded to one decimal place. */
+    private static String gibibytes(Doc pool, String name) {
+        return pool.get(name).isNull()
+                ? ""
+                : String.format(Locale.ROOT, "%.1fGi", pool.number(name) / (double) (1 << 30));
+    }
+}

@@ -1,0 +1,166 @@
+package dev.vt.cli.volume;
+
+import dev.vt.cli.command.CommandRegistry;
+import dev.vt.cli.command.CommandSet;
+import dev.vt.cli.command.HelpGroup;
+import dev.vt.cli.resource.DeleteCommand;
+import dev.vt.cli.resource.DescribeCommand;
+import dev.vt.cli.resource.ListCommand;
+import dev.vt.cli.resource.ResourceProvider;
+import dev.vt.cli.resource.ResourceType;
+import dev.vt.cli.resource.ResourceType.Column;
+import java.util.List;
+
+/** Registers the commands for volumes, snapshots, backups, restores, moves and storage pools. */
+public final class VolumeCli implements ResourceProvider {
+    public static final ResourceType VOLUME = ResourceType.inOrg(
+            "volume",
+            Column.of("ID", "id"),
+            Column.of("NAME", "name"),
+            Column.size("SIZE", "size_bytes"),
+            Column.of("STATUS", "status"),
+            Column.of("REASON", "reason_code"),
+            Column.of("NODE", "home_node_id"),
+            new Column(
+                    "ATTACHED",
+                    doc -> doc.str("attachment.id").isEmpty()
+                            ? ""
+                            : doc.str("attachment.process_type") + ":" + doc.str("attachment.mount_path")),
+            Column.of("BACKUP", "backup_enabled"));
+
+    public static final ResourceType SNAPSHOT = ResourceType.inOrg(
+                    "snapshot",
+                    Column.of("ID", "id"),
+                    Column.of("STATUS", "status"),
+                    Column.of("REASON", "reason_code"),
+                    Column.of("CONSISTENCY", "consistency"),
+                    Column.size("SIZE", "size_bytes"),
+                    Column.of("PURPOSE", "purpose"),
+                    Column.time("CREATED", "created_at"),
+                    Column.time("EXPIRES", "expires_at"))
+            .unnamed();
+
+    public static final ResourceType BACKUP = ResourceType.inOrg(
+                    "backup",
+                    Column.of("ID", "id"),
+                    Column.of("STATUS", "status"),
+                    Column.of("REASON", "reason_code"),
+                    Column.size("SIZE", "size_bytes"),
+                    Column.size("STORED", "stored_bytes"),
+                    Column.of("STORE", "store_key"),
+                    Column.of("CAUSE", "cause"),
+                    Column.time("CREATED", "created_at"))
+            .unnamed();
+
+    public static final ResourceType RESTORE = ResourceType.inOrg(
+                    "restore",
+                    Column.of("ID", "id"),
+                    Column.of("STATUS", "status"),
+                    Column.of("REASON", "reason_code"),
+                    Column.of("BACKUP", "backup_id"),
+                    Column.of("VOLUME", "new_volume_id"),
+                    Column.of("NAME", "new_volume_name"),
+                    Column.time("CREATED", "created_at"))
+            .unnamed();
+
+    public static final ResourceType MOVE = ResourceType.inOrg(
+                    "move",
+                    Column.of("ID", "id"),
+                    Column.of("STATUS", "status"),
+                    Column.of("STEP", "step"),
+                    Column.of("REASON", "reason_code"),
+                    Column.of("VOLUME", "volume_id"),
+                    Column.of("TO", "target_node_id"),
+                    Column.time("CREATED", "created_at"))
+            .unnamed();
+
+    @Override
+    public List<ResourceType> resourceTypes() {
+        return List.of(VOLUME, SNAPSHOT, BACKUP, RESTORE, MOVE);
+    }
+
+    @Override
+    public void register(CommandRegistry commands) {
+        commands.in(HelpGroup.STORAGE)
+                .addParent("volumes", "Manage persistent disks for app processes", VolumeCli::addVolumesCommands)
+                .alias("volume");
+        commands.in(HelpGroup.STORAGE)
+                .addParent(
+                        "snapshots",
+                        "Manage volume snapshots, which stay on the volume's node",
+                        VolumeCli::addSnapshotsCommands)
+                .alias("snapshot");
+        commands.in(HelpGroup.STORAGE)
+                .addParent(
+                        "backups",
+                        "Manage encrypted volume backups, which survive the loss of a node",
+                        VolumeCli::addBackupsCommands)
+                .alias("backup");
+        commands.in(HelpGroup.STORAGE)
+                .addParent("restores", "Restore backups to new volumes", VolumeCli::addRestoresCommands)
+                .alias("restore");
+        commands.in(HelpGroup.STORAGE)
+                .addParent("moves", "Show and cancel moves of volumes between nodes", VolumeCli::addMovesCommands)
+                .alias("move");
+        commands.in(HelpGroup.STORAGE)
+                .addParent("pools", "Show the storage pools of nodes", VolumeCli::addPoolsCommands);
+    }
+
+    private static void addVolumesCommands(CommandSet volumes) {
+        volumes.add("list", () -> new ListCommand(VOLUME));
+        volumes.add("describe", () -> new DescribeCommand(VOLUME));
+        volumes.add("create", VolumeCommands.Create::new)
+                .example(
+                        "Create a volume and mount it",
+                        "vt volumes create data --size 20Gi --env prod --process db --path /data");
+        volumes.add("update", VolumeCommands.Update::new);
+        volumes.add("resize", VolumeCommands.Resize::new)
+                .example("Grow a volume", "vt volumes resize data --size 40Gi");
+        volumes.add("delete", VolumeCommands.Delete::new);
+        volumes.add("undelete", VolumeCommands.Undelete::new);
+        volumes.add("attach", VolumeCommands.Attach::new)
+                .example("Mount an existing volume", "vt volumes attach data --env prod --process db --path /data");
+        volumes.add("detach", VolumeCommands.Detach::new);
+        volumes.add("replace", VolumeCommands.Replace::new);
+        volumes.add("move", VolumeMoveCommands.Move::new)
+                .example("Move a volume to another node", "vt volumes move data --to node-2");
+        volumes.add("adopt", VolumeMoveCommands.Adopt::new);
+    }
+
+    private static void addSnapshotsCommands(CommandSet snapshots) {
+        snapshots.add("list", () -> new VolumeJobListCommand(SNAPSHOT));
+        snapshots.add("describe", () -> new DescribeCommand(SNAPSHOT));
+        snapshots
+                .add("create", VolumeJobCommands.Snapshot::new)
+                .example("Take a snapshot", "vt snapshots create --volume data --note 'before the upgrade'");
+        snapshots.add("delete", () -> new DeleteCommand(SNAPSHOT));
+    }
+
+    private static void addBackupsCommands(CommandSet backups) {
+        backups.add("list", () -> new VolumeJobListCommand(BACKUP))
+                .example("List the backups of a volume", "vt backups list --volume data");
+        backups.add("describe", () -> new DescribeCommand(BACKUP));
+        backups.add("create", VolumeJobCommands.Backup::new)
+                .example("Back up a volume", "vt backups create --volume data");
+        backups.add("verify", VolumeJobCommands.Verify::new);
+    }
+
+    private static void addRestoresCommands(CommandSet restores) {
+        restores.add("list", () -> new ListCommand.ByStatus(RESTORE));
+        restores.add("describe", () -> new DescribeCommand(RESTORE));
+        restores.add("create", VolumeJobCommands.Restore::new)
+                .example(
+                        "Restore a backup",
+                        "vt restores create --backup bak_01k9ejze95es8r65rzyjka792g --name data-restored");
+    }
+
+    private static void addMovesCommands(CommandSet moves) {
+        moves.add("list", () -> new ListCommand(MOVE));
+        moves.add("describe", () -> new DescribeCommand(MOVE));
+        moves.add("cancel", VolumeMoveCommands.CancelMove::new);
+    }
+
+    private static void addPoolsCommands(CommandSet pools) {
+        pools.add("list", PoolListCommand::new);
+    }
+}
