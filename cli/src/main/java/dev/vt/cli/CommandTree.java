@@ -59,7 +59,7 @@ public final class CommandTree {
     /** @param only the one top-level command to build; null for all */
     private CommandLine build(@Nullable CommandDefinition only, boolean withSubcommands) {
         CommandLine root = new CommandLine(new Parent()).setCommandName("vt");
-        root.getCommandSpec().usageMessage().description("Run apps and VMs in microVMs on your own machines");
+        root.getCommandSpec().usageMessage().description("Deploy apps in microVMs and run VMs on your own machines");
         if (only != null) {
             add(root, only, withSubcommands);
         } else {

@@ -149,9 +149,9 @@ final class Completion {
 
     private Collection<String> arguments() {
         String verb = path.isEmpty() ? "" : path.getLast();
-        String noun = path.isEmpty() ? "" : path.getFirst();
+        String topLevel = path.isEmpty() ? "" : path.getFirst();
         int position = positionals.size();
-        return switch (noun) {
+        return switch (topLevel) {
             case "describe", "wait" ->
                 position == 0
                         ? ResourceTypes.names()
@@ -184,7 +184,7 @@ final class Completion {
                         : List.of();
             default ->
                 path.size() == 2 && takesOne(verb) && (position == 0 || verb.equals("diff"))
-                        ? ResourceTypes.find(noun).map(this::names).orElse(List.of())
+                        ? ResourceTypes.find(topLevel).map(this::names).orElse(List.of())
                         : List.of();
         };
     }

@@ -1,16 +1,16 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.EDGE;
-import static dev.vt.cli.Things.NODE;
-import static dev.vt.cli.Things.TOKEN;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.EDGE;
+import static dev.vt.cli.Fixtures.NODE;
+import static dev.vt.cli.Fixtures.TOKEN;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Nodes, edges and servers. */
+/** Golden cases for nodes, edges and servers. */
 final class ClusterGoldens extends GoldenCases {
     @Override
     void define() {
@@ -18,8 +18,8 @@ final class ClusterGoldens extends GoldenCases {
     }
 
     private void cluster() {
-        Consumer<StubApi> node = api ->
-                api.on("GET /v1/nodes", page(Things.node("active"))).on("GET /v1/nodes/" + NODE, Things.node("active"));
+        Consumer<StubApi> node = api -> api.on("GET /v1/nodes", page(Fixtures.node("active")))
+                .on("GET /v1/nodes/" + NODE, Fixtures.node("active"));
         both("nodes-list", "nodes list", node);
         both("nodes-list-empty", "nodes list", api -> api.on("GET /v1/nodes", page()));
         both("nodes-describe", "nodes describe n1 --events 0", node);
@@ -32,7 +32,7 @@ final class ClusterGoldens extends GoldenCases {
                             api,
                             "POST /v1/nodes/" + NODE + "/" + action,
                             "nodes." + action,
-                            Things.node("draining"),
+                            Fixtures.node("draining"),
                             "node=" + NODE)));
         }
         both("nodes-revoke-unconfirmed", "nodes revoke n1", node);
@@ -40,7 +40,7 @@ final class ClusterGoldens extends GoldenCases {
                 "nodes-label",
                 "nodes label n1 zone=b rack-",
                 node.andThen(api -> changed(
-                        api, "PATCH /v1/nodes/" + NODE, "nodes.update", Things.node("active"), "node=" + NODE)));
+                        api, "PATCH /v1/nodes/" + NODE, "nodes.update", Fixtures.node("active"), "node=" + NODE)));
         both(
                 "nodes-rotate-key",
                 "nodes rotate-key n1",
@@ -48,7 +48,7 @@ final class ClusterGoldens extends GoldenCases {
                         api,
                         "POST /v1/nodes/" + NODE + "/rotate-key",
                         "nodes.rotate_key",
-                        Things.node("active"),
+                        Fixtures.node("active"),
                         "node=" + NODE)));
         both("nodes-label-misuse", "nodes label n1 zone", node);
         both(
@@ -63,8 +63,8 @@ final class ClusterGoldens extends GoldenCases {
                         "DELETE /v1/nodes/" + NODE,
                         409,
                         problem(409, "in_use", "the node has instances or volumes", "vt nodes drain"))));
-        Consumer<StubApi> edge = api ->
-                api.on("GET /v1/edges", page(Things.edge("active"))).on("GET /v1/edges/" + EDGE, Things.edge("active"));
+        Consumer<StubApi> edge = api -> api.on("GET /v1/edges", page(Fixtures.edge("active")))
+                .on("GET /v1/edges/" + EDGE, Fixtures.edge("active"));
         both("edges-list", "edges list", edge);
         both("edges-list-empty", "edges list", api -> api.on("GET /v1/edges", page()));
         text("edges-describe", "edges describe e1 --events 0", edge);
@@ -75,9 +75,9 @@ final class ClusterGoldens extends GoldenCases {
                         api,
                         "POST /v1/edges/" + EDGE + "/drain",
                         "edges.drain",
-                        Things.edge("draining"),
+                        Fixtures.edge("draining"),
                         "edge=" + EDGE)));
-        Consumer<StubApi> reserved = api -> api.on("GET /v1/hostname-reservations", page(Things.reservation()));
+        Consumer<StubApi> reserved = api -> api.on("GET /v1/hostname-reservations", page(Fixtures.reservation()));
         both("hostname-reservations-list", "hostname-reservations list", reserved);
         both(
                 "hostname-reservations-list-empty",
@@ -91,7 +91,7 @@ final class ClusterGoldens extends GoldenCases {
                 reserved.andThen(api -> api.on(
                         "DELETE /v1/hostname-reservations/shop.example.com",
                         mutation("hostname_reservations.lift", "applied", "null", NONE, "hostname=shop.example.com"))));
-        Consumer<StubApi> addresses = api -> api.on("GET /v1/ipam", page(Things.address()));
+        Consumer<StubApi> addresses = api -> api.on("GET /v1/ipam", page(Fixtures.address()));
         both("ipam-list", "ipam list", addresses);
         both("ipam-list-empty", "ipam list", api -> api.on("GET /v1/ipam", page()));
         text("ipam-describe", "ipam describe fd00:0:0:0:101::4 --events 0", addresses);
@@ -108,7 +108,10 @@ final class ClusterGoldens extends GoldenCases {
                 api -> api.on(
                         "POST /v1/ipam/fd00:0:0:0:101::4/reclaim",
                         mutation("ipam.reclaim", "applied", "null", NONE, "address=fd00:0:0:0:101::4")));
-        both("tokens-list", "tokens list", api -> api.on("GET /v1/enrollment-tokens", page(Things.enrollmentToken())));
+        both(
+                "tokens-list",
+                "tokens list",
+                api -> api.on("GET /v1/enrollment-tokens", page(Fixtures.enrollmentToken())));
         both("tokens-list-empty", "tokens list", api -> api.on("GET /v1/enrollment-tokens", page()));
         both(
                 "tokens-create",
@@ -116,10 +119,10 @@ final class ClusterGoldens extends GoldenCases {
                 api -> api.on(
                                 "POST /v1/enrollment-tokens",
                                 201,
-                                Things.withSecret(
+                                Fixtures.withSecret(
                                         "enrollment_tokens.create",
                                         "applied",
-                                        Things.enrollmentToken(),
+                                        Fixtures.enrollmentToken(),
                                         NONE,
                                         "vt_enr_once",
                                         "enrollment_token=" + TOKEN))
@@ -130,17 +133,17 @@ final class ClusterGoldens extends GoldenCases {
                 api -> api.on(
                         "POST /v1/enrollment-tokens",
                         201,
-                        Things.withSecret(
+                        Fixtures.withSecret(
                                 "enrollment_tokens.create",
                                 "applied",
-                                Things.enrollmentToken(),
+                                Fixtures.enrollmentToken(),
                                 NONE,
                                 "vt_enr_once",
                                 "enrollment_token=" + TOKEN)));
         both(
                 "tokens-delete",
                 "tokens delete " + TOKEN + " --yes",
-                api -> api.on("GET /v1/enrollment-tokens/" + TOKEN, Things.enrollmentToken())
+                api -> api.on("GET /v1/enrollment-tokens/" + TOKEN, Fixtures.enrollmentToken())
                         .on(
                                 "DELETE /v1/enrollment-tokens/" + TOKEN,
                                 mutation(
@@ -206,7 +209,7 @@ final class ClusterGoldens extends GoldenCases {
                 "cluster events query --limit 5",
                 api -> api.on(
                         "GET /v1/cluster/events",
-                        Things.events(Things.event(1, "node.enrolled", NODE, "{\"name\":\"n1\"}"))));
+                        Fixtures.events(Fixtures.event(1, "node.enrolled", NODE, "{\"name\":\"n1\"}"))));
     }
 
     private void clusterBackups() {
@@ -331,7 +334,7 @@ final class ClusterGoldens extends GoldenCases {
         both("server-leave-unconfirmed", "server leave", self);
     }
 
-    /** The cluster as the server that {@link #servers} is about shows it. */
+    /** The cluster document as returned by the server of {@link #servers}. */
     private static String ledBy(String leader) {
         return "{\"id\":\"cl_01k9ejze95es8r65rzyjka7900\",\"name\":\"home\",\"server_id\":\"srv_01k9ejze95es8r65rzyjka7905\","
                 + "\"mode\":\"raft\",\"head_event_id\":48213,\"ipv6_prefix\":\"fd00::/48\",\"feature_level\":1,"

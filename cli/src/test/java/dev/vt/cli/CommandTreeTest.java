@@ -25,8 +25,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /**
- * C17, C18: the tree of commands against {@code commands.txt}, both ways. The file has a line for each command with its own flags,
- * and says which commands of the contract are not there yet.
+ * Compares the command tree with {@code commands.txt} in both directions. The file has one line per command with its
+ * own flags, and lists the planned commands that are not implemented yet.
  */
 class CommandTreeTest {
     private static final Path CONTRACT = Path.of(System.getProperty("vt.root"), "cli/src/test/contract/commands.txt");
@@ -40,7 +40,7 @@ class CommandTreeTest {
         return CommandTree.full();
     }
 
-    /** Every command by its words, with its own flags. */
+    /** Maps each command path to the command's own flags. */
     private static Map<String, Set<String>> commands() {
         Map<String, Set<String>> found = new TreeMap<>();
         collect(tree(), "", found);
@@ -70,7 +70,7 @@ class CommandTreeTest {
     }
 
     @Test
-    void globalFlagsAreThoseOfTheContract_C17() {
+    void globalFlagsAreThoseOfTheContract() {
         assertThat(globals())
                 .containsExactlyInAnyOrder(
                         "--org",
@@ -91,7 +91,7 @@ class CommandTreeTest {
     }
 
     @Test
-    void commandsAndFlagsAreThoseOfTheContract_C18() throws IOException {
+    void commandsAndFlagsAreThoseOfTheContract() throws IOException {
         List<String> actual = commands().entrySet().stream()
                 .map(command -> (command.getKey() + " " + String.join(" ", command.getValue())).strip())
                 .toList();
@@ -109,16 +109,16 @@ class CommandTreeTest {
                         .toList());
     }
 
-    /** A command that came belongs off the list of those that are missing. */
+    /** An implemented command must be removed from the list of planned ones. */
     @Test
-    void whatIsNotYetThereIsNotThere_C18() throws IOException {
+    void whatIsNotYetThereIsNotThere() throws IOException {
         Set<String> there = commands().keySet();
         assertThat(notYet()).isNotEmpty().noneMatch(there::contains);
     }
 
-    /** Each word of cli.md §3 is either a command or on the list of those to come. */
+    /** Every specified command is either implemented or listed as planned. */
     @Test
-    void everyCommandOfTheContractIsThereOrToCome_C18() throws IOException {
+    void everyCommandOfTheContractIsThereOrToCome() throws IOException {
         Set<String> known = new HashSet<>(commands().keySet());
         known.addAll(notYet());
         assertThat(known)
@@ -246,7 +246,7 @@ class CommandTreeTest {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Roles explain themselves. */
+    /** Excludes the roles, which print their own help. */
     static Stream<String> leaves() {
         return commands().keySet().stream()
                 .filter(words -> !ROLES.contains(words.split(" ")[0])

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** C15. */
+/** Tests shell completion. */
 class CompletionTest {
     @TempDir
     Path home;
@@ -29,7 +29,7 @@ class CompletionTest {
         return done.out().lines().toList();
     }
 
-    /** Asked until the answer was in time: completion gives up early by design. */
+    /** Retries until the server responds in time, because completion has a short timeout. */
     private List<String> eventually(StubApi api, String... words) {
         List<String> found = complete(api, words);
         for (int i = 0; found.isEmpty() && i < 50; i++) {
@@ -39,7 +39,7 @@ class CompletionTest {
     }
 
     @Test
-    void knowsCommandsAndFlags_C15() throws IOException {
+    void knowsCommandsAndFlags() throws IOException {
         try (StubApi api = new StubApi()) {
             assertThat(complete(api, "dep")).containsExactly("deploy", "deploys");
             assertThat(complete(api, "orgs", "")).containsExactly("create", "delete", "describe", "list", "update");
@@ -55,19 +55,19 @@ class CompletionTest {
     }
 
     @Test
-    void knowsNamesAndIds_C15() throws IOException {
+    void knowsNamesAndIds() throws IOException {
         try (StubApi api = new StubApi()) {
-            String env = "/v1/orgs/" + Things.ORG + "/envs/" + Things.ENV;
+            String env = "/v1/orgs/" + Fixtures.ORG + "/envs/" + Fixtures.ENV;
             api.on(
                             "GET " + env + "/instances",
-                            Things.page(
-                                    Things.instance(Things.INSTANCE_1, "ready", ""),
-                                    Things.instance(Things.INSTANCE_2, "stopped", "")))
-                    .on("GET " + env + "/processes", Things.page(Things.process(2, 2, 0, "")))
-                    .on("GET " + env + "/secrets", Things.secrets(2));
+                            Fixtures.page(
+                                    Fixtures.instance(Fixtures.INSTANCE_1, "ready", ""),
+                                    Fixtures.instance(Fixtures.INSTANCE_2, "stopped", "")))
+                    .on("GET " + env + "/processes", Fixtures.page(Fixtures.process(2, 2, 0, "")))
+                    .on("GET " + env + "/secrets", Fixtures.secrets(2));
             assertThat(eventually(api, "orgs", "describe", "")).containsExactly("acme");
             assertThat(eventually(api, "status", "--env", "p")).containsExactly("prod");
-            assertThat(eventually(api, "exec", "inst")).containsExactly(Things.INSTANCE_1);
+            assertThat(eventually(api, "exec", "inst")).containsExactly(Fixtures.INSTANCE_1);
             assertThat(eventually(api, "scale", "")).containsExactly("web=");
             assertThat(eventually(api, "secrets", "unset", "T")).containsExactly("TOKEN");
             assertThat(eventually(api, "describe", "project", "")).containsExactly("web");
@@ -75,7 +75,7 @@ class CompletionTest {
     }
 
     @Test
-    void isSilentOnErrorsAndRemembersTheLastAnswer_C15() throws IOException {
+    void isSilentOnErrorsAndRemembersTheLastAnswer() throws IOException {
         assertThat(complete("http://127.0.0.1:1", "orgs", "describe", "")).isEmpty();
         assertThat(complete("nonsense", "orgs", "describe", "")).isEmpty();
         assertThat(complete("http://127.0.0.1:1", "nosuch", "x", "")).isEmpty();

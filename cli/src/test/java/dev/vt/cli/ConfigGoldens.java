@@ -1,12 +1,12 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
 
-/** The cluster's configuration. */
+/** Golden cases for the cluster configuration. */
 final class ConfigGoldens extends GoldenCases {
     @Override
     void define() {
@@ -14,7 +14,7 @@ final class ConfigGoldens extends GoldenCases {
     }
 
     private void kernel(String path, String id, String config) {
-        String node = Things.node("active").replace("\"flapping\"", """
+        String node = Fixtures.node("active").replace("\"flapping\"", """
                 "observed":{"kernel":{"wanted":"vtk-6.1.2","in_use":"vtk-6.1.2","boots":31,"failed_boots":1,
                 "bundles":{"vtk-6.1.1":"ready","vtk-6.1.2":"ready","vtk-6.1.3":"unsigned"}}},"flapping\"""");
         Consumer<StubApi> cluster = api -> api.on("GET " + path, config)

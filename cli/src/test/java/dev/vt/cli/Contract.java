@@ -26,8 +26,8 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * Holds what a stub answers, and what the client sends, against the OpenAPI fragments that the server is tested against too:
- * neither can drift from the server. Object schemas are closed, so that a field nobody declared fails.
+ * Validates the stub's responses and the client's requests against the same OpenAPI fragments as the server's tests, so
+ * that neither can drift from the server. Object schemas are closed, so an undeclared field fails.
  */
 final class Contract {
     private static final String ID = "urn:vt:openapi";

@@ -1,23 +1,23 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.APP;
-import static dev.vt.cli.Things.DEPLOY_1;
-import static dev.vt.cli.Things.DEPLOY_2;
-import static dev.vt.cli.Things.ENV;
-import static dev.vt.cli.Things.INSTANCE_1;
-import static dev.vt.cli.Things.INSTANCE_2;
-import static dev.vt.cli.Things.ORG;
-import static dev.vt.cli.Things.RELEASE_11;
-import static dev.vt.cli.Things.RELEASE_12;
-import static dev.vt.cli.Things.change;
-import static dev.vt.cli.Things.changes;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.APP;
+import static dev.vt.cli.Fixtures.DEPLOY_1;
+import static dev.vt.cli.Fixtures.DEPLOY_2;
+import static dev.vt.cli.Fixtures.ENV;
+import static dev.vt.cli.Fixtures.INSTANCE_1;
+import static dev.vt.cli.Fixtures.INSTANCE_2;
+import static dev.vt.cli.Fixtures.ORG;
+import static dev.vt.cli.Fixtures.RELEASE_11;
+import static dev.vt.cli.Fixtures.RELEASE_12;
+import static dev.vt.cli.Fixtures.change;
+import static dev.vt.cli.Fixtures.changes;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
 
-/** Releases, deploys, scaling, and waiting for them. */
+/** Golden cases for releases, deploys, scaling and waiting. */
 final class DeployGoldens extends GoldenCases {
     @Override
     void define() {
@@ -29,9 +29,9 @@ final class DeployGoldens extends GoldenCases {
     private void releases() {
         Consumer<StubApi> two = api -> api.on(
                         "GET " + O + "/apps/" + APP + "/releases",
-                        page(Things.releaseSummary(RELEASE_11, 11), Things.releaseSummary(RELEASE_12, 12)))
-                .on("GET " + O + "/releases/" + RELEASE_12, Things.release(RELEASE_12, 12, "low"))
-                .on("GET " + O + "/releases/" + RELEASE_11, Things.release(RELEASE_11, 11, "high"));
+                        page(Fixtures.releaseSummary(RELEASE_11, 11), Fixtures.releaseSummary(RELEASE_12, 12)))
+                .on("GET " + O + "/releases/" + RELEASE_12, Fixtures.release(RELEASE_12, 12, "low"))
+                .on("GET " + O + "/releases/" + RELEASE_11, Fixtures.release(RELEASE_11, 11, "high"));
         both("releases-list", "releases list", two);
         both("releases-list-empty", "releases list", api -> api.on("GET " + O + "/apps/" + APP + "/releases", page()));
         both("releases-describe", "releases describe v12", two);
@@ -45,7 +45,7 @@ final class DeployGoldens extends GoldenCases {
                         mutation(
                                 "releases.create",
                                 "applied",
-                                Things.release(RELEASE_12, 12, "low"),
+                                Fixtures.release(RELEASE_12, 12, "low"),
                                 NONE,
                                 "release=" + RELEASE_12)));
         both(
@@ -56,7 +56,7 @@ final class DeployGoldens extends GoldenCases {
                         mutation(
                                 "releases.create",
                                 "unchanged",
-                                Things.release(RELEASE_12, 12, "low"),
+                                Fixtures.release(RELEASE_12, 12, "low"),
                                 NONE,
                                 "release=" + RELEASE_12)));
         both(
@@ -90,22 +90,22 @@ final class DeployGoldens extends GoldenCases {
                 api -> api.on(
                         "GET " + E + "/deploys",
                         page(
-                                Things.deploy(DEPLOY_1, RELEASE_11, "succeeded", ""),
-                                Things.deploy(DEPLOY_2, RELEASE_12, "failed", "web does not get healthy"))));
+                                Fixtures.deploy(DEPLOY_1, RELEASE_11, "succeeded", ""),
+                                Fixtures.deploy(DEPLOY_2, RELEASE_12, "failed", "web does not get healthy"))));
         both("deploys-list-empty", "deploys list", api -> api.on("GET " + E + "/deploys", page()));
         both(
                 "deploys-describe",
                 "deploys describe " + DEPLOY_2,
-                api -> api.on("GET " + O + "/deploys/" + DEPLOY_2, Things.deploy(DEPLOY_2, RELEASE_12, "rolling", ""))
+                api -> api.on("GET " + O + "/deploys/" + DEPLOY_2, Fixtures.deploy(DEPLOY_2, RELEASE_12, "rolling", ""))
                         .on(
                                 "GET " + O + "/events",
-                                Things.events(
-                                        Things.event(
+                                Fixtures.events(
+                                        Fixtures.event(
                                                 8,
                                                 "deploy.created",
                                                 DEPLOY_2,
                                                 "{\"release_id\":\"" + RELEASE_12 + "\"}"),
-                                        Things.event(
+                                        Fixtures.event(
                                                 9, "deploy.status_changed", DEPLOY_2, "{\"status\":\"rolling\"}"))));
         both("deploys-describe-missing", "deploys describe " + DEPLOY_1);
     }
@@ -116,38 +116,38 @@ final class DeployGoldens extends GoldenCases {
         both(
                 "launch-starter",
                 "launch --image registry.example.com/shop:1 --name shop --project web --starter wbe --dir new");
-        both("plan", "plan", api -> api.on("POST " + E + "/plan", Things.plan(changes())));
-        both("plan-exit-code", "plan --exit-code", api -> api.on("POST " + E + "/plan", Things.plan(changes())));
-        both("plan-empty", "plan --exit-code", api -> api.on("POST " + E + "/plan", Things.plan()));
+        both("plan", "plan", api -> api.on("POST " + E + "/plan", Fixtures.plan(changes())));
+        both("plan-exit-code", "plan --exit-code", api -> api.on("POST " + E + "/plan", Fixtures.plan(changes())));
+        both("plan-empty", "plan --exit-code", api -> api.on("POST " + E + "/plan", Fixtures.plan()));
         text(
                 "plan-verbose",
                 "plan --verbose",
-                api -> api.on("POST " + E + "/plan", Things.plan(change("same", "process", "web", "", false))));
+                api -> api.on("POST " + E + "/plan", Fixtures.plan(change("same", "process", "web", "", false))));
         text(
                 "plan-values",
                 "plan --show-values",
-                api -> api.on("POST " + E + "/plan", Things.plan(changes()))
-                        .on("GET " + E + "/processes", page(Things.process(2, 2, 0, "")))
-                        .on("GET " + O + "/releases/" + RELEASE_12, Things.release(RELEASE_12, 12, "low")));
+                api -> api.on("POST " + E + "/plan", Fixtures.plan(changes()))
+                        .on("GET " + E + "/processes", page(Fixtures.process(2, 2, 0, "")))
+                        .on("GET " + O + "/releases/" + RELEASE_12, Fixtures.release(RELEASE_12, 12, "low")));
         both("deploy", "deploy", api -> deployed(deployable(api)));
         text("deploy-ids", "deploy --format ids", api -> deployed(deployable(api)));
-        both("deploy-dry-run", "deploy --dry-run", api -> api.on("POST " + E + "/plan", Things.plan(changes())));
+        both("deploy-dry-run", "deploy --dry-run", api -> api.on("POST " + E + "/plan", Fixtures.plan(changes())));
         both(
                 "deploy-same",
                 "deploy",
                 api -> deployable(api)
-                        .on("POST " + E + "/plan", Things.plan())
+                        .on("POST " + E + "/plan", Fixtures.plan())
                         .on(
                                 "POST " + E + "/deploys",
                                 mutation(
                                         "deploys.create",
                                         "unchanged",
-                                        Things.deploy(DEPLOY_2, RELEASE_12, "succeeded", ""),
+                                        Fixtures.deploy(DEPLOY_2, RELEASE_12, "succeeded", ""),
                                         NONE,
                                         "env=" + ENV,
                                         "release=" + RELEASE_12,
                                         "deploy=" + DEPLOY_2)));
-        both("deploy-gate", "deploy", api -> api.on("GET " + E + "/secrets", Things.secrets(0)));
+        both("deploy-gate", "deploy", api -> api.on("GET " + E + "/secrets", Fixtures.secrets(0)));
         both("deploy-destructive", "deploy", api -> deployable(api).on("POST " + E + "/plan", destructive()));
         both("deploy-destructive-yes", "deploy --yes", api -> deployable(api).on("POST " + E + "/plan", destructive()));
         both(
@@ -157,16 +157,17 @@ final class DeployGoldens extends GoldenCases {
         both(
                 "deploy-protected",
                 "deploy",
-                api -> deployable(api).on("GET " + O + "/apps/" + APP + "/envs", page(Things.env(ENV, "prod", true))));
+                api -> deployable(api)
+                        .on("GET " + O + "/apps/" + APP + "/envs", page(Fixtures.env(ENV, "prod", true))));
         both(
                 "deploy-stale",
                 "deploy --yes",
                 api -> deployed(deployable(api))
-                        .on("POST " + E + "/plan", Things.plan(changes()))
+                        .on("POST " + E + "/plan", Fixtures.plan(changes()))
                         .then(
                                 "POST " + E + "/plan",
                                 200,
-                                Things.plan(change("update", "process", "web", "release only; replaces 2", false)))
+                                Fixtures.plan(change("update", "process", "web", "release only; replaces 2", false)))
                         .on(
                                 "POST " + E + "/deploys",
                                 409,
@@ -192,12 +193,12 @@ final class DeployGoldens extends GoldenCases {
                 "rollback-to",
                 "rollback --to 11",
                 api -> rolledBack(api)
-                        .on("GET " + O + "/apps/" + APP + "/releases", page(Things.releaseSummary(RELEASE_11, 11))));
+                        .on("GET " + O + "/apps/" + APP + "/releases", page(Fixtures.releaseSummary(RELEASE_11, 11))));
         both("rollback-never", "rollback", api -> api.on("GET " + E + "/deploys", page()));
         both(
                 "rollback-none",
                 "rollback",
-                api -> api.on("GET " + E + "/deploys", page(Things.deploy(DEPLOY_1, RELEASE_11, "succeeded", ""))));
+                api -> api.on("GET " + E + "/deploys", page(Fixtures.deploy(DEPLOY_1, RELEASE_11, "succeeded", ""))));
         both("scale", "scale web=3", DeployGoldens::scaled);
         both(
                 "scale-same",
@@ -226,14 +227,14 @@ final class DeployGoldens extends GoldenCases {
                         202,
                         mutation("restarts.create", "applied", scale(2), NONE, "env=" + ENV)));
         Consumer<StubApi> running =
-                api -> api.on("GET " + E + "/processes", page(Things.process(2, 1, 1, "no_capacity")))
+                api -> api.on("GET " + E + "/processes", page(Fixtures.process(2, 1, 1, "no_capacity")))
                         .on(
                                 "GET " + E + "/instances",
                                 page(
-                                        Things.instance(INSTANCE_1, "ready", ""),
-                                        Things.instance(INSTANCE_2, "booting", "pulling_image")))
-                        .on("GET " + E + "/endpoints", page(Things.endpoint("serving", "")))
-                        .on("GET " + E + "/deploys", page(Things.deploy(DEPLOY_2, RELEASE_12, "rolling", "")));
+                                        Fixtures.instance(INSTANCE_1, "ready", ""),
+                                        Fixtures.instance(INSTANCE_2, "booting", "pulling_image")))
+                        .on("GET " + E + "/endpoints", page(Fixtures.endpoint("serving", "")))
+                        .on("GET " + E + "/deploys", page(Fixtures.deploy(DEPLOY_2, RELEASE_12, "rolling", "")));
         both("status", "status", running);
         both(
                 "status-empty",
@@ -245,21 +246,21 @@ final class DeployGoldens extends GoldenCases {
     }
 
     private static String destructive() {
-        return Things.plan(
+        return Fixtures.plan(
                 change("update", "process", "web", "memory 256Mi -> 512Mi", false),
                 change("delete", "route", "old.example.com:443", "", true));
     }
 
     static StubApi deployable(StubApi api) {
-        return api.on("GET " + E + "/secrets", Things.secrets(2))
-                .on("POST " + E + "/plan", Things.plan(changes()))
+        return api.on("GET " + E + "/secrets", Fixtures.secrets(2))
+                .on("POST " + E + "/plan", Fixtures.plan(changes()))
                 .on(
                         "POST " + O + "/apps/" + APP + "/releases",
                         201,
                         mutation(
                                 "releases.create",
                                 "applied",
-                                Things.release(RELEASE_12, 12, "low"),
+                                Fixtures.release(RELEASE_12, 12, "low"),
                                 NONE,
                                 "release=" + RELEASE_12));
     }
@@ -272,7 +273,7 @@ final class DeployGoldens extends GoldenCases {
         return mutation(
                 "deploys.create",
                 "applied",
-                Things.deploy(DEPLOY_2, RELEASE_12, "queued", ""),
+                Fixtures.deploy(DEPLOY_2, RELEASE_12, "queued", ""),
                 changes(),
                 "env=" + ENV,
                 "release=" + RELEASE_12,
@@ -283,16 +284,16 @@ final class DeployGoldens extends GoldenCases {
         return api.on(
                         "GET " + E + "/deploys",
                         page(
-                                Things.deploy(DEPLOY_2, RELEASE_12, "failed", "unhealthy"),
-                                Things.deploy(DEPLOY_1, RELEASE_11, "succeeded", "")))
-                .on("GET " + O + "/releases/" + RELEASE_11, Things.release(RELEASE_11, 11, "high"))
+                                Fixtures.deploy(DEPLOY_2, RELEASE_12, "failed", "unhealthy"),
+                                Fixtures.deploy(DEPLOY_1, RELEASE_11, "succeeded", "")))
+                .on("GET " + O + "/releases/" + RELEASE_11, Fixtures.release(RELEASE_11, 11, "high"))
                 .on(
                         "POST " + O + "/deploys/" + DEPLOY_2 + "/rollbacks",
                         202,
                         mutation(
                                 "rollbacks.create",
                                 "applied",
-                                Things.deploy("dep_01k9ejzeaae4ma4jz41b93y213", RELEASE_11, "queued", ""),
+                                Fixtures.deploy("dep_01k9ejzeaae4ma4jz41b93y213", RELEASE_11, "queued", ""),
                                 NONE,
                                 "env=" + ENV,
                                 "release=" + RELEASE_11,
@@ -315,69 +316,75 @@ final class DeployGoldens extends GoldenCases {
                 .on(
                         "GET " + O + "/events/stream",
                         "{\"type\":\"event\",\"ts\":\"2030-01-02T03:04:05Z\",\"event_id\":48214}\n")
-                .on("GET " + E + "/processes", page(Things.process(2, 1, 1, "")))
-                .then("GET " + E + "/processes", 200, page(Things.process(2, 2, 0, "")))
-                .on("GET " + E + "/instances", page(Things.instance(INSTANCE_2, "booting", "")));
+                .on("GET " + E + "/processes", page(Fixtures.process(2, 1, 1, "")))
+                .then("GET " + E + "/processes", 200, page(Fixtures.process(2, 2, 0, "")))
+                .on("GET " + E + "/instances", page(Fixtures.instance(INSTANCE_2, "booting", "")));
         both(
                 "deploy-wait",
                 "deploy --wait",
                 rolling.andThen(api -> api.on(
-                                "GET " + O + "/deploys/" + DEPLOY_2, Things.deploy(DEPLOY_2, RELEASE_12, "rolling", ""))
+                                "GET " + O + "/deploys/" + DEPLOY_2,
+                                Fixtures.deploy(DEPLOY_2, RELEASE_12, "rolling", ""))
                         .then(
                                 "GET " + O + "/deploys/" + DEPLOY_2,
                                 200,
-                                Things.deploy(DEPLOY_2, RELEASE_12, "succeeded", ""))));
+                                Fixtures.deploy(DEPLOY_2, RELEASE_12, "succeeded", ""))));
         text(
                 "deploy-wait-ndjson",
                 "deploy --wait --progress json",
                 rolling.andThen(api -> api.on(
-                        "GET " + O + "/deploys/" + DEPLOY_2, Things.deploy(DEPLOY_2, RELEASE_12, "succeeded", ""))));
+                        "GET " + O + "/deploys/" + DEPLOY_2, Fixtures.deploy(DEPLOY_2, RELEASE_12, "succeeded", ""))));
         both(
                 "deploy-wait-failed",
                 "deploy --wait",
                 rolling.andThen(api -> api.on(
                                 "GET " + O + "/deploys/" + DEPLOY_2,
-                                Things.deploy(DEPLOY_2, RELEASE_12, "failed", "web does not get healthy"))
-                        .on("GET " + E + "/logs", page(Things.log("panic: no database")))));
+                                Fixtures.deploy(DEPLOY_2, RELEASE_12, "failed", "web does not get healthy"))
+                        .on("GET " + E + "/logs", page(Fixtures.log("panic: no database")))));
         both(
                 "deploy-wait-timeout",
                 "deploy --wait --wait-timeout 0s",
                 rolling.andThen(api -> api.on(
-                        "GET " + O + "/deploys/" + DEPLOY_2, Things.deploy(DEPLOY_2, RELEASE_12, "rolling", ""))));
+                        "GET " + O + "/deploys/" + DEPLOY_2, Fixtures.deploy(DEPLOY_2, RELEASE_12, "rolling", ""))));
         both(
                 "scale-wait",
                 "scale web=3 --wait",
-                api -> scaled(api).on("GET " + E + "/processes", page(Things.process(3, 3, 0, ""))));
+                api -> scaled(api).on("GET " + E + "/processes", page(Fixtures.process(3, 3, 0, ""))));
         both(
                 "scale-wait-timeout",
                 "scale web=3 --wait --wait-timeout 0s",
                 api -> scaled(api)
-                        .on("GET " + E + "/processes", page(Things.process(3, 2, 0, "no_capacity")))
-                        .on("GET " + E + "/instances", page(Things.instance(INSTANCE_2, "allocated", "no_capacity"))));
+                        .on("GET " + E + "/processes", page(Fixtures.process(3, 2, 0, "no_capacity")))
+                        .on(
+                                "GET " + E + "/instances",
+                                page(Fixtures.instance(INSTANCE_2, "allocated", "no_capacity"))));
         both(
                 "wait-deploy",
                 "wait deploy " + DEPLOY_2,
                 rolling.andThen(api -> api.on(
-                        "GET " + O + "/deploys/" + DEPLOY_2, Things.deploy(DEPLOY_2, RELEASE_12, "succeeded", ""))));
+                        "GET " + O + "/deploys/" + DEPLOY_2, Fixtures.deploy(DEPLOY_2, RELEASE_12, "succeeded", ""))));
         both(
                 "wait-deploy-superseded",
                 "wait deploy " + DEPLOY_2,
                 rolling.andThen(api -> api.on(
                         "GET " + O + "/deploys/" + DEPLOY_2,
-                        Things.deploy(DEPLOY_2, RELEASE_12, "superseded", "superseded by a newer deploy"))));
-        both("wait-env", "wait env prod", api -> api.on("GET " + E + "/processes", page(Things.process(2, 2, 0, ""))));
+                        Fixtures.deploy(DEPLOY_2, RELEASE_12, "superseded", "superseded by a newer deploy"))));
+        both(
+                "wait-env",
+                "wait env prod",
+                api -> api.on("GET " + E + "/processes", page(Fixtures.process(2, 2, 0, ""))));
         both(
                 "wait-instance",
                 "wait instance " + INSTANCE_1,
-                api -> api.on("GET " + O + "/instances/" + INSTANCE_1, Things.instance(INSTANCE_1, "ready", "")));
+                api -> api.on("GET " + O + "/instances/" + INSTANCE_1, Fixtures.instance(INSTANCE_1, "ready", "")));
         both(
                 "wait-instance-stopped",
                 "wait instance " + INSTANCE_1,
-                api -> api.on("GET " + O + "/instances/" + INSTANCE_1, Things.instance(INSTANCE_1, "stopped", "")));
+                api -> api.on("GET " + O + "/instances/" + INSTANCE_1, Fixtures.instance(INSTANCE_1, "stopped", "")));
         both("wait-gone", "wait instance " + INSTANCE_2 + " --for gone");
         both(
                 "wait-node-timeout",
                 "wait node n1 --wait-timeout 0s",
-                api -> api.on("GET /v1/nodes", page(Things.node("draining"))));
+                api -> api.on("GET /v1/nodes", page(Fixtures.node("draining"))));
     }
 }

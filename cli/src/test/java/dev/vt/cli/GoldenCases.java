@@ -1,21 +1,24 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.ENV;
-import static dev.vt.cli.Things.ORG;
-import static dev.vt.cli.Things.mutation;
+import static dev.vt.cli.Fixtures.ENV;
+import static dev.vt.cli.Fixtures.ORG;
+import static dev.vt.cli.Fixtures.mutation;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What the goldens show: each command with success, unchanged, empty and the errors that people meet, as table and as JSON. */
+/**
+ * The base class of golden cases. Each command has cases for success, no change, an empty result and common errors, as
+ * text and as JSON.
+ */
 abstract class GoldenCases {
     static final String O = "/v1/orgs/" + ORG;
     static final String E = O + "/envs/" + ENV;
     static final String[] NONE = {};
     static final String CANARY = "vt_pat_canary-of-the-server";
 
-    /** @param setup what the server answers beyond the usual target */
+    /** @param setup the server's responses in addition to the default target */
     record Case(String name, String command, Consumer<StubApi> setup) {
         @Override
         public String toString() {
@@ -47,7 +50,7 @@ abstract class GoldenCases {
     /** Calls {@link #text} or {@link #both} for each case. */
     abstract void define();
 
-    /** In words only. */
+    /** Adds a case with text output only. */
     void text(String name, String command, Consumer<StubApi> setup) {
         cases.add(new Case(name, command, setup));
     }
@@ -56,7 +59,7 @@ abstract class GoldenCases {
         text(name, command, api -> {});
     }
 
-    /** As table and as JSON. */
+    /** Adds a case with text output and one with JSON output. */
     void both(String name, String command, Consumer<StubApi> setup) {
         text(name, command, setup);
         int end = command.indexOf(" -- ");

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** C18: what commands print, byte for byte. {@code -Dvt.golden.write=true} rewrites the files under src/test/golden. */
+/**
+ * Compares command output with golden files, byte for byte. {@code -Dvt.golden.write=true} rewrites the files under
+ * src/test/golden.
+ */
 class GoldenTest {
     private static final Path GOLDEN = Path.of(System.getProperty("vt.root"), "cli/src/test/golden");
     private static final boolean WRITE = Boolean.getBoolean("vt.golden.write");
@@ -56,7 +59,7 @@ class GoldenTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void printsWhatItPrinted_C18(GoldenCases.Case golden) throws IOException {
+    void printsWhatItPrinted(GoldenCases.Case golden) throws IOException {
         prepare();
         try (StubApi api = new StubApi()) {
             golden.setup().accept(api);
@@ -84,7 +87,7 @@ class GoldenTest {
         }
     }
 
-    /** C8: one document or lines of them, sorted, with a schema or a type; an error is one line on standard error alone. */
+    /** JSON output is a document with a schema name. An error is one line on stderr, with nothing on stdout. */
     private static void checkJson(Invocation done) throws IOException {
         boolean failed = !done.err().isEmpty() && done.err().contains("vt.error/v1");
         if (failed) {
@@ -122,15 +125,15 @@ class GoldenTest {
         }
     }
 
-    /** C19: every command that a golden suggests parses in the program itself. */
+    /** Every command that a golden file suggests must parse. */
     @ParameterizedTest
     @MethodSource("suggestions")
-    void suggestedCommandsParse_C19(String command) {
+    void suggestedCommandsParse(String command) {
         String words = command.contains(" -- ") ? command.replaceFirst(" -- ", " --help -- ") : command + " --help";
         Invocation done = Invocation.run(
                 "http://127.0.0.1:1", home, "", List.of(words.strip().split(" ")));
         assertThat(done.exit()).as(done.err()).isZero();
-        // Server, agent and edge are other programs, which read their own words; here only their names can be wrong.
+        // The server, agent and edge roles parse their own arguments, so only their names are checked here.
         assertThat(done.out()).containsPattern("Usage: vt |^role (server|agent|edge) ");
     }
 

@@ -1,14 +1,14 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.APP;
-import static dev.vt.cli.Things.ENV;
-import static dev.vt.cli.Things.ORG;
-import static dev.vt.cli.Things.PROJECT;
-import static dev.vt.cli.Things.page;
+import static dev.vt.cli.Fixtures.APP;
+import static dev.vt.cli.Fixtures.ENV;
+import static dev.vt.cli.Fixtures.ORG;
+import static dev.vt.cli.Fixtures.PROJECT;
+import static dev.vt.cli.Fixtures.page;
 
 import java.util.function.Consumer;
 
-/** Certificates, and launching at an https address. */
+/** Golden cases for certificates, and for launching an app at an https URL. */
 final class HttpsGoldens extends GoldenCases {
     private static final String ITEM = E + "/certificates/shop.example.com";
 

@@ -1,6 +1,6 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.ORG;
+import static dev.vt.cli.Fixtures.ORG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** C18 for members, users, service principals, quotas, usage and the audit trail. */
+/** Golden tests for members, users, service principals, quotas, usage and the audit log. */
 class IdentityCommandsTest {
     private static final Path GOLDEN = Path.of(System.getProperty("vt.root"), "cli/src/test/golden-identity");
     private static final String O = "/v1/orgs/" + ORG;
@@ -27,7 +27,7 @@ class IdentityCommandsTest {
     @TempDir
     Path home;
 
-    /** @param setup what the server answers beyond the usual target */
+    /** @param setup the server's responses in addition to the default target */
     record Case(String name, String command, Consumer<StubApi> setup) {
         @Override
         public String toString() {
@@ -55,7 +55,7 @@ class IdentityCommandsTest {
     private static final String USAGE = "{\"org_id\":\"" + ORG
             + "\",\"items\":[{\"dimension\":\"max_apps\",\"used\":2,\"limit\":7},"
             + "{\"dimension\":\"max_sites\",\"used\":0,\"limit\":null}]}";
-    /** A line with the hash of this very event after 32 bytes of zero. */
+    /** An export line with this event's correct hash, given a previous hash of 32 zero bytes. */
     private static final String LINK =
             "{\"event\":{\"chain_hash\":\"96b73954cbcb5979f304b73871ae8763809855964dbf1dccf1a7bafd1830aa25\",\"event_id\":7,\"event_type\":\"audit.recorded\","
                     + "\"payload\":{\"action\":\"member.add\",\"decision\":\"allow\"}},\"previous_hash\":\""
@@ -65,7 +65,7 @@ class IdentityCommandsTest {
     private static final String HEAD =
             "{\"chain_hash\":\"ab\",\"event_id\":9,\"ts\":\"2030-01-02T03:04:05Z\",\"type\":\"head\"}\n";
     private static final String AUDIT =
-            Things.page("{\"id\":\"aud_01k9ejze95es8r65rzyjka7934\",\"event_id\":7,\"at\":\"2030-01-02T03:04:05Z\","
+            Fixtures.page("{\"id\":\"aud_01k9ejze95es8r65rzyjka7934\",\"event_id\":7,\"at\":\"2030-01-02T03:04:05Z\","
                     + "\"actor_type\":\"user\",\"actor_id\":\"" + USER + "\",\"request_id\":\"req_1\",\"scopes\":[],"
                     + "\"action\":\"member.add\",\"resource\":\"" + MEMBER
                     + "\",\"decision\":\"allow\",\"result\":\"applied\",\"source_net\":\"192.0.2.0/24\"}");
@@ -75,13 +75,13 @@ class IdentityCommandsTest {
     }
 
     private static String applied(String resource, String... ids) {
-        return Things.mutation("test", "applied", resource, new String[0], ids);
+        return Fixtures.mutation("test", "applied", resource, new String[0], ids);
     }
 
     static Stream<Case> cases() {
         return Stream.of(
-                of("members-list", "members list", api -> api.on("GET " + O + "/members", Things.page(ANN))),
-                of("members-list-empty", "members list", api -> api.on("GET " + O + "/members", Things.page())),
+                of("members-list", "members list", api -> api.on("GET " + O + "/members", Fixtures.page(ANN))),
+                of("members-list-empty", "members list", api -> api.on("GET " + O + "/members", Fixtures.page())),
                 of(
                         "members-add",
                         "members add ann@example.com --role developer",
@@ -89,7 +89,7 @@ class IdentityCommandsTest {
                 of(
                         "members-update",
                         "members update ann@example.com --role admin",
-                        api -> api.on("GET " + O + "/members", Things.page(ANN))
+                        api -> api.on("GET " + O + "/members", Fixtures.page(ANN))
                                 .on("PATCH " + O + "/members/" + MEMBER, applied(ANN, "member=" + MEMBER))),
                 of(
                         "members-remove-last-owner",
@@ -98,13 +98,13 @@ class IdentityCommandsTest {
                                 .on(
                                         "DELETE " + O + "/members/" + MEMBER,
                                         409,
-                                        Things.problem(
+                                        Fixtures.problem(
                                                 409, "last_owner", "an org keeps at least one owner", "add another"))),
                 of(
                         "members-unknown",
                         "members remove nobody --yes",
-                        api -> api.on("GET " + O + "/members", Things.page())),
-                of("users-list-json", "users list --json", api -> api.on("GET /v1/users", Things.page(BEA))),
+                        api -> api.on("GET " + O + "/members", Fixtures.page())),
+                of("users-list-json", "users list --json", api -> api.on("GET /v1/users", Fixtures.page(BEA))),
                 of(
                         "users-create",
                         "users create bea@example.com --name Bea",
@@ -119,7 +119,7 @@ class IdentityCommandsTest {
                 of(
                         "users-disable",
                         "users disable bea@example.com --reason left",
-                        api -> api.on("GET /v1/users", Things.page(BEA))
+                        api -> api.on("GET /v1/users", Fixtures.page(BEA))
                                 .on("POST /v1/users/" + USER + "/disable", applied(BEA, "user=" + USER))),
                 of("users-update-nothing", "users update " + USER, api -> {}),
                 of(
@@ -132,14 +132,14 @@ class IdentityCommandsTest {
                 of(
                         "sp-rotate",
                         "sp rotate ci --overlap 2h",
-                        api -> api.on("GET " + O + "/service-principals", Things.page(CI))
+                        api -> api.on("GET " + O + "/service-principals", Fixtures.page(CI))
                                 .on(
                                         "POST " + O + "/service-principals/" + PRINCIPAL + "/rotate",
                                         withSecret(applied(CI, "service_principal=" + PRINCIPAL), "vt_cs_once"))),
                 of(
                         "service-principals-list",
                         "service-principals list",
-                        api -> api.on("GET " + O + "/service-principals", Things.page(CI))),
+                        api -> api.on("GET " + O + "/service-principals", Fixtures.page(CI))),
                 of("quotas-show", "quotas show", api -> api.on("GET " + O + "/quotas", QUOTA)),
                 of("quotas-show-json", "quotas show --json", api -> api.on("GET " + O + "/quotas", QUOTA)),
                 of(
@@ -179,7 +179,7 @@ class IdentityCommandsTest {
         }
     }
 
-    /** C19. */
+    /** Every command that a golden file suggests must parse. */
     @ParameterizedTest
     @MethodSource("suggestions")
     void suggestedCommandsParse(String command) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Pushes and builds, with scripts in place of the container tools. */
 class ImageCommandsTest {
-    private static final String RELEASES = GoldenCases.O + "/apps/" + Things.APP + "/releases";
+    private static final String RELEASES = GoldenCases.O + "/apps/" + Fixtures.APP + "/releases";
 
     @TempDir
     Path home;
@@ -101,7 +101,7 @@ class ImageCommandsTest {
     @Test
     void aPlanBuildsNothing() throws IOException {
         tool("docker", "touch called\n");
-        api.on("GET " + RELEASES, Things.page(Things.releaseSummary(Things.RELEASE_12, 12)));
+        api.on("GET " + RELEASES, Fixtures.page(Fixtures.releaseSummary(Fixtures.RELEASE_12, 12)));
 
         assertThat(vt("", "plan").err()).contains("it assumes the image of release v12");
         assertThat(home.resolve("called")).doesNotExist();

@@ -1,18 +1,18 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.DEPLOY_2;
-import static dev.vt.cli.Things.EXEC;
-import static dev.vt.cli.Things.INSTANCE_1;
-import static dev.vt.cli.Things.INSTANCE_2;
-import static dev.vt.cli.Things.NODE;
-import static dev.vt.cli.Things.RELEASE_12;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.DEPLOY_2;
+import static dev.vt.cli.Fixtures.EXEC;
+import static dev.vt.cli.Fixtures.INSTANCE_1;
+import static dev.vt.cli.Fixtures.INSTANCE_2;
+import static dev.vt.cli.Fixtures.NODE;
+import static dev.vt.cli.Fixtures.RELEASE_12;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
 
-/** What runs, its logs and events. */
+/** Golden cases for instances, logs and events. */
 final class InstanceGoldens extends GoldenCases {
     @Override
     void define() {
@@ -24,34 +24,34 @@ final class InstanceGoldens extends GoldenCases {
         both(
                 "processes-list",
                 "processes list",
-                api -> api.on("GET " + E + "/processes", page(Things.process(2, 1, 1, "no_capacity"))));
+                api -> api.on("GET " + E + "/processes", page(Fixtures.process(2, 1, 1, "no_capacity"))));
         both("processes-list-empty", "processes list", api -> api.on("GET " + E + "/processes", page()));
         both(
                 "processes-describe",
                 "processes describe web",
-                api -> api.on("GET " + E + "/processes", page(Things.process(2, 2, 0, ""))));
+                api -> api.on("GET " + E + "/processes", page(Fixtures.process(2, 2, 0, ""))));
         both(
                 "processes-describe-missing",
                 "processes describe api",
-                api -> api.on("GET " + E + "/processes", page(Things.process(2, 2, 0, ""))));
+                api -> api.on("GET " + E + "/processes", page(Fixtures.process(2, 2, 0, ""))));
         Consumer<StubApi> two = api -> api.on(
                 "GET " + E + "/instances",
                 page(
-                        Things.instance(INSTANCE_2, "booting", "pulling_image"),
-                        Things.instance(INSTANCE_1, "ready", "")));
+                        Fixtures.instance(INSTANCE_2, "booting", "pulling_image"),
+                        Fixtures.instance(INSTANCE_1, "ready", "")));
         both("instances-list", "instances list", two);
         both("instances-list-status", "instances list --status booting", two);
         both("instances-list-empty", "instances list", api -> api.on("GET " + E + "/instances", page()));
         Consumer<StubApi> one = api -> api.on(
-                        "GET " + O + "/instances/" + INSTANCE_1, Things.instance(INSTANCE_1, "failed", "crash_loop"))
+                        "GET " + O + "/instances/" + INSTANCE_1, Fixtures.instance(INSTANCE_1, "failed", "crash_loop"))
                 .on(
                         "GET " + O + "/events",
-                        Things.events(Things.event(
+                        Fixtures.events(Fixtures.event(
                                 3,
                                 "instance.status_changed",
                                 INSTANCE_1,
                                 "{\"status\":\"failed\",\"reason_code\":\"crash_loop\"}")))
-                .on("GET " + E + "/logs", page(Things.log("panic: no database")));
+                .on("GET " + E + "/logs", page(Fixtures.log("panic: no database")));
         both("instances-describe", "instances describe " + INSTANCE_1, one);
         both("describe-instance", "describe instance " + INSTANCE_1 + " --events 0", one);
         both("describe-unknown-kind", "describe instanse x");
@@ -65,7 +65,7 @@ final class InstanceGoldens extends GoldenCases {
                         mutation(
                                 "instances.restart",
                                 "applied",
-                                Things.instance(INSTANCE_1, "draining", ""),
+                                Fixtures.instance(INSTANCE_1, "draining", ""),
                                 NONE,
                                 "instance=" + INSTANCE_1)));
         both(
@@ -78,25 +78,25 @@ final class InstanceGoldens extends GoldenCases {
         both(
                 "endpoints-list",
                 "endpoints list",
-                api -> api.on("GET " + E + "/endpoints", page(Things.endpoint("pending", "no_ready_backend"))));
+                api -> api.on("GET " + E + "/endpoints", page(Fixtures.endpoint("pending", "no_ready_backend"))));
         both(
                 "endpoints-describe-unproven",
                 "endpoints describe shop.example.com",
-                api -> api.on("GET " + E + "/endpoints", page(Things.unproven())));
+                api -> api.on("GET " + E + "/endpoints", page(Fixtures.unproven())));
         both("endpoints-list-empty", "endpoints list", api -> api.on("GET " + E + "/endpoints", page()));
         both(
                 "endpoints-describe",
                 "endpoints describe shop.example.com",
-                api -> api.on("GET " + E + "/endpoints", page(Things.endpoint("serving", ""))));
+                api -> api.on("GET " + E + "/endpoints", page(Fixtures.endpoint("serving", ""))));
         both(
                 "exec-sessions-list",
                 "exec-sessions list",
-                api -> api.on("GET " + O + "/exec-sessions", page(Things.execSession("ended"))));
+                api -> api.on("GET " + O + "/exec-sessions", page(Fixtures.execSession("ended"))));
         both("exec-sessions-list-empty", "exec-sessions list", api -> api.on("GET " + O + "/exec-sessions", page()));
         both(
                 "exec-sessions-describe",
                 "exec-sessions describe " + EXEC,
-                api -> api.on("GET " + O + "/exec-sessions/" + EXEC, Things.execSession("ended")));
+                api -> api.on("GET " + O + "/exec-sessions/" + EXEC, Fixtures.execSession("ended")));
         both(
                 "exec-revoke",
                 "exec revoke " + EXEC,
@@ -105,7 +105,7 @@ final class InstanceGoldens extends GoldenCases {
                         mutation(
                                 "exec_sessions.revoke",
                                 "applied",
-                                Things.execSession("ended"),
+                                Fixtures.execSession("ended"),
                                 NONE,
                                 "exec_session=" + EXEC)));
         both("exec-misuse", "exec");
@@ -116,8 +116,8 @@ final class InstanceGoldens extends GoldenCases {
                 api -> api.on(
                         "GET " + E + "/instances",
                         page(
-                                Things.instance(INSTANCE_2, "ready", ""),
-                                Things.instance(INSTANCE_1, "ready", "").replace("\"web\"", "\"db\""))));
+                                Fixtures.instance(INSTANCE_2, "ready", ""),
+                                Fixtures.instance(INSTANCE_1, "ready", "").replace("\"web\"", "\"db\""))));
         both(
                 "port-forward-protected",
                 "port-forward " + INSTANCE_1 + " 5432",
@@ -134,7 +134,7 @@ final class InstanceGoldens extends GoldenCases {
                 "exec --process web -- ls",
                 two.andThen(api -> api.on(
                         "GET " + E + "/instances",
-                        page(Things.instance(INSTANCE_2, "ready", ""), Things.instance(INSTANCE_1, "ready", "")))));
+                        page(Fixtures.instance(INSTANCE_2, "ready", ""), Fixtures.instance(INSTANCE_1, "ready", "")))));
         both("exec-none-ready", "exec --process web -- ls", api -> api.on("GET " + E + "/instances", page()));
         both(
                 "exec-not-running",
@@ -161,7 +161,7 @@ final class InstanceGoldens extends GoldenCases {
         both(
                 "logs",
                 "logs --timestamps",
-                api -> api.on("GET " + E + "/logs", page(Things.log("hello\\u001b[31m"), gap)));
+                api -> api.on("GET " + E + "/logs", page(Fixtures.log("hello\\u001b[31m"), gap)));
         both("logs-empty", "logs query --process web --since 10m", api -> api.on("GET " + E + "/logs", page()));
         text(
                 "logs-partial",
@@ -173,9 +173,9 @@ final class InstanceGoldens extends GoldenCases {
                 api -> api.on("GET " + E + "/logs", 404, problem(404, "not_found", "there is no such thing", "")));
         Consumer<StubApi> events = api -> api.on(
                 "GET " + O + "/events",
-                Things.events(
-                        Things.event(1, "deploy.created", DEPLOY_2, "{\"release_id\":\"" + RELEASE_12 + "\"}"),
-                        Things.event(2, "instance.status_changed", INSTANCE_1, "{\"status\":\"ready\"}")));
+                Fixtures.events(
+                        Fixtures.event(1, "deploy.created", DEPLOY_2, "{\"release_id\":\"" + RELEASE_12 + "\"}"),
+                        Fixtures.event(2, "instance.status_changed", INSTANCE_1, "{\"status\":\"ready\"}")));
         both("events-query", "events query", events);
         both("events-query-since", "events query --since 2030-01-02T03:02:00Z", events);
         both("events-query-after", "events query --after 0 --limit 1", events);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** One command run in this process: what it printed and how it ended. */
+/** The output and exit code of one command, run in this process. */
 record Invocation(int exit, String out, String err) {
     private static final Pattern ID = Pattern.compile("\\b([a-z]{2,5})_[0-9a-hjkmnp-tv-z]{26}");
 
@@ -52,7 +52,10 @@ record Invocation(int exit, String out, String err) {
                 err.toString(StandardCharsets.UTF_8).replace(server, "<server>").replace(home.toString(), "<home>"));
     }
 
-    /** Ids are numbered by kind in the order in which they appear: {@code <dep:1>}. The stub's clock is a real one. */
+    /**
+     * Returns the golden text. IDs are numbered per prefix in order of appearance, as in {@code <dep:1>}, and the clock
+     * skew is masked because the stub uses the real clock.
+     */
     String transcript(String command) {
         String text = "$ vt " + command + "\n-- stdout\n" + out + "-- stderr\n" + err + "-- exit " + exit + "\n";
         Map<String, String> numbers = new HashMap<>();

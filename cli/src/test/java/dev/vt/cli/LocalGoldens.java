@@ -1,11 +1,11 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.PROJECT;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.PROJECT;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
-/** What needs no server, misuse, and errors that any command meets. */
+/** Golden cases for commands that need no server, for usage errors, and for errors common to all commands. */
 final class LocalGoldens extends GoldenCases {
     @Override
     void define() {
@@ -65,7 +65,7 @@ final class LocalGoldens extends GoldenCases {
                 api -> api.on(
                         "POST /v1/auth/tokens",
                         201,
-                        Things.withSecret(
+                        Fixtures.withSecret(
                                 "tokens.create",
                                 "applied",
                                 authToken(),
@@ -148,7 +148,7 @@ final class LocalGoldens extends GoldenCases {
                                 "GET /v1/orgs",
                                 429,
                                 problem(429, "rate_limited", "too many calls", "", "{}", ",\"retry_after_seconds\":0"))
-                        .then("GET /v1/orgs", 200, page(Things.org())));
+                        .then("GET /v1/orgs", 200, page(Fixtures.org())));
         both(
                 "error-commit-unknown",
                 "projects create x",
@@ -172,7 +172,7 @@ final class LocalGoldens extends GoldenCases {
                 api -> api.on(
                         "POST " + O + "/projects",
                         201,
-                        mutation("projects.create", "replayed", Things.project(), NONE, "project=" + PROJECT)));
+                        mutation("projects.create", "replayed", Fixtures.project(), NONE, "project=" + PROJECT)));
         both(
                 "error-fields",
                 "projects create x",

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** C12, C13: sign-in by device flow, renewal, client credentials. */
+/** Tests the device flow, token refresh and client credentials. */
 class LoginTest {
     private static final String WHO = "{\"actor_type\":\"user\",\"actor_id\":\"usr_1\",\"email\":\"ann@example.com\","
             + "\"display_name\":\"\",\"operator\":false,\"orgs\":[],\"token\":{\"id\":\"tok_01k9ejze95es8r65rzyjka7935\","
@@ -126,7 +126,7 @@ class LoginTest {
     @Test
     void aRenewalThatGotNoAnswerIsRepeatedWithTheSameNonceA19() throws IOException {
         vt(NOW, "auth", "login", "--no-browser");
-        api.on("POST /v1/auth/refresh", 500, Things.problem(500, "internal", "a defect", ""));
+        api.on("POST /v1/auth/refresh", 500, Fixtures.problem(500, "internal", "a defect", ""));
         vt("2030-01-02T03:18:30Z", "auth", "status");
         String nonce = Files.readString(store()).replaceAll("(?s).*\"nonce\": *\"([^\"]*)\".*", "$1");
         api.on("POST /v1/auth/refresh", pair("two", "2030-01-02T03:33:30Z"));
@@ -141,7 +141,7 @@ class LoginTest {
     @Test
     void aRevokedSignInSaysWhatToDo() {
         vt(NOW, "auth", "login", "--no-browser");
-        api.on("POST /v1/auth/refresh", 401, Things.problem(401, "token_revoked", "the sign-in was revoked", ""));
+        api.on("POST /v1/auth/refresh", 401, Fixtures.problem(401, "token_revoked", "the sign-in was revoked", ""));
 
         Invocation done = vt("2030-01-02T04:00:00Z", "auth", "status");
 

@@ -1,15 +1,15 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.ROUTE;
-import static dev.vt.cli.Things.VM;
-import static dev.vt.cli.Things.change;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.ROUTE;
+import static dev.vt.cli.Fixtures.VM;
+import static dev.vt.cli.Fixtures.change;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
 
-/** Networks, openings and routes. */
+/** Golden cases for networks, network policies and routes. */
 final class NetworkGoldens extends GoldenCases {
     @Override
     void define() {
@@ -19,11 +19,11 @@ final class NetworkGoldens extends GoldenCases {
     }
 
     private void networks() {
-        String item = "/v1/networks/" + Things.NETWORK;
+        String item = "/v1/networks/" + Fixtures.NETWORK;
         String member = "{\"vm_id\":\"" + VM + "\",\"ipv6\":\"fd55::1\",\"ipv4\":\"10.9.0.1\"}";
-        Consumer<StubApi> one = api -> api.on("GET /v1/networks", page(Things.network(member)))
-                .on("GET " + item, Things.network(member))
-                .on("GET /v1/vms", page(Things.vm("stopped")));
+        Consumer<StubApi> one = api -> api.on("GET /v1/networks", page(Fixtures.network(member)))
+                .on("GET " + item, Fixtures.network(member))
+                .on("GET /v1/vms", page(Fixtures.vm("stopped")));
         both("networks-list", "networks list", one);
         both("networks-describe", "networks describe lan --events 0", one);
         both(
@@ -35,14 +35,14 @@ final class NetworkGoldens extends GoldenCases {
                         mutation(
                                 "networks.create",
                                 "applied",
-                                Things.network(""),
+                                Fixtures.network(""),
                                 new String[] {change("create", "network", "lan", "", false)},
-                                "network=" + Things.NETWORK)));
+                                "network=" + Fixtures.NETWORK)));
         both(
                 "networks-update",
                 "networks update lan --name wan --span node --mtu 9000",
                 one.andThen(api -> changed(
-                        api, "PATCH " + item, "networks.update", Things.network(""), "network=" + Things.NETWORK)));
+                        api, "PATCH " + item, "networks.update", Fixtures.network(""), "network=" + Fixtures.NETWORK)));
         both("networks-update-of-nothing", "networks update lan", one);
         both(
                 "networks-join",
@@ -51,8 +51,8 @@ final class NetworkGoldens extends GoldenCases {
                         api,
                         "POST " + item + "/vms",
                         "networks.join",
-                        Things.network(member),
-                        "network=" + Things.NETWORK)));
+                        Fixtures.network(member),
+                        "network=" + Fixtures.NETWORK)));
         both(
                 "networks-leave",
                 "networks leave lan db",
@@ -60,8 +60,8 @@ final class NetworkGoldens extends GoldenCases {
                         api,
                         "DELETE " + item + "/vms/" + VM,
                         "networks.leave",
-                        Things.network(""),
-                        "network=" + Things.NETWORK)));
+                        Fixtures.network(""),
+                        "network=" + Fixtures.NETWORK)));
         both(
                 "networks-delete-used",
                 "networks delete lan --yes",
@@ -72,8 +72,8 @@ final class NetworkGoldens extends GoldenCases {
     }
 
     private void openings() {
-        Consumer<StubApi> one = api -> api.on("GET " + E + "/network-policies", page(Things.networkPolicy()))
-                .on("GET " + O + "/network-policies/" + Things.POLICY, Things.networkPolicy());
+        Consumer<StubApi> one = api -> api.on("GET " + E + "/network-policies", page(Fixtures.networkPolicy()))
+                .on("GET " + O + "/network-policies/" + Fixtures.POLICY, Fixtures.networkPolicy());
         both("network-policies-list", "network-policies list", one);
         both(
                 "network-policies-list-empty",
@@ -88,26 +88,27 @@ final class NetworkGoldens extends GoldenCases {
                         mutation(
                                 "network_policies.create",
                                 "applied",
-                                Things.networkPolicy(),
+                                Fixtures.networkPolicy(),
                                 new String[] {change("create", "network_policy", "prod -> prod:5432", "created", false)
                                 },
-                                "network_policy=" + Things.POLICY)));
+                                "network_policy=" + Fixtures.POLICY)));
         both(
                 "network-policies-delete",
-                "network-policies delete " + Things.POLICY + " --yes",
+                "network-policies delete " + Fixtures.POLICY + " --yes",
                 one.andThen(api -> api.on(
-                        "DELETE " + O + "/network-policies/" + Things.POLICY,
+                        "DELETE " + O + "/network-policies/" + Fixtures.POLICY,
                         mutation(
                                 "network_policies.delete",
                                 "applied",
                                 "null",
                                 NONE,
-                                "network_policy=" + Things.POLICY))));
+                                "network_policy=" + Fixtures.POLICY))));
         String rule = "{\"cidr\":\"2001:db8::/32\",\"port\":443}";
         both(
                 "egress-show",
                 "egress show",
-                api -> api.on("GET " + E + "/egress", Things.egress("list", rule, "{\"mode\":\"none\",\"rules\":[]}")));
+                api -> api.on(
+                        "GET " + E + "/egress", Fixtures.egress("list", rule, "{\"mode\":\"none\",\"rules\":[]}")));
         both(
                 "egress-set",
                 "egress set list --allow [2001:db8::/32]:443",
@@ -116,18 +117,18 @@ final class NetworkGoldens extends GoldenCases {
                         mutation(
                                 "egress.set",
                                 "applied",
-                                Things.egress("list", rule, "{\"mode\":\"list\",\"rules\":[" + rule + "]}"),
+                                Fixtures.egress("list", rule, "{\"mode\":\"list\",\"rules\":[" + rule + "]}"),
                                 NONE,
-                                "env=" + Things.ENV)));
+                                "env=" + Fixtures.ENV)));
         text("egress-set-misuse", "egress set list --allow 2001:db8::1");
-        both("ipv4-status", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Things.ipv4(true)));
-        text("ipv4-status-off", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Things.ipv4(false)));
+        both("ipv4-status", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Fixtures.ipv4(true)));
+        text("ipv4-status-off", "ipv4 status", api -> api.on("GET " + E + "/ipv4", Fixtures.ipv4(false)));
         both(
                 "ipv4-enable",
                 "ipv4 enable",
                 api -> api.on(
                         "PUT " + E + "/ipv4",
-                        mutation("ipv4.enable", "applied", Things.ipv4(true), NONE, "env=" + Things.ENV)));
+                        mutation("ipv4.enable", "applied", Fixtures.ipv4(true), NONE, "env=" + Fixtures.ENV)));
         both(
                 "ipv4-enable-exhausted",
                 "ipv4 enable",
@@ -144,12 +145,12 @@ final class NetworkGoldens extends GoldenCases {
                 "ipv4 disable --yes",
                 api -> api.on(
                         "DELETE " + E + "/ipv4",
-                        mutation("ipv4.disable", "applied", Things.ipv4(false), NONE, "env=" + Things.ENV)));
+                        mutation("ipv4.disable", "applied", Fixtures.ipv4(false), NONE, "env=" + Fixtures.ENV)));
     }
 
     private void routes() {
-        Consumer<StubApi> one = api -> api.on("GET " + E + "/routes", page(Things.route()))
-                .on("GET " + O + "/routes/" + ROUTE, Things.route());
+        Consumer<StubApi> one = api -> api.on("GET " + E + "/routes", page(Fixtures.route()))
+                .on("GET " + O + "/routes/" + ROUTE, Fixtures.route());
         both("routes-list", "routes list", one);
         both("routes-list-empty", "routes list", api -> api.on("GET " + E + "/routes", page()));
         both("routes-describe", "routes describe shop.example.com", one);
@@ -165,7 +166,7 @@ final class NetworkGoldens extends GoldenCases {
                         mutation(
                                 "routes.create",
                                 "applied",
-                                Things.route(),
+                                Fixtures.route(),
                                 new String[] {change("create", "route", "shop.example.com:443 -> web:8443", "", false)},
                                 "route=" + ROUTE)));
         both(
@@ -185,7 +186,7 @@ final class NetworkGoldens extends GoldenCases {
                 "routes update shop.example.com --process api --target-port https --proxy-protocol v2"
                         + " --backend-expects-proxy --max-connections 100 --terminate-on-delete true",
                 one.andThen(api -> changed(
-                        api, "PATCH " + O + "/routes/" + ROUTE, "routes.update", Things.route(), "route=" + ROUTE)));
+                        api, "PATCH " + O + "/routes/" + ROUTE, "routes.update", Fixtures.route(), "route=" + ROUTE)));
         both("routes-update-nothing", "routes update shop.example.com", one);
         both(
                 "routes-delete",

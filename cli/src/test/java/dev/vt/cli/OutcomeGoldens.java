@@ -1,27 +1,27 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.DEPLOY_1;
-import static dev.vt.cli.Things.DEPLOY_2;
-import static dev.vt.cli.Things.INSTANCE_1;
-import static dev.vt.cli.Things.INSTANCE_2;
-import static dev.vt.cli.Things.RELEASE_11;
-import static dev.vt.cli.Things.RELEASE_12;
-import static dev.vt.cli.Things.page;
+import static dev.vt.cli.Fixtures.DEPLOY_1;
+import static dev.vt.cli.Fixtures.DEPLOY_2;
+import static dev.vt.cli.Fixtures.INSTANCE_1;
+import static dev.vt.cli.Fixtures.INSTANCE_2;
+import static dev.vt.cli.Fixtures.RELEASE_11;
+import static dev.vt.cli.Fixtures.RELEASE_12;
+import static dev.vt.cli.Fixtures.page;
 
 import java.util.function.Consumer;
 
-/** Deploys, rollouts and streams that do not end well. */
+/** Golden cases for deploys, rollouts and streams that fail. */
 final class OutcomeGoldens extends GoldenCases {
     private static final String ROLLBACK = "dep_01k9ejzeaae4ma4jz41b93y213";
     private static final String CAUSE = "instance " + INSTANCE_2 + " exited with code 3";
 
-    private static final String EXITED_PROCESS = Things.process(1, 0, 0, "exited")
+    private static final String EXITED_PROCESS = Fixtures.process(1, 0, 0, "exited")
             .replace(
                     "\"blocked\":false",
                     "\"blocked\":true,\"failure\":{\"instance_id\":\"" + INSTANCE_2
                             + "\",\"reason_code\":\"exited\",\"detail\":\"" + CAUSE + "\",\"exit_code\":3}");
 
-    private static final String FAILED_DEPLOY = Things.deploy(DEPLOY_2, RELEASE_12, "failed", "start_failed:exited")
+    private static final String FAILED_DEPLOY = Fixtures.deploy(DEPLOY_2, RELEASE_12, "failed", "start_failed:exited")
             .replace("\"message\"", "\"detail\":\"process web did not start: " + CAUSE + "\",\"message\"");
 
     @Override
@@ -30,7 +30,7 @@ final class OutcomeGoldens extends GoldenCases {
                 .on("GET " + O + "/deploys/" + DEPLOY_2, FAILED_DEPLOY)
                 .on("GET " + E + "/processes", page(EXITED_PROCESS))
                 .on("GET " + E + "/instances", page(exited(3)))
-                .on("GET " + E + "/logs", page(Things.log("panic: no database")));
+                .on("GET " + E + "/logs", page(Fixtures.log("panic: no database")));
         text("deploy-wait-exited", "deploy --wait", exits);
         both("deploy-wait-rolled-back", "deploy --wait", exits.andThen(api -> rollback(api, "succeeded")));
         text("deploy-wait-rollback-failed", "deploy --wait", exits.andThen(api -> rollback(api, "failed")));
@@ -39,7 +39,7 @@ final class OutcomeGoldens extends GoldenCases {
                 "deploy --wait",
                 exits.andThen(api -> api.on(
                         "GET " + O + "/deploys/" + DEPLOY_2,
-                        Things.deploy(DEPLOY_2, RELEASE_12, "superseded", "superseded by deploy " + ROLLBACK))));
+                        Fixtures.deploy(DEPLOY_2, RELEASE_12, "superseded", "superseded by deploy " + ROLLBACK))));
         both("scale-wait-failed", "scale web=3 --wait", exits.andThen(DeployGoldens::scaled));
         text(
                 "status-exited",
@@ -52,16 +52,16 @@ final class OutcomeGoldens extends GoldenCases {
                 "logs -f",
                 api -> api.on(
                         "GET " + E + "/logs/stream",
-                        Things.log("the last line")
+                        Fixtures.log("the last line")
                                 + "\n{\"type\":\"end\",\"ts\":\"2030-01-02T03:04:05Z\",\"reason\":\"not_found\"}\n"));
 
         Consumer<StubApi> completed = api -> api.on(
                         "GET " + E + "/processes",
-                        page(Things.process(1, 0, 0, "").replace("\"blocked\"", "\"completed\":1,\"blocked\"")))
+                        page(Fixtures.process(1, 0, 0, "").replace("\"blocked\"", "\"completed\":1,\"blocked\"")))
                 .on("GET " + E + "/instances", page(exited(0)))
                 .on("GET " + E + "/endpoints", page())
                 .on("GET " + E + "/deploys", page());
-        String pending = Things.endpoint("pending", "certificate_pending")
+        String pending = Fixtures.endpoint("pending", "certificate_pending")
                 .replace(
                         "\"tls_passthrough\"",
                         "\"http\",\"url\":\"https://shop.example.com\",\"detail\":\"see vt certs\"");
@@ -76,33 +76,33 @@ final class OutcomeGoldens extends GoldenCases {
         text(
                 "status-loopback",
                 "status",
-                completed.andThen(api -> api.on("GET " + E + "/processes", page(Things.process(1, 0, 0, "starting")))
+                completed.andThen(api -> api.on("GET " + E + "/processes", page(Fixtures.process(1, 0, 0, "starting")))
                         .on(
                                 "GET " + E + "/instances",
-                                page(Things.instance(INSTANCE_1, "booting", "listens_on_loopback")
+                                page(Fixtures.instance(INSTANCE_1, "booting", "listens_on_loopback")
                                         .replace(
                                                 "\"detail\":null,\"boot_id\"",
                                                 "\"detail\":\"listen on 0.0.0.0:8080\",\"boot_id\"")))));
     }
 
     private static String exited(int code) {
-        return Things.instance(INSTANCE_2, "stopped", "exited")
+        return Fixtures.instance(INSTANCE_2, "stopped", "exited")
                 .replace("\"exit_code\":null", "\"exit_code\":" + code)
                 .replace("\"detail\":null,\"boot_id\"", "\"detail\":\"code " + code + "\",\"boot_id\"");
     }
 
     /** The server starts the rollback after the client has first looked for it. */
     private static void rollback(StubApi api, String status) {
-        String good = Things.deploy(DEPLOY_1, RELEASE_11, "succeeded", "");
-        String rollback =
-                Things.deploy(ROLLBACK, RELEASE_11, status, "").replace("\"kind\":\"deploy\"", "\"kind\":\"rollback\"");
+        String good = Fixtures.deploy(DEPLOY_1, RELEASE_11, "succeeded", "");
+        String rollback = Fixtures.deploy(ROLLBACK, RELEASE_11, status, "")
+                .replace("\"kind\":\"deploy\"", "\"kind\":\"rollback\"");
         String manifest = "{\"schema_version\":\"v1\",\"deploy\":{\"auto_rollback\":true},\"processes\":{\"web\":{}}}";
         api.on("GET " + E + "/deploys", page(FAILED_DEPLOY, good))
                 .then("GET " + E + "/deploys", 200, page(rollback, FAILED_DEPLOY, good))
                 .on("GET " + O + "/deploys/" + ROLLBACK, rollback)
                 .on(
                         "GET " + O + "/releases/" + RELEASE_12,
-                        Things.release(RELEASE_12, 12, "low")
+                        Fixtures.release(RELEASE_12, 12, "low")
                                 .replaceFirst("\"manifest\":.*", "\"manifest\":" + manifest + "}"));
     }
 }

@@ -1,17 +1,17 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
 
-/** Registry logins, and deploys of a Dockerfile that stop before the build. */
+/** Golden cases for registry logins, and for Dockerfile deploys that stop before the build. */
 final class RegistryGoldens extends GoldenCases {
     private static final String LOGINS = O + "/registry-logins";
     private static final String ID = "rlog_" + "1".repeat(26);
     private static final String LOGIN = """
             {"id": "%s", "org_id": "%s", "created_at": "2030-01-02T03:04:05Z", "updated_at": "2030-01-02T03:04:05Z",
-             "resource_version": 1, "host": "ghcr.io", "username": "ci", "ca_subjects": []}""".formatted(ID, Things.ORG);
+             "resource_version": 1, "host": "ghcr.io", "username": "ci", "ca_subjects": []}""".formatted(ID, Fixtures.ORG);
 
     @Override
     void define() {

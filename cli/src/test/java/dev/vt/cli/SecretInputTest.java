@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code vt secrets} sends for the input it is given. */
 class SecretInputTest {
-    private static final String SECRETS = "/v1/orgs/" + Things.ORG + "/envs/" + Things.ENV + "/secrets";
+    private static final String SECRETS = "/v1/orgs/" + Fixtures.ORG + "/envs/" + Fixtures.ENV + "/secrets";
     private static final Shell.Terminals TERMINAL = new Shell.Terminals(true, true, true, 100);
 
     @TempDir
@@ -34,9 +34,9 @@ class SecretInputTest {
 
     @BeforeEach
     void start() throws IOException {
-        String changed =
-                Things.mutation("secrets.set", "applied", Things.secrets(2), new String[] {}, "env=" + Things.ENV);
-        api = new StubApi().on("GET " + SECRETS, Things.secrets(2));
+        String changed = Fixtures.mutation(
+                "secrets.set", "applied", Fixtures.secrets(2), new String[] {}, "env=" + Fixtures.ENV);
+        api = new StubApi().on("GET " + SECRETS, Fixtures.secrets(2));
         List.of("PUT " + SECRETS, "PATCH " + SECRETS, "POST " + SECRETS + "/rotate")
                 .forEach(call -> api.on(call, changed));
         Files.writeString(home.resolve(".env"), "TOKEN=x\n");

@@ -17,8 +17,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Answers the calls it was told about, as the server would: every answer and every request is held against the OpenAPI fragments.
- * Anything else is a 404 problem. An org with a shop is there from the start. Remembers what was asked.
+ * A stub API server that returns configured responses and records requests. Requests and responses are validated
+ * against the OpenAPI fragments. Any other request gets a 404 problem. It starts with an org and an app.
  */
 final class StubApi implements AutoCloseable {
     private record Answer(int status, String body) {}
@@ -34,29 +34,29 @@ final class StubApi implements AutoCloseable {
         server.createContext("/", this::handle);
         server.setExecutor(threads);
         server.start();
-        String o = "/v1/orgs/" + Things.ORG;
-        on("GET /v1/orgs", Things.page(Things.org()));
-        on("GET " + o, Things.org());
-        on("GET " + o + "/projects", Things.page(Things.project()));
-        on("GET " + o + "/projects/" + Things.PROJECT, Things.project());
-        on("GET " + o + "/apps", Things.page(Things.app()));
-        on("GET " + o + "/apps/" + Things.APP, Things.app());
-        on("GET " + o + "/apps/" + Things.APP + "/envs", Things.page(Things.env()));
-        on("GET " + o + "/envs/" + Things.ENV, Things.env());
-        on("GET " + o + "/events", Things.events());
+        String o = "/v1/orgs/" + Fixtures.ORG;
+        on("GET /v1/orgs", Fixtures.page(Fixtures.org()));
+        on("GET " + o, Fixtures.org());
+        on("GET " + o + "/projects", Fixtures.page(Fixtures.project()));
+        on("GET " + o + "/projects/" + Fixtures.PROJECT, Fixtures.project());
+        on("GET " + o + "/apps", Fixtures.page(Fixtures.app()));
+        on("GET " + o + "/apps/" + Fixtures.APP, Fixtures.app());
+        on("GET " + o + "/apps/" + Fixtures.APP + "/envs", Fixtures.page(Fixtures.env()));
+        on("GET " + o + "/envs/" + Fixtures.ENV, Fixtures.env());
+        on("GET " + o + "/events", Fixtures.events());
     }
 
     StubApi on(String call, String body) {
         return on(call, 200, body);
     }
 
-    /** Answers from now on, in place of what was said before. */
+    /** Sets the response to a request, replacing any earlier ones. */
     StubApi on(String call, int status, String body) {
         answers.put(call, new ArrayDeque<>());
         return then(call, status, body);
     }
 
-    /** Answers once the former has been given; the last is given again and again. */
+    /** Queues a response after the earlier ones. The last response repeats. */
     StubApi then(String call, int status, String body) {
         if (!call.endsWith("/stream") && !call.endsWith("/export")) {
             Contract.get().checkAnswer(call, status, body);
@@ -84,7 +84,7 @@ final class StubApi implements AutoCloseable {
             }
             Deque<Answer> known = answers.get(call);
             answer = known == null
-                    ? new Answer(404, Things.problem(404, "not_found", "there is no such thing", ""))
+                    ? new Answer(404, Fixtures.problem(404, "not_found", "there is no such thing", ""))
                     : known.size() > 1 ? known.removeFirst() : known.getFirst();
         }
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
@@ -102,7 +102,7 @@ final class StubApi implements AutoCloseable {
         }
     }
 
-    /** Requests that the server would not have taken. */
+    /** Returns the errors of requests that violate the OpenAPI contract. */
     List<AssertionError> violations() {
         synchronized (calls) {
             return List.copyOf(violations);

@@ -1,14 +1,14 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.DEPLOY_2;
-import static dev.vt.cli.Things.RELEASE_12;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.DEPLOY_2;
+import static dev.vt.cli.Fixtures.RELEASE_12;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
 
-/** One-off commands, release commands and schedules. */
+/** Golden cases for one-off commands, release commands and schedules. */
 final class TaskGoldens extends GoldenCases {
     private static final String TASK = "task_01k9ejzeaae4ma4jz41b93y215";
     private static final String ITEM = O + "/tasks/" + TASK;
@@ -32,12 +32,12 @@ final class TaskGoldens extends GoldenCases {
                 "instance_id":"%s","node_id":"%s","started_at":"2030-01-02T03:04:05Z","finished_at":"2030-01-02T03:04:09Z",\
                 "exit_code":%s,"reason_code":%s,"detail":%s}""".formatted(
                         TASK,
-                        Things.OWNERS,
-                        Things.TIMES,
+                        Fixtures.OWNERS,
+                        Fixtures.TIMES,
                         RELEASE_12,
                         status,
-                        Things.INSTANCE_1,
-                        Things.NODE,
+                        Fixtures.INSTANCE_1,
+                        Fixtures.NODE,
                         exitCode,
                         reason,
                         detail);
@@ -81,7 +81,7 @@ final class TaskGoldens extends GoldenCases {
                                 "add --reason")));
 
         String schedule = """
-                {"id":"web","env_id":"%s","process_type":"web","schedule":"0 3 * * *","next_run_at":"2030-01-03T03:00:00Z","runs":[%s,%s]}""".formatted(Things.ENV, EXITED, SUCCEEDED);
+                {"id":"web","env_id":"%s","process_type":"web","schedule":"0 3 * * *","next_run_at":"2030-01-03T03:00:00Z","runs":[%s,%s]}""".formatted(Fixtures.ENV, EXITED, SUCCEEDED);
         Consumer<StubApi> listed =
                 api -> api.on("GET " + E + "/tasks", page(TIMED_OUT)).on("GET " + E + "/schedules", page(schedule));
         both("tasks-list", "tasks list", listed);
@@ -90,7 +90,7 @@ final class TaskGoldens extends GoldenCases {
                 "status",
                 listed.andThen(api -> api.on(
                                 "GET " + E + "/processes",
-                                page(Things.process(0, 0, 0, "")
+                                page(Fixtures.process(0, 0, 0, "")
                                         .replace("\"blocked\"", "\"schedule\":\"0 3 * * *\",\"blocked\"")))
                         .on("GET " + E + "/instances", page())
                         .on("GET " + E + "/endpoints", page())
@@ -103,7 +103,7 @@ final class TaskGoldens extends GoldenCases {
                         "POST " + ITEM + "/cancel",
                         mutation("tasks.cancel", "unchanged", EXITED, NONE, "task=" + TASK)));
 
-        String failed = Things.deploy(DEPLOY_2, RELEASE_12, "failed", "release command exited with code 3")
+        String failed = Fixtures.deploy(DEPLOY_2, RELEASE_12, "failed", "release command exited with code 3")
                 .replace("\"health_failed\"", "\"release_command_failed\",\"release_task_id\":\"" + TASK + "\"");
         text(
                 "deploy-release-command-failed",
@@ -114,7 +114,7 @@ final class TaskGoldens extends GoldenCases {
                                 202,
                                 mutation("deploys.create", "applied", failed, NONE, "deploy=" + DEPLOY_2))
                         .on("GET " + O + "/deploys/" + DEPLOY_2, failed)
-                        .on("GET " + E + "/processes", page(Things.process(1, 1, 0, "")))
+                        .on("GET " + E + "/processes", page(Fixtures.process(1, 1, 0, "")))
                         .on("GET " + E + "/instances", page())
                         .on(OUTPUT, LINES + done(EXITED, true)));
     }

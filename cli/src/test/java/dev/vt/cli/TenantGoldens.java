@@ -1,18 +1,18 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.APP;
-import static dev.vt.cli.Things.ENV;
-import static dev.vt.cli.Things.INSTANCE_1;
-import static dev.vt.cli.Things.ORG;
-import static dev.vt.cli.Things.PROJECT;
-import static dev.vt.cli.Things.change;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.APP;
+import static dev.vt.cli.Fixtures.ENV;
+import static dev.vt.cli.Fixtures.INSTANCE_1;
+import static dev.vt.cli.Fixtures.ORG;
+import static dev.vt.cli.Fixtures.PROJECT;
+import static dev.vt.cli.Fixtures.change;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
 
-/** Orgs, projects, apps, environments and their secrets. */
+/** Golden cases for orgs, projects, apps, environments and secrets. */
 final class TenantGoldens extends GoldenCases {
     @Override
     void define() {
@@ -21,10 +21,11 @@ final class TenantGoldens extends GoldenCases {
     }
 
     private void tenants() {
-        resource("org", "orgs", "acme", "/v1/orgs", "/v1/orgs/" + ORG, Things.org(), ORG);
-        resource("project", "projects", "web", O + "/projects", O + "/projects/" + PROJECT, Things.project(), PROJECT);
-        resource("app", "apps", "shop", O + "/apps", O + "/apps/" + APP, Things.app(), APP);
-        resource("env", "envs", "prod", O + "/apps/" + APP + "/envs", E, Things.env(), ENV);
+        resource("org", "orgs", "acme", "/v1/orgs", "/v1/orgs/" + ORG, Fixtures.org(), ORG);
+        resource(
+                "project", "projects", "web", O + "/projects", O + "/projects/" + PROJECT, Fixtures.project(), PROJECT);
+        resource("app", "apps", "shop", O + "/apps", O + "/apps/" + APP, Fixtures.app(), APP);
+        resource("env", "envs", "prod", O + "/apps/" + APP + "/envs", E, Fixtures.env(), ENV);
         text("orgs-list-ids", "orgs list --format ids");
         text("org-singular", "org list");
         both("target-missing", "envs list --app nosuch");
@@ -33,27 +34,27 @@ final class TenantGoldens extends GoldenCases {
                 "projects describe web",
                 api -> api.on(
                         "GET " + O + "/projects",
-                        page(Things.project(), Things.project("prj_01k9ejze95es8r65rzyjka7929", "web"))));
+                        page(Fixtures.project(), Fixtures.project("prj_01k9ejze95es8r65rzyjka7929", "web"))));
         both("env-by-id", "processes list --env " + ENV, api -> api.on("GET " + E + "/processes", page()));
         text(
                 "envs-protect",
                 "envs protect prod",
-                api -> changed(api, "PATCH " + E, "envs.update", Things.env(ENV, "prod", true), "env=" + ENV));
+                api -> changed(api, "PATCH " + E, "envs.update", Fixtures.env(ENV, "prod", true), "env=" + ENV));
         text(
                 "envs-unprotect",
                 "envs unprotect prod",
-                api -> changed(api, "PATCH " + E, "envs.update", Things.env(), "env=" + ENV));
+                api -> changed(api, "PATCH " + E, "envs.update", Fixtures.env(), "env=" + ENV));
         text("orgs-update-nothing", "orgs update acme");
     }
 
-    /** The seven things that are the same for everything with a name. */
+    /** Adds the cases that all named resources share. */
     private void resource(
             String kind, String plural, String name, String collection, String item, String document, String id) {
         both(plural + "-list", plural + " list");
         both(plural + "-list-empty", plural + " list", api -> {
             api.on("GET " + collection, page());
             if (kind.equals("env")) {
-                api.on("GET " + O + "/apps", page(Things.app()));
+                api.on("GET " + O + "/apps", page(Fixtures.app()));
             }
         });
         both(
@@ -61,7 +62,7 @@ final class TenantGoldens extends GoldenCases {
                 plural + " describe " + name,
                 api -> api.on(
                         "GET " + O + "/events",
-                        Things.events(Things.event(
+                        Fixtures.events(Fixtures.event(
                                 1,
                                 kind.equals("env") ? "env.created" : kind + ".created",
                                 id,
@@ -119,22 +120,23 @@ final class TenantGoldens extends GoldenCases {
     }
 
     private void secrets() {
-        Consumer<StubApi> two = api -> api.on("GET " + E + "/secrets", Things.secrets(2));
+        Consumer<StubApi> two = api -> api.on("GET " + E + "/secrets", Fixtures.secrets(2));
         both("secrets-list", "secrets list", two);
-        both("secrets-list-empty", "secrets list", api -> api.on("GET " + E + "/secrets", Things.secrets(0)));
+        both("secrets-list-empty", "secrets list", api -> api.on("GET " + E + "/secrets", Fixtures.secrets(0)));
         both(
                 "secrets-versions",
                 "secrets versions",
-                api -> api.on("GET " + E + "/secrets/versions", page(Things.secretVersion())));
+                api -> api.on("GET " + E + "/secrets/versions", page(Fixtures.secretVersion())));
         both("secrets-versions-empty", "secrets versions", api -> api.on("GET " + E + "/secrets/versions", page()));
         both(
                 "secrets-status",
                 "secrets status",
-                two.andThen(api -> api.on("GET " + E + "/instances", page(Things.instance(INSTANCE_1, "ready", "")))));
+                two.andThen(
+                        api -> api.on("GET " + E + "/instances", page(Fixtures.instance(INSTANCE_1, "ready", "")))));
         both(
                 "secrets-status-closed",
                 "secrets status",
-                api -> api.on("GET " + E + "/secrets", Things.secrets(0)).on("GET " + E + "/instances", page()));
+                api -> api.on("GET " + E + "/secrets", Fixtures.secrets(0)).on("GET " + E + "/instances", page()));
         both("secrets-render", "secrets render", two);
         both("secrets-validate", "secrets validate --from -");
         both(
@@ -146,7 +148,7 @@ final class TenantGoldens extends GoldenCases {
                 "secrets set A=@secret.txt B=@secret.txt --if-version 1",
                 api -> secretsChanged(api, "PATCH " + E + "/secrets", "secrets.set"));
         both("secrets-set-prompt", "secrets set TOKEN");
-        // SE10
+        // A secret value is never accepted as an argument.
         both("secrets-set-argument", "secrets set DATABASE_URL=postgres");
         both("secrets-set-key", "secrets set database/url=-");
         both(
@@ -216,9 +218,9 @@ final class TenantGoldens extends GoldenCases {
                 mutation(
                         operation,
                         "applied",
-                        Things.secrets(2),
+                        Fixtures.secrets(2),
                         NONE,
                         "env=" + ENV,
-                        "secret_bundle=" + Things.SECRETS));
+                        "secret_bundle=" + Fixtures.SECRETS));
     }
 }

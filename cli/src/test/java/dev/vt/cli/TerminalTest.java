@@ -29,9 +29,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** C20: what a person at a terminal sees: prompts, Ctrl-C while waiting, a block that is drawn again, a closed pipe. */
+/** Tests terminal behavior: prompts, Ctrl-C while waiting, redrawn progress and a closed pipe. */
 class TerminalTest {
-    private static final String E = "/v1/orgs/" + Things.ORG + "/envs/" + Things.ENV;
+    private static final String E = "/v1/orgs/" + Fixtures.ORG + "/envs/" + Fixtures.ENV;
     private static final Shell.Terminals ALL = new Shell.Terminals(true, true, true, 60);
 
     @TempDir
@@ -100,22 +100,24 @@ class TerminalTest {
     }
 
     private void deletable() {
-        api.on("DELETE " + E, Things.mutation("envs.delete", "applied", "null", new String[] {}, "env=" + Things.ENV));
+        api.on(
+                "DELETE " + E,
+                Fixtures.mutation("envs.delete", "applied", "null", new String[] {}, "env=" + Fixtures.ENV));
     }
 
-    /** Before anything is granted: nobody is to revoke what was never used. */
+    /** The port is bound before the session is created, so a failure leaves no unused session. */
     @Test
     void aPortThatIsInUseIsSaidWithAWayOut() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             int port = taken.getLocalPort();
             assertThat(run(ALL, out, "", "port-forward inst_00000000000000000000000001 " + port + ":5432"))
                     .isEqualTo(5);
-            assertThat(err()).contains("cannot listen at 127.0.0.1:" + port).contains("0:REMOTE");
+            assertThat(err()).contains("cannot listen on 127.0.0.1:" + port).contains("0:REMOTE");
         }
     }
 
     @Test
-    void deletingAsksForTheName_C3() {
+    void deletingAsksForTheName() {
         deletable();
         assertThat(run(ALL, out, "prod\n", "envs delete prod")).isZero();
         assertThat(err()).contains("Type 'prod' to delete env prod: ");
@@ -123,7 +125,7 @@ class TerminalTest {
     }
 
     @Test
-    void anotherNameChangesNothing_C3() {
+    void anotherNameChangesNothing() {
         deletable();
         assertThat(run(ALL, out, "staging\n", "envs delete prod")).isEqualTo(2);
         assertThat(err()).contains("not confirmed; nothing was changed (confirmation_required)");
@@ -131,16 +133,18 @@ class TerminalTest {
     }
 
     @Test
-    void noInputNeverAsks_C3() {
+    void noInputNeverAsks() {
         deletable();
         assertThat(run(ALL, out, "prod\n", "envs delete prod --no-input")).isEqualTo(2);
         assertThat(err()).doesNotContain("Type 'prod'");
     }
 
     @Test
-    void aDestructivePlanIsConfirmedByTheNameOfTheEnv_C3() {
+    void aDestructivePlanIsConfirmedByTheNameOfTheEnv() {
         deployable();
-        api.on("POST " + E + "/plan", Things.plan(Things.change("delete", "route", "old.example.com:443", "", true)));
+        api.on(
+                "POST " + E + "/plan",
+                Fixtures.plan(Fixtures.change("delete", "route", "old.example.com:443", "", true)));
         assertThat(run(ALL, out, "prod\n", "deploy")).isZero();
         assertThat(api.calls())
                 .anyMatch(call ->
@@ -148,41 +152,41 @@ class TerminalTest {
     }
 
     private void deployable() {
-        api.on("GET " + E + "/secrets", Things.secrets(2))
-                .on("POST " + E + "/plan", Things.plan(Things.changes()))
+        api.on("GET " + E + "/secrets", Fixtures.secrets(2))
+                .on("POST " + E + "/plan", Fixtures.plan(Fixtures.changes()))
                 .on(
-                        "POST /v1/orgs/" + Things.ORG + "/apps/" + Things.APP + "/releases",
+                        "POST /v1/orgs/" + Fixtures.ORG + "/apps/" + Fixtures.APP + "/releases",
                         201,
-                        Things.mutation(
+                        Fixtures.mutation(
                                 "releases.create",
                                 "applied",
-                                Things.release(Things.RELEASE_12, 12, "low"),
+                                Fixtures.release(Fixtures.RELEASE_12, 12, "low"),
                                 new String[] {},
-                                "release=" + Things.RELEASE_12))
+                                "release=" + Fixtures.RELEASE_12))
                 .on(
                         "POST " + E + "/deploys",
                         202,
-                        Things.mutation(
+                        Fixtures.mutation(
                                 "deploys.create",
                                 "applied",
-                                Things.deploy(Things.DEPLOY_2, Things.RELEASE_12, "queued", ""),
+                                Fixtures.deploy(Fixtures.DEPLOY_2, Fixtures.RELEASE_12, "queued", ""),
                                 new String[] {},
-                                "deploy=" + Things.DEPLOY_2))
-                .on("GET " + E + "/processes", Things.page(Things.process(2, 1, 1, "")))
-                .on("GET " + E + "/instances", Things.page(Things.instance(Things.INSTANCE_1, "booting", "")))
-                .on("GET /v1/orgs/" + Things.ORG + "/events/stream", "")
+                                "deploy=" + Fixtures.DEPLOY_2))
+                .on("GET " + E + "/processes", Fixtures.page(Fixtures.process(2, 1, 1, "")))
+                .on("GET " + E + "/instances", Fixtures.page(Fixtures.instance(Fixtures.INSTANCE_1, "booting", "")))
+                .on("GET /v1/orgs/" + Fixtures.ORG + "/events/stream", "")
                 .on(
-                        "GET /v1/orgs/" + Things.ORG + "/deploys/" + Things.DEPLOY_2,
-                        Things.deploy(Things.DEPLOY_2, Things.RELEASE_12, "rolling", ""));
+                        "GET /v1/orgs/" + Fixtures.ORG + "/deploys/" + Fixtures.DEPLOY_2,
+                        Fixtures.deploy(Fixtures.DEPLOY_2, Fixtures.RELEASE_12, "rolling", ""));
     }
 
-    /** The deploy goes on: nothing is sent to end it, and the receipt says how to wait again. */
+    /** The deploy continues: no cancellation is sent, and the receipt shows how to resume waiting. */
     @Test
-    void ctrlCEndsTheWaitingAndNotTheDeploy_C20() throws Exception {
+    void ctrlCEndsTheWaitingAndNotTheDeploy() throws Exception {
         deployable();
         CompletableFuture<Integer> running =
                 CompletableFuture.supplyAsync(() -> run(Shell.Terminals.NONE, out, "", "deploy --wait"));
-        String looked = "GET /v1/orgs/" + Things.ORG + "/deploys/" + Things.DEPLOY_2;
+        String looked = "GET /v1/orgs/" + Fixtures.ORG + "/deploys/" + Fixtures.DEPLOY_2;
         while (api.calls().stream().noneMatch(looked::equals)) {
             assertThat(running).isNotDone();
             Thread.onSpinWait();
@@ -191,14 +195,14 @@ class TerminalTest {
         assertThat(running.get(60, TimeUnit.SECONDS)).isEqualTo(130);
         assertThat(out())
                 .startsWith("INTERRUPTED the deploy of shop v12 to prod has not finished; it continues\n")
-                .contains("next      vt wait deploy " + Things.DEPLOY_2);
+                .contains("next      vt wait deploy " + Fixtures.DEPLOY_2);
         assertThat(out()).contains("outcome   interrupted");
         assertThat(api.calls()).noneMatch(call -> call.startsWith("DELETE"));
     }
 
     @Test
-    void ctrlCEndsATailWithZero_C11() throws Exception {
-        api.on("GET " + E + "/logs/stream", Things.log("hello") + "\n");
+    void ctrlCEndsATailWithZero() throws Exception {
+        api.on("GET " + E + "/logs/stream", Fixtures.log("hello") + "\n");
         CompletableFuture<Integer> running =
                 CompletableFuture.supplyAsync(() -> run(Shell.Terminals.NONE, out, "", "logs tail"));
         while (api.calls().stream().noneMatch(call -> call.contains("/logs/stream"))) {
@@ -209,8 +213,8 @@ class TerminalTest {
     }
 
     @Test
-    void aTailGoesOnFromItsCursorAndMarksLosses_C11() throws Exception {
-        String first = Things.log("one").replaceFirst("}$", ",\"cursor\":\"c1\"}") + "\n";
+    void aTailGoesOnFromItsCursorAndMarksLosses() throws Exception {
+        String first = Fixtures.log("one").replaceFirst("}$", ",\"cursor\":\"c1\"}") + "\n";
         String gap = "{\"type\":\"gap\",\"ts\":\"2030-01-02T03:04:05Z\",\"count\":12,\"cursor\":\"c2\"}\n";
         String second = """
             {"type":"head","ts":"2030-01-02T03:04:05Z","cursor":"c3"}
@@ -233,15 +237,15 @@ class TerminalTest {
     }
 
     @Test
-    void theBlockIsDrawnAgainAndCutToTheTerminal_C20() {
+    void theBlockIsDrawnAgainAndCutToTheTerminal() {
         deployable();
         api.then(
-                "GET /v1/orgs/" + Things.ORG + "/deploys/" + Things.DEPLOY_2,
+                "GET /v1/orgs/" + Fixtures.ORG + "/deploys/" + Fixtures.DEPLOY_2,
                 200,
-                Things.deploy(Things.DEPLOY_2, Things.RELEASE_12, "succeeded", ""));
+                Fixtures.deploy(Fixtures.DEPLOY_2, Fixtures.RELEASE_12, "succeeded", ""));
         assertThat(run(ALL, out, "", "deploy --wait")).isZero();
         assertThat(err())
-                .contains("\r\u001b[Kdeploy " + Things.DEPLOY_2 + " rolling\n")
+                .contains("\r\u001b[Kdeploy " + Fixtures.DEPLOY_2 + " rolling\n")
                 .contains("\u001b[2A");
         assertThat(err().lines().filter(line -> line.startsWith("\r\u001b[Kweb")))
                 .allMatch(line -> line.length() <= 64);
@@ -249,15 +253,15 @@ class TerminalTest {
     }
 
     @Test
-    void tablesAreCutOnATerminalButIdsAreNot_C7() {
+    void tablesAreCutOnATerminalButIdsAreNot() {
         assertThat(run(new Shell.Terminals(false, true, false, 60), out, "", "orgs list"))
                 .isZero();
-        assertThat(out()).contains(Things.ORG);
+        assertThat(out()).contains(Fixtures.ORG);
         assertThat(out().lines()).allMatch(line -> line.length() <= 60);
     }
 
     @Test
-    void aClosedPipeEndsWithZero_C20() {
+    void aClosedPipeEndsWithZero() {
         OutputStream closed = new OutputStream() {
             @Override
             public void write(int b) throws IOException {
@@ -265,16 +269,17 @@ class TerminalTest {
             }
         };
         assertThat(run(Shell.Terminals.NONE, closed, "", "orgs list")).isZero();
-        api.on("GET " + E + "/logs/stream", Things.log("one") + "\n");
+        api.on("GET " + E + "/logs/stream", Fixtures.log("one") + "\n");
         assertThat(run(Shell.Terminals.NONE, closed, "", "logs tail")).isZero();
         assertThat(err()).isEmpty();
     }
 
     @Test
-    void debugShowsCallsAndNoSecrets_C6() {
+    void debugShowsCallsAndNoSecrets() {
         api.on(
                 "PATCH " + E + "/secrets",
-                Things.mutation("secrets.set", "applied", Things.secrets(2), new String[] {}, "env=" + Things.ENV));
+                Fixtures.mutation(
+                        "secrets.set", "applied", Fixtures.secrets(2), new String[] {}, "env=" + Fixtures.ENV));
         assertThat(run(Shell.Terminals.NONE, out, "secret-canary", "secrets set TOKEN - --debug --verbose"))
                 .isZero();
         assertThat(err()).contains("debug: PATCH " + E + "/secrets -> 200").contains("target: org=acme from VT_ORG");

@@ -1,18 +1,18 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.OPERATION;
-import static dev.vt.cli.Things.SNAPSHOT;
-import static dev.vt.cli.Things.TEMPLATE;
-import static dev.vt.cli.Things.VM;
-import static dev.vt.cli.Things.change;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.OPERATION;
+import static dev.vt.cli.Fixtures.SNAPSHOT;
+import static dev.vt.cli.Fixtures.TEMPLATE;
+import static dev.vt.cli.Fixtures.VM;
+import static dev.vt.cli.Fixtures.change;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.List;
 import java.util.function.Consumer;
 
-/** VMs that people own. */
+/** Golden cases for standalone VMs. */
 final class VmGoldens extends GoldenCases {
     @Override
     void define() {
@@ -21,21 +21,21 @@ final class VmGoldens extends GoldenCases {
 
     private void vms() {
         String item = "/v1/vms/" + VM;
-        String running = Things.vm("running");
-        String stopped = Things.vm("stopped");
+        String running = Fixtures.vm("running");
+        String stopped = Fixtures.vm("stopped");
         Consumer<StubApi> one = api -> api.on("GET /v1/vms", page(running)).on("GET " + item, running);
         both("vms-list", "vms list", one);
         both("vms-list-empty", "vms list", api -> api.on("GET /v1/vms", page()));
         both("vms-describe", "vms describe db --events 0", one);
         both("vms-describe-missing", "vms describe nosuch", one);
-        String refused = Things.vm("error")
+        String refused = Fixtures.vm("error")
                 .replace(
                         "\"reason_code\":null,\"detail\":null",
                         "\"reason_code\":\"disk_refused\",\"detail\":\"the image has no disk\"");
         Consumer<StubApi> failed = api -> api.on("GET /v1/vms", page(refused))
                 .on(
                         "GET /v1/cluster/events",
-                        Things.events(Things.event(
+                        Fixtures.events(Fixtures.event(
                                 3,
                                 "vm.status_changed",
                                 VM,
@@ -52,7 +52,7 @@ final class VmGoldens extends GoldenCases {
                         mutation(
                                 "vms.create",
                                 "applied",
-                                Things.vm("scheduling"),
+                                Fixtures.vm("scheduling"),
                                 new String[] {change("create", "vm", "db", "", false)},
                                 "vm=" + VM)));
         both("vms-create-misuse", "vms create db --image registry.example.com/db:17 --memory 2GB");
@@ -102,11 +102,11 @@ final class VmGoldens extends GoldenCases {
 
     private void disks(String item, Consumer<StubApi> vm) {
         String operation = "operation=" + OPERATION;
-        Consumer<StubApi> one = vm.andThen(api -> api.on("GET " + item + "/snapshots", page(Things.vmSnapshot()))
-                .on("GET /v1/templates", page(Things.template()))
-                .on("GET /v1/templates/" + TEMPLATE, Things.template())
-                .on("GET /v1/operations", page(Things.operation("running")))
-                .on("GET /v1/operations/" + OPERATION, Things.operation("succeeded")));
+        Consumer<StubApi> one = vm.andThen(api -> api.on("GET " + item + "/snapshots", page(Fixtures.vmSnapshot()))
+                .on("GET /v1/templates", page(Fixtures.template()))
+                .on("GET /v1/templates/" + TEMPLATE, Fixtures.template())
+                .on("GET /v1/operations", page(Fixtures.operation("running")))
+                .on("GET /v1/operations/" + OPERATION, Fixtures.operation("succeeded")));
         both("vms-snapshots", "vms snapshots db", one);
         both(
                 "vms-snapshot",
@@ -115,7 +115,7 @@ final class VmGoldens extends GoldenCases {
                         api,
                         "POST " + item + "/snapshots",
                         "vm_snapshots.create",
-                        Things.vmSnapshot(),
+                        Fixtures.vmSnapshot(),
                         "vm=" + VM,
                         "snapshot=" + SNAPSHOT,
                         operation)));
@@ -139,29 +139,29 @@ final class VmGoldens extends GoldenCases {
                 "vms-revert",
                 "vms revert db --yes",
                 one.andThen(api -> changed(
-                        api, "POST " + item + "/revert", "vms.revert", Things.vm("stopped"), "vm=" + VM, operation)));
+                        api, "POST " + item + "/revert", "vms.revert", Fixtures.vm("stopped"), "vm=" + VM, operation)));
         both(
                 "vms-clone",
                 "vms clone db db2 --start",
                 one.andThen(api -> changed(
-                        api, "POST " + item + "/clone", "vms.clone", Things.vm("creating"), "vm=" + VM, operation)));
+                        api, "POST " + item + "/clone", "vms.clone", Fixtures.vm("creating"), "vm=" + VM, operation)));
         both(
                 "vms-migrate",
                 "vms migrate db --to n1",
                 one.andThen(api -> changed(
-                        api.on("GET /v1/nodes", page(Things.node("active"))),
+                        api.on("GET /v1/nodes", page(Fixtures.node("active"))),
                         "POST " + item + "/migrate",
                         "vms.migrate",
-                        Things.vm("stopped"),
+                        Fixtures.vm("stopped"),
                         "vm=" + VM,
                         operation)));
         text(
                 "vms-migrate-there-already",
                 "vms migrate db --to n1",
-                one.andThen(api -> api.on("GET /v1/nodes", page(Things.node("active")))
+                one.andThen(api -> api.on("GET /v1/nodes", page(Fixtures.node("active")))
                         .on(
                                 "POST " + item + "/migrate",
-                                mutation("vms.migrate", "unchanged", Things.vm("stopped"), NONE, "vm=" + VM))));
+                                mutation("vms.migrate", "unchanged", Fixtures.vm("stopped"), NONE, "vm=" + VM))));
         both("templates-list", "templates list", one);
         both(
                 "templates-create",
@@ -170,7 +170,7 @@ final class VmGoldens extends GoldenCases {
                         api,
                         "POST /v1/templates",
                         "templates.create",
-                        Things.template(),
+                        Fixtures.template(),
                         "template=" + TEMPLATE,
                         operation)));
         both(
@@ -180,13 +180,13 @@ final class VmGoldens extends GoldenCases {
                         api,
                         "PATCH /v1/templates/" + TEMPLATE,
                         "templates.update",
-                        Things.template(),
+                        Fixtures.template(),
                         "template=" + TEMPLATE)));
         both(
                 "vms-create-of-a-template",
                 "vms create web --template golden --memory 1Gi",
                 one.andThen(api ->
-                        changed(api, "POST /v1/vms", "vms.create", Things.vm("creating"), "vm=" + VM, operation)));
+                        changed(api, "POST /v1/vms", "vms.create", Fixtures.vm("creating"), "vm=" + VM, operation)));
         both("vms-create-of-nothing", "vms create web", one);
         both("operations-list", "operations list", one);
         both(
@@ -196,7 +196,7 @@ final class VmGoldens extends GoldenCases {
                         api,
                         "POST /v1/operations/" + OPERATION + "/cancel",
                         "operations.cancel",
-                        Things.operation("failed"),
+                        Fixtures.operation("failed"),
                         operation)));
         both("wait-operation", "wait operation " + OPERATION, one);
     }

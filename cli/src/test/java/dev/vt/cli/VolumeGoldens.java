@@ -1,22 +1,22 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.ATTACHMENT;
-import static dev.vt.cli.Things.BACKUP;
-import static dev.vt.cli.Things.NODE;
-import static dev.vt.cli.Things.ORG;
-import static dev.vt.cli.Things.RESTORE;
-import static dev.vt.cli.Things.SNAPSHOT;
-import static dev.vt.cli.Things.VOLUME;
-import static dev.vt.cli.Things.VOLUME_2;
-import static dev.vt.cli.Things.change;
-import static dev.vt.cli.Things.mutation;
-import static dev.vt.cli.Things.page;
-import static dev.vt.cli.Things.problem;
+import static dev.vt.cli.Fixtures.ATTACHMENT;
+import static dev.vt.cli.Fixtures.BACKUP;
+import static dev.vt.cli.Fixtures.NODE;
+import static dev.vt.cli.Fixtures.ORG;
+import static dev.vt.cli.Fixtures.RESTORE;
+import static dev.vt.cli.Fixtures.SNAPSHOT;
+import static dev.vt.cli.Fixtures.VOLUME;
+import static dev.vt.cli.Fixtures.VOLUME_2;
+import static dev.vt.cli.Fixtures.change;
+import static dev.vt.cli.Fixtures.mutation;
+import static dev.vt.cli.Fixtures.page;
+import static dev.vt.cli.Fixtures.problem;
 
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Volumes, their moves, snapshots and backups. */
+/** Golden cases for volumes and their moves, snapshots and backups. */
 final class VolumeGoldens extends GoldenCases {
     @Override
     void define() {
@@ -28,8 +28,8 @@ final class VolumeGoldens extends GoldenCases {
     private void volumes() {
         String volumes = O + "/volumes";
         String item = volumes + "/" + VOLUME;
-        String attached = Things.volume("in_use", Things.attachment());
-        String free = Things.volume("available", "null");
+        String attached = Fixtures.volume("in_use", Fixtures.attachment());
+        String free = Fixtures.volume("available", "null");
         Consumer<StubApi> one = api -> api.on("GET " + volumes, page(attached)).on("GET " + item, attached);
         Consumer<StubApi> loose = api -> api.on("GET " + volumes, page(free)).on("GET " + item, free);
         both("volumes-list", "volumes list", one);
@@ -88,7 +88,7 @@ final class VolumeGoldens extends GoldenCases {
                         409,
                         problem(409, "volume_in_use", "the volume is attached", "vt volumes detach " + ATTACHMENT))));
         both("volumes-undelete", "volumes undelete shop-prod-data", api -> {
-            api.on("GET " + volumes, page(Things.volume("deleting", "null")));
+            api.on("GET " + volumes, page(Fixtures.volume("deleting", "null")));
             changed(api, "POST " + item + "/undelete", "volumes.undelete", free, "volume=" + VOLUME);
         });
         both(
@@ -100,7 +100,7 @@ final class VolumeGoldens extends GoldenCases {
                         mutation(
                                 "attachments.create",
                                 "applied",
-                                Things.attachment(),
+                                Fixtures.attachment(),
                                 new String[] {
                                     change("create", "attachment", "shop-prod-data -> db:/var/lib/shop", "", false)
                                 },
@@ -121,7 +121,7 @@ final class VolumeGoldens extends GoldenCases {
                         mutation(
                                 "attachments.replace",
                                 "applied",
-                                Things.attachment(),
+                                Fixtures.attachment(),
                                 NONE,
                                 "attachment=" + ATTACHMENT))));
     }
@@ -129,10 +129,10 @@ final class VolumeGoldens extends GoldenCases {
     private void moves() {
         String volume = O + "/volumes/" + VOLUME;
         Consumer<StubApi> one =
-                api -> api.on("GET " + O + "/volumes", page(Things.volume("in_use", Things.attachment())))
-                        .on("GET " + O + "/moves", page(Things.move("running", "saving")))
-                        .on("GET " + O + "/moves/" + Things.MOVE, Things.move("running", "saving"));
-        String to = " --to " + Things.NODE_2;
+                api -> api.on("GET " + O + "/volumes", page(Fixtures.volume("in_use", Fixtures.attachment())))
+                        .on("GET " + O + "/moves", page(Fixtures.move("running", "saving")))
+                        .on("GET " + O + "/moves/" + Fixtures.MOVE, Fixtures.move("running", "saving"));
+        String to = " --to " + Fixtures.NODE_2;
         both(
                 "volumes-move",
                 "volumes move shop-prod-data --yes" + to,
@@ -142,17 +142,17 @@ final class VolumeGoldens extends GoldenCases {
                         mutation(
                                 "volumes.move",
                                 "applied",
-                                Things.move("running", "copying"),
+                                Fixtures.move("running", "copying"),
                                 NONE,
                                 "volume=" + VOLUME,
-                                "move=" + Things.MOVE))));
+                                "move=" + Fixtures.MOVE))));
         both("volumes-move-unconfirmed", "volumes move shop-prod-data" + to, one);
         text(
                 "volumes-move-measured",
                 "volumes move shop-prod-data" + to,
                 api -> api.on(
                         "GET " + O + "/volumes",
-                        page(Things.volume("in_use", Things.attachment())
+                        page(Fixtures.volume("in_use", Fixtures.attachment())
                                 .replace(
                                         "\"status_since\"",
                                         "\"recovery\":{\"last_backup_id\":\"" + BACKUP
@@ -160,34 +160,34 @@ final class VolumeGoldens extends GoldenCases {
                                                 + "\"restore_seconds\":30},\"status_since\""))));
         both(
                 "volumes-move-there",
-                "volumes move shop-prod-data --to " + Things.NODE,
+                "volumes move shop-prod-data --to " + Fixtures.NODE,
                 one.andThen(api -> api.on(
                         "POST " + volume + "/move",
                         mutation("volumes.move", "unchanged", "null", NONE, "volume=" + VOLUME))));
         both(
                 "volumes-adopt",
-                "volumes adopt shop-prod-data --node " + Things.NODE_2 + " --pool fast",
+                "volumes adopt shop-prod-data --node " + Fixtures.NODE_2 + " --pool fast",
                 one.andThen(api -> api.on(
                         "POST " + volume + "/adopt",
                         mutation(
                                 "volumes.adopt",
                                 "applied",
-                                Things.volume("creating", Things.attachment()),
+                                Fixtures.volume("creating", Fixtures.attachment()),
                                 NONE,
                                 "volume=" + VOLUME))));
         both("moves-list", "moves list", one);
-        text("moves-describe", "moves describe " + Things.MOVE + " --events 0", one);
+        text("moves-describe", "moves describe " + Fixtures.MOVE + " --events 0", one);
         both(
                 "moves-cancel",
-                "moves cancel " + Things.MOVE,
+                "moves cancel " + Fixtures.MOVE,
                 one.andThen(api -> api.on(
-                        "POST " + O + "/moves/" + Things.MOVE + "/cancel",
+                        "POST " + O + "/moves/" + Fixtures.MOVE + "/cancel",
                         mutation(
                                 "moves.cancel",
                                 "applied",
-                                Things.move("cancelled", "saving"),
+                                Fixtures.move("cancelled", "saving"),
                                 NONE,
-                                "move=" + Things.MOVE))));
+                                "move=" + Fixtures.MOVE))));
     }
 
     private static String lost(@Nullable String backup, int seconds) {
@@ -209,20 +209,20 @@ final class VolumeGoldens extends GoldenCases {
         both(
                 "nodes-impact",
                 "nodes impact " + NODE,
-                api -> api.on("GET /v1/nodes/" + NODE, Things.node("active"))
+                api -> api.on("GET /v1/nodes/" + NODE, Fixtures.node("active"))
                         .on(
                                 "GET /v1/nodes/" + NODE + "/impact",
                                 "{\"node_id\":\"" + NODE + "\",\"volumes\":[" + lost(BACKUP, 9000) + "," + lost(null, 0)
                                         + "]}"));
         String volume = O + "/volumes/" + VOLUME;
         Consumer<StubApi> one =
-                api -> api.on("GET " + O + "/volumes", page(Things.volume("in_use", Things.attachment())))
-                        .on("GET " + volume + "/snapshots", page(Things.snapshot()))
-                        .on("GET " + volume + "/backups", page(Things.backup()))
-                        .on("GET " + O + "/snapshots/" + SNAPSHOT, Things.snapshot())
-                        .on("GET " + O + "/backups/" + BACKUP, Things.backup())
-                        .on("GET " + O + "/restores/" + RESTORE, Things.restore())
-                        .on("GET " + O + "/restores", page(Things.restore()));
+                api -> api.on("GET " + O + "/volumes", page(Fixtures.volume("in_use", Fixtures.attachment())))
+                        .on("GET " + volume + "/snapshots", page(Fixtures.snapshot()))
+                        .on("GET " + volume + "/backups", page(Fixtures.backup()))
+                        .on("GET " + O + "/snapshots/" + SNAPSHOT, Fixtures.snapshot())
+                        .on("GET " + O + "/backups/" + BACKUP, Fixtures.backup())
+                        .on("GET " + O + "/restores/" + RESTORE, Fixtures.restore())
+                        .on("GET " + O + "/restores", page(Fixtures.restore()));
         both("snapshots-list", "snapshots list --volume shop-prod-data", one);
         both("snapshots-list-misuse", "snapshots list");
         text("snapshots-describe", "snapshots describe " + SNAPSHOT + " --events 0", one);
@@ -235,7 +235,7 @@ final class VolumeGoldens extends GoldenCases {
                         mutation(
                                 "snapshots.create",
                                 "applied",
-                                Things.snapshot(),
+                                Fixtures.snapshot(),
                                 NONE,
                                 "volume=" + VOLUME,
                                 "snapshot=" + SNAPSHOT))));
@@ -267,7 +267,7 @@ final class VolumeGoldens extends GoldenCases {
                         mutation(
                                 "backups.create",
                                 "applied",
-                                Things.backup(),
+                                Fixtures.backup(),
                                 NONE,
                                 "volume=" + VOLUME,
                                 "backup=" + BACKUP))));
@@ -280,7 +280,7 @@ final class VolumeGoldens extends GoldenCases {
                         mutation(
                                 "backups.verify",
                                 "applied",
-                                Things.restore(),
+                                Fixtures.restore(),
                                 new String[] {
                                     change("create", "volume", "drill-01k9ejze95es8r65rzyjka7905", "created", false)
                                 },
@@ -299,7 +299,7 @@ final class VolumeGoldens extends GoldenCases {
                         mutation(
                                 "restores.create",
                                 "applied",
-                                Things.restore(),
+                                Fixtures.restore(),
                                 new String[] {change("create", "volume", "restored", "created", false)},
                                 "backup=" + BACKUP,
                                 "volume=" + VOLUME_2,

@@ -1,6 +1,6 @@
 package dev.vt.cli;
 
-import static dev.vt.cli.Things.page;
+import static dev.vt.cli.Fixtures.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,9 +9,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code vt wait} listens to. A stream without news wakes it only with its next heartbeat, ten seconds later. */
+/**
+ * Tests which event stream {@code vt wait} follows. The wrong stream would wake it only at the next heartbeat, ten
+ * seconds later.
+ */
 class WaitTest {
-    private static final String ORG = "/v1/orgs/" + Things.ORG;
+    private static final String ORG = "/v1/orgs/" + Fixtures.ORG;
     private static final String STREAM = "GET " + ORG + "/events/stream";
 
     @TempDir
@@ -26,19 +29,19 @@ class WaitTest {
     @Test
     void aVmIsNotAwaitedByTheEventsOfTheEnvironmentInForce() throws IOException {
         try (StubApi api = new StubApi()) {
-            String vm = "GET /v1/vms/" + Things.VM;
-            api.on(vm, Things.vm("starting")).then(vm, 200, Things.vm("running"));
-            assertThat(streamsOf(api, "wait", "vm", Things.VM)).isEmpty();
+            String vm = "GET /v1/vms/" + Fixtures.VM;
+            api.on(vm, Fixtures.vm("starting")).then(vm, 200, Fixtures.vm("running"));
+            assertThat(streamsOf(api, "wait", "vm", Fixtures.VM)).isEmpty();
         }
     }
 
     @Test
     void noEventFallsBetweenTheFirstLookAndTheStream() throws IOException {
         try (StubApi api = new StubApi()) {
-            String env = "GET " + ORG + "/envs/" + Things.ENV;
+            String env = "GET " + ORG + "/envs/" + Fixtures.ENV;
             api.on(env + "/instances", page())
-                    .on(env + "/processes", page(Things.process(2, 1, 0, "")))
-                    .then(env + "/processes", 200, page(Things.process(2, 2, 0, "")));
+                    .on(env + "/processes", page(Fixtures.process(2, 1, 0, "")))
+                    .then(env + "/processes", 200, page(Fixtures.process(2, 2, 0, "")));
             assertThat(streamsOf(api, "wait", "env", "prod"))
                     .singleElement()
                     .asString()

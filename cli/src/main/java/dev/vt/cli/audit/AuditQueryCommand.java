@@ -29,7 +29,11 @@ final class AuditQueryCommand extends VtCommand {
     @Option(names = "--cluster", description = "Search the whole cluster instead of one org (operators only)")
     private boolean cluster;
 
-    @Option(names = "--limit", description = "Maximum number of records, 1 to 200 (default: 50)", defaultValue = "50")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Maximum number of records, 1 to 200 (default: 50)",
+            defaultValue = "50")
     private int limit;
 
     @Override

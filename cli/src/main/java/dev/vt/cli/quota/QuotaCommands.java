@@ -50,10 +50,10 @@ final class QuotaCommands {
                 description = "Limit to set; an empty LIMIT restores the tier's default")
         private List<String> limits = List.of();
 
-        @Option(names = "--tier", description = "Quota tier: unlimited, small or standard")
+        @Option(names = "--tier", paramLabel = "TIER", description = "Quota tier: unlimited, small or standard")
         private @Nullable String tier;
 
-        @Option(names = "--note", description = "Reason for the change")
+        @Option(names = "--note", paramLabel = "TEXT", description = "Reason for the change")
         private @Nullable String note;
 
         @Override

@@ -26,7 +26,7 @@ public final class RoleCli implements CommandProvider {
                 .summary("Enroll this machine as an edge, or run its proxy");
         commands.in(HelpGroup.ROLES)
                 .add("admin", () -> new RoleCommand("admin"))
-                .summary("Administer a server locally: rotate, split or restore its master key")
+                .summary("Rotate, split or restore a server's master key")
                 .subcommands(RoleCli::addAdminCommands);
         commands.in(HelpGroup.ROLES)
                 .add("bench", () -> new RoleCommand("bench"))

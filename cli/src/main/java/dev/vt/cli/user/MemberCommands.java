@@ -24,7 +24,11 @@ final class MemberCommands {
         @Parameters(paramLabel = "EMAIL", description = "Email address of the user")
         private String email;
 
-        @Option(names = "--role", required = true, description = "Role: owner, admin, developer or readonly")
+        @Option(
+                names = "--role",
+                paramLabel = "ROLE",
+                required = true,
+                description = "Role: owner, admin, developer or readonly")
         private String role;
 
         @Override
@@ -51,7 +55,11 @@ final class MemberCommands {
         @Parameters(paramLabel = "MEMBER", description = "Email address or member ID")
         private String member;
 
-        @Option(names = "--role", required = true, description = "New role: owner, admin, developer or readonly")
+        @Option(
+                names = "--role",
+                paramLabel = "ROLE",
+                required = true,
+                description = "New role: owner, admin, developer or readonly")
         private String role;
 
         @Override

@@ -28,7 +28,7 @@ final class UserCommands {
         @Parameters(paramLabel = "EMAIL", description = "Email address of the user")
         private String email;
 
-        @Option(names = "--name", description = "Display name")
+        @Option(names = "--name", paramLabel = "NAME", description = "Display name")
         private @Nullable String name;
 
         @Option(names = "--operator", description = "Make the user a cluster operator")
@@ -83,10 +83,10 @@ final class UserCommands {
         @Parameters(paramLabel = "USER", description = "Email address or user ID")
         private String user;
 
-        @Option(names = "--email", description = "New email address")
+        @Option(names = "--email", paramLabel = "ADDRESS", description = "New email address")
         private @Nullable String email;
 
-        @Option(names = "--name", description = "Display name")
+        @Option(names = "--name", paramLabel = "NAME", description = "Display name")
         private @Nullable String name;
 
         @Option(
@@ -132,7 +132,7 @@ final class UserCommands {
         @Parameters(paramLabel = "USER", description = "Email address or user ID")
         private String user;
 
-        @Option(names = "--reason", description = "Reason to record in the audit log")
+        @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the audit log")
         private @Nullable String reason;
 
         SetEnabled(boolean enable) {

@@ -14,7 +14,7 @@ class EscapeSequenceTest {
     }
 
     @Test
-    void tildeDotAtALineStartIsTheWayOut_C10() {
+    void tildeDotAtALineStartIsTheWayOut() {
         assertThat(type("ls\r")).isEqualTo("ls\r");
         assertThat(type("~")).isEmpty();
         assertThat(escape.closed()).isFalse();

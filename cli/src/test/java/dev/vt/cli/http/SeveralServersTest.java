@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A control plane of several servers is used as long as one of them answers. */
+/** The client keeps working as long as one server of the control plane responds. */
 class SeveralServersTest {
     private final List<HttpServer> running = new ArrayList<>();
     private final List<String> calls = new CopyOnWriteArrayList<>();
@@ -31,16 +31,16 @@ class SeveralServersTest {
 
     @Test
     void aServerThatDoesNotRunGivesWayToTheNext() throws IOException {
-        ApiClient api = client(nobody() + "," + server("b", 200, "{\"name\": \"b\"}"));
+        ApiClient api = client(unreachable() + "," + server("b", 200, "{\"name\": \"b\"}"));
         assertThat(api.get("/v1/version", "asking").str("name")).isEqualTo("b");
         assertThat(api.get("/v1/version", "asking").str("name")).isEqualTo("b");
         assertThat(calls).containsExactly("b GET", "b GET");
     }
 
-    /** It was certainly not sent. */
+    /** A refused connection means that the request was never sent. */
     @Test
     void soDoesACallThatMustNotBeRepeated() throws IOException {
-        ApiClient api = client(nobody() + ", " + server("b", 200, "{\"name\": \"b\"}") + "/");
+        ApiClient api = client(unreachable() + ", " + server("b", 200, "{\"name\": \"b\"}") + "/");
         assertThat(api.post("/v1/auth/login", Map.of(), "signing in").str("name"))
                 .isEqualTo("b");
     }
@@ -55,8 +55,8 @@ class SeveralServersTest {
 
     @Test
     void ifNobodyAnswersAllAreNamed() throws IOException {
-        String first = nobody();
-        String second = nobody();
+        String first = unreachable();
+        String second = unreachable();
         ApiClient api = client(first + "," + second).once();
         assertThatThrownBy(() -> api.get("/v1/version", "asking"))
                 .isInstanceOf(CliException.class)
@@ -68,7 +68,7 @@ class SeveralServersTest {
         String web = server("a", 200, "<html>");
         assertThatThrownBy(() -> client(web).get("/v1/version", "asking"))
                 .isInstanceOf(CliException.class)
-                .hasMessageContaining(web + " answered, but not with JSON");
+                .hasMessageContaining(web + " did not respond with JSON");
         assertThat(calls).containsExactly("a GET");
     }
 
@@ -97,7 +97,7 @@ class SeveralServersTest {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    private static String nobody() throws IOException {
+    private static String unreachable() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return "http://127.0.0.1:" + socket.getLocalPort();
         }

@@ -1,7 +1,7 @@
 package dev.vt.cli;
 
-/** Documents as the server gives them: an org with a shop that runs. */
-final class Things {
+/** API response fixtures for an org with a running app. */
+final class Fixtures {
     static final String ORG = "org_01k9ejze95es8r65rzyjka7920";
     static final String PROJECT = "prj_01k9ejze95es8r65rzyjka7921";
     static final String APP = "app_01k9ejze95es8r65rzyjka7922";
@@ -40,7 +40,7 @@ final class Things {
     static final String OWNERS = "\"org_id\":\"" + ORG + "\",\"project_id\":\"" + PROJECT + "\",\"app_id\":\"" + APP
             + "\",\"env_id\":\"" + ENV + "\"";
 
-    private Things() {}
+    private Fixtures() {}
 
     static String org() {
         return org(ORG, "acme");
@@ -82,7 +82,7 @@ final class Things {
         return "{" + releaseFields(id, number) + "}";
     }
 
-    /** @param memory of its one process type, {@code web} */
+    /** @param memory the memory of its only process type, {@code web} */
     static String release(String id, int number, String memory) {
         return "{" + releaseFields(id, number)
                 + ",\"image_config\":{\"entrypoint\":[\"/app\"]},\"manifest\":{\"schema_version\":\"v1\",\"env\":{\"vars\":{\"LEVEL\":\""
@@ -147,7 +147,6 @@ final class Things {
                 + "\"managed_by\":\"manifest\",\"manifest_name\":\"data\",\"held\":false," + TIMES + "}";
     }
 
-    /** @param attachment as JSON */
     static String vm(String status) {
         return "{\"id\":\"" + VM + "\",\"name\":\"db\",\"image\":{\"ref\":\"registry.example.com/db:17\",\"digest\":\""
                 + DIGEST
@@ -228,7 +227,7 @@ final class Things {
                 + "\",\"addresses\":[\"2001:db8::1\"],\"status\":\"bound\",\"outdated\":false}]}";
     }
 
-    /** One that awaits the proof of its hostname. */
+    /** A route whose hostname has not been verified yet. */
     static String unproven() {
         return endpoint("pending", "pending_verification")
                 .replaceFirst("\"edges\":.*", "\"edges\":[]}")
@@ -341,7 +340,7 @@ final class Things {
                 + "\",\"node_id\":\"" + NODE + "\",\"stream\":\"stdout\",\"line\":\"" + line + "\"}";
     }
 
-    /** @param changes as the plan has them */
+    /** @param changes the plan's changes, as JSON */
     static String plan(String... changes) {
         return "{\"env_id\":\"" + ENV + "\",\"release_id\":\"" + RELEASE_12 + "\",\"plan_hash\":\"" + HASH
                 + "\",\"event_id\":48190,\"destructive\":false,\"process_types\":[\"web\"],\"changes\":["
