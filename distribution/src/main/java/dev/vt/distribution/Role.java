@@ -1,10 +1,11 @@
 package dev.vt.distribution;
 
-import dev.vt.control.server.launcher.ServerMain;
+import dev.vt.distribution.command.AdminRole;
 import dev.vt.distribution.command.AgentRole;
 import dev.vt.distribution.command.BenchRole;
 import dev.vt.distribution.command.EdgeRole;
 import dev.vt.distribution.command.RoleCommandLine;
+import dev.vt.distribution.command.ServerRole;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,17 +33,14 @@ enum Role {
 
     /** Runs in the calling thread until the role exits. */
     int run(String[] args) {
-        return switch (this) {
-            case SERVER -> ServerMain.run(args);
-            case ADMIN -> ServerMain.admin(args);
-            default -> RoleCommandLine.run(command(), List.of(args), System.out, System.err);
-        };
+        return RoleCommandLine.run(command(), List.of(args), System.out, System.err);
     }
 
     /** Creates the role's top-level picocli command. */
     Object command() {
         return switch (this) {
-            case SERVER, ADMIN -> throw new IllegalStateException();
+            case SERVER -> new ServerRole();
+            case ADMIN -> new AdminRole();
             case AGENT -> new AgentRole();
             case EDGE -> new EdgeRole();
             case IMAGE -> new ImageRole();

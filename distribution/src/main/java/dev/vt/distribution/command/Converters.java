@@ -20,6 +20,7 @@ final class Converters {
         root.registerConverter(URI.class, text -> convert(text, URI::create, "a URL"));
         root.registerConverter(int.class, text -> convert(text, Integer::valueOf, "a number"));
         root.registerConverter(Duration.class, Converters::seconds);
+        root.registerConverter(boolean.class, Converters::isSet);
     }
 
     /** Applies a parser that throws {@link IllegalArgumentException}. Its message is dropped, because it may quote the value. */
@@ -29,6 +30,14 @@ final class Converters {
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException("expected " + expected);
         }
+    }
+
+    /** picocli passes {@code true} for a flag without a value. */
+    private static boolean isSet(String text) {
+        if (!text.equals("true")) {
+            throw new TypeConversionException("expected no value");
+        }
+        return true;
     }
 
     private static Duration seconds(String text) {

@@ -20,25 +20,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * {@code vt admin keys split} and {@code combine}: the keyset as shares in several places (ADR 150). Shares go from file to file; they are in no
- * argument, and nothing prints them.
+ * Implements {@code vt admin keys split} and {@code combine}, which store the keyset as shares in several places (ADR 150).
+ * Shares are never passed as arguments or printed.
  */
 final class KeyShareCommand {
     private static final int MAX_SHARES = 16;
-    private static final int USUAL_THRESHOLD = 2;
     private static final int MAX_INPUT = 1 << 20;
 
     private KeyShareCommand() {}
 
-    /** @throws IllegalArgumentException if the words are not those of the usage, or a file is there already */
-    static void split(List<String> words, MasterKeyFile keys, PrintStream out, SecureRandom random) {
-        List<Path> files = paths(words, "--to");
-        List<String> threshold = values(words, "--threshold");
-        requireOnly(words, 2 * (files.size() + threshold.size()));
-        int needed = threshold.isEmpty() ? USUAL_THRESHOLD : number(threshold.getLast());
+    /** @throws IllegalArgumentException if the number of shares or the threshold is invalid, or a file already exists */
+    static void split(List<Path> files, int needed, MasterKeyFile keys, PrintStream out, SecureRandom random) {
         if (needed < 2 || files.size() < needed || files.size() > MAX_SHARES) {
-            throw new IllegalArgumentException("from 2 to " + MAX_SHARES
-                    + " shares, each --to a file of its own, and a --threshold of 2 to as many");
+            throw new IllegalArgumentException("split requires 2 to " + MAX_SHARES
+                    + " --to files, and a --threshold from 2 to the number of files");
         }
         List<Path> present = files.stream().filter(Files::exists).toList();
         if (!present.isEmpty() || new HashSet<>(files).size() < files.size()) {
@@ -57,10 +52,10 @@ final class KeyShareCommand {
                                 + " of vt.\n# Any " + needed + " of them restore it: vt admin keys combine --help\n"
                                 + new KeyShare(set, needed, i + 1, values[i]).text());
             }
-            prove(files, needed, keys);
+            verify(files, needed, keys);
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "cannot write a share, those of this set are of no use: " + e.getMessage(), e);
+                    "cannot write a share; discard all shares of this set: " + e.getMessage(), e);
         } finally {
             for (byte[] value : values) {
                 Arrays.fill(value, (byte) 0);
@@ -72,8 +67,8 @@ final class KeyShareCommand {
         out.println("any " + needed + " of set " + name(set) + " restore " + String.join(" ", keys.ids()));
     }
 
-    /** Every file counts in at least one proof, read back from where it lies. */
-    private static void prove(List<Path> files, int needed, MasterKeyFile keys) throws IOException {
+    /** Reads the files back and restores the keyset from them, using each file at least once. */
+    private static void verify(List<Path> files, int needed, MasterKeyFile keys) throws IOException {
         for (int first = 0; first < files.size(); first++) {
             List<KeyShare> some = new ArrayList<>();
             for (int i = 0; i < needed; i++) {
@@ -81,18 +76,17 @@ final class KeyShareCommand {
                 some.addAll(KeyShare.parse(Files.readString(file), file.toString()));
             }
             if (!restore(some).holdsTheSameAs(keys)) {
-                throw new IllegalStateException("shares that were just made do not give their keyset");
+                throw new IllegalStateException("the new shares do not restore their keyset");
             }
         }
     }
 
-    /** Makes the file, or compares with the one that is there. */
-    static int combine(List<String> words, Path keyset, InputStream in, PrintStream out, PrintStream err) {
-        List<String> from = values(words, "--from");
-        requireOnly(words, 2 * from.size());
+    /** Creates the keyset file from the shares, or compares them with the existing file. */
+    static int combine(List<String> from, Path keyset, InputStream in, PrintStream out, PrintStream err) {
         List<KeyShare> shares = new ArrayList<>();
         for (String each : from) {
-            shares.addAll(each.equals("-") ? KeyShare.parse(typed(in), "the input") : KeyShare.parse(read(each), each));
+            shares.addAll(
+                    each.equals("-") ? KeyShare.parse(readInput(in), "the input") : KeyShare.parse(read(each), each));
         }
         MasterKeyFile restored = restore(shares);
         if (!Files.exists(keyset)) {
@@ -101,22 +95,23 @@ final class KeyShareCommand {
             return MasterKeyCommand.OK;
         }
         if (restored.holdsTheSameAs(MasterKeyFile.open(keyset))) {
-            out.println("the shares give the keys of " + keyset + "  " + String.join(" ", restored.ids()));
+            out.println("the shares match the keys of " + keyset + "  " + String.join(" ", restored.ids()));
             return MasterKeyCommand.OK;
         }
-        err.println("error: the shares give other keys than " + keyset + " holds: " + String.join(" ", restored.ids())
-                + "; nothing is changed. If the shares are right, move that file away first");
+        err.println("error: the shares restore different keys than those in " + keyset + ": "
+                + String.join(" ", restored.ids())
+                + "; nothing was changed. If the shares are right, move that file away first");
         return MasterKeyCommand.CONFLICT;
     }
 
-    /** @throws IllegalArgumentException if they are too few or not of one set */
+    /** @throws IllegalArgumentException if there are too few shares, or they belong to different sets */
     static MasterKeyFile restore(List<KeyShare> shares) {
         Set<String> sets = shares.stream().map(share -> name(share.set())).collect(Collectors.toSet());
         if (sets.size() != 1) {
             throw new IllegalArgumentException(
                     sets.isEmpty()
                             ? "combine needs shares: --from FILE, or --from -"
-                            : "the shares are of different sets: " + sets);
+                            : "the shares belong to different sets: " + sets);
         }
         List<SecretSharing.Point> points = new ArrayList<>();
         Set<Integer> numbers = new HashSet<>();
@@ -128,7 +123,7 @@ final class KeyShareCommand {
         int needed = shares.getFirst().threshold();
         if (points.size() < needed) {
             throw new IllegalArgumentException(
-                    "it takes " + needed + " different shares of this set, and these are " + points.size());
+                    "this set requires " + needed + " different shares, but got " + points.size());
         }
         byte[] secret = SecretSharing.combine(points.subList(0, needed));
         try {
@@ -163,43 +158,11 @@ final class KeyShareCommand {
         }
     }
 
-    private static String typed(InputStream in) {
+    private static String readInput(InputStream in) {
         try {
             return new String(in.readNBytes(MAX_INPUT), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read shares from the input", e);
-        }
-    }
-
-    private static List<Path> paths(List<String> words, String flag) {
-        return values(words, flag).stream()
-                .map(word -> Path.of(word).toAbsolutePath().normalize())
-                .toList();
-    }
-
-    private static List<String> values(List<String> words, String flag) {
-        List<String> out = new ArrayList<>();
-        for (int i = 0; i + 1 < words.size(); i += 2) {
-            if (words.get(i).equals(flag)) {
-                out.add(words.get(i + 1));
-            }
-        }
-        return out;
-    }
-
-    /** Without quoting what else there is: it may be a share. */
-    private static void requireOnly(List<String> words, int known) {
-        if (words.size() != known) {
-            throw new IllegalArgumentException(
-                    "there are words that nobody knows; shares come from files. See: vt admin keys --help");
-        }
-    }
-
-    private static int number(String word) {
-        try {
-            return Integer.parseInt(word);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("--threshold is a number", e);
         }
     }
 }

@@ -12,15 +12,12 @@ import dev.vt.control.cluster.store.RaftFile;
 import dev.vt.control.crypto.ca.RaftTls;
 import dev.vt.control.crypto.ca.ServerIdentity;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
-import dev.vt.control.crypto.masterkey.MasterKeyCommand;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.iam.auth.PasswordHash;
 import dev.vt.control.iam.auth.RateLimiter;
-import dev.vt.control.iam.bootstrap.RecoverOperator;
 import dev.vt.control.network.hostname.DnsTxtRecords;
 import dev.vt.control.server.ControlPlane;
-import dev.vt.control.server.recovery.Backups;
 import dev.vt.eventlog.postgres.EmbeddedPostgres;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.eventlog.raft.RaftOptions;
@@ -38,6 +35,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -48,14 +46,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code vt server}: one control-plane process on one data directory. */
+/** Implements {@code vt server init}, {@code run} and {@code join}: one control plane process on one data directory. */
 public final class ServerMain {
     private static final Logger log = LoggerFactory.getLogger(ServerMain.class);
-    private static final Duration STOP_LIMIT = Duration.ofSeconds(30);
-    /** For the main thread, from the end of its work to the end of the process. */
-    private static final Duration END_LIMIT = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
+    /** How long the shutdown hook waits for the main thread to exit the process after the server has stopped. */
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final int INVALID_USAGE = 2;
     private static final int CONFLICT = 5;
     private static final int INTERNAL = 7;
@@ -63,36 +61,24 @@ public final class ServerMain {
     private ServerMain() {}
 
     /**
-     * Runs until SIGTERM ({@code run}) or until the directory is set up ({@code init}).
+     * Runs until SIGTERM ({@code run}) or until the data directory is set up ({@code init}, {@code join}).
      *
-     * @param args what follows {@code server}
-     * @return the exit code of cli.md §7
+     * @param flags the flags that were given, as for {@link ServerConfig#of}
+     * @return the exit code
      */
-    public static int run(String[] args) {
-        if (args.length > 0 && (args[0].equals("backup") || args[0].equals("restore"))) {
-            return Backups.run(args, System.out, System.err);
-        }
-        if (args.length > 0 && args[0].equals("recover-operator")) {
-            return RecoverOperator.run(args, System.out, System.err, Clock.systemUTC());
-        }
-        if (args.length > 0 && args[0].equals("keys")) {
-            return keys(args);
-        }
-        List<String> all = List.of(args);
-        if (all.contains("--help") || all.contains("-h")) {
-            System.out.print(ServerConfig.USAGE);
-            return 0;
-        }
+    public static int run(ServerConfig.Command command, Map<String, String> flags) {
         ServerConfig config;
         try {
-            config = ServerConfig.parse(args);
-            if (config.command() == ServerConfig.Command.RUN) {
-                config = ServerConfig.parse(
-                        RaftFile.load(config.dataDir()).map(RaftFile::flags).orElse(new TreeMap<>()), args);
+            config = ServerConfig.of(command, flags);
+            if (command == ServerConfig.Command.RUN) {
+                // In Raft mode, omitted address flags keep their stored values.
+                Map<String, String> all = new TreeMap<>(flags);
+                RaftFile.load(config.dataDir())
+                        .ifPresent(stored -> stored.flags().forEach(all::putIfAbsent));
+                config = ServerConfig.of(command, all);
             }
         } catch (ServerConfig.InvalidException e) {
             e.errors().forEach(error -> System.err.println("error: " + error));
-            System.err.print(ServerConfig.USAGE);
             return INVALID_USAGE;
         }
         CountDownLatch stop = new CountDownLatch(1);
@@ -119,28 +105,6 @@ public final class ServerMain {
         }
     }
 
-    /** {@code vt admin}: what is done to a data directory by its owner, without a server. */
-    public static int admin(String[] args) {
-        if (args.length > 0 && args[0].equals("keys")) {
-            return keys(args);
-        }
-        boolean asked = List.of(args).contains("--help") || List.of(args).contains("-h");
-        (asked ? System.out : System.err).print(MasterKeyCommand.USAGE);
-        return asked ? 0 : INVALID_USAGE;
-    }
-
-    private static int keys(String[] args) {
-        SecureRandom random = new SecureRandom();
-        return MasterKeyCommand.run(
-                args,
-                DataDir::masterKeyOf,
-                System.in,
-                System.out,
-                System.err,
-                Ids.uuidV7(Clock.systemUTC(), random),
-                random);
-    }
-
     private static int serve(ServerConfig config, CountDownLatch stop) {
         Clock clock = Clock.systemUTC();
         SecureRandom random = new SecureRandom();
@@ -159,7 +123,7 @@ public final class ServerMain {
             ServerJoin.requireEnded(dataDir);
             if (config.command() == ServerConfig.Command.INIT && dataDir.isInitialised()) {
                 System.err.println("error: already_bootstrapped: " + dataDir.root()
-                        + " is set up; next: vt server run --data-dir " + dataDir.root());
+                        + " is already initialized; next: vt server run --data-dir " + dataDir.root());
                 return CONFLICT;
             }
             if (config.raft() && RaftFile.load(dataDir.root()).isEmpty()) {
@@ -169,15 +133,16 @@ public final class ServerMain {
             if (raft.isPresent()
                     && !raft.get().flags().isEmpty()
                     && !raft.get().flags().equals(config.addressFlags())) {
-                System.err.println("error: the other servers know this one by the addresses "
-                        + raft.get().flags()
-                        + ", it must keep them; leave them out, or let it join again with an empty directory");
+                System.err.println(
+                        "error: this server is registered in the cluster with the addresses "
+                                + raft.get().flags()
+                                + ", which cannot be changed; omit the address flags, or join again with an empty data directory");
                 return INVALID_USAGE;
             }
             if (dataDir.isInitialised() && !Files.exists(dataDir.masterKey())) {
-                // A new key would open nothing, and stand where the right one belongs.
-                throw new MasterKeyUnavailableException("there is no " + dataDir.masterKey()
-                        + ", and nothing here opens without it; bring back a copy, or make it of its shares: vt admin keys"
+                // Do not create a new key: it could decrypt nothing, and would take the place of the right one.
+                throw new MasterKeyUnavailableException(dataDir.masterKey()
+                        + " is missing, and the data cannot be decrypted without it; restore a copy, or rebuild it from its shares: vt admin keys"
                         + " combine --data-dir " + dataDir.root() + " --from SHARE --from SHARE");
             }
             KeyWrapper keys = MasterKeyFile.createIfAbsent(dataDir.masterKey(), ids, random);
@@ -210,8 +175,8 @@ public final class ServerMain {
                     return 0;
                 }
                 log.info("server ready http_port={}", server.httpPort());
-                while (!stop.await(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS) && !server.hasLeft()) {
-                    // Until it is told to stop, or has left the cluster (V7).
+                while (!stop.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS) && !server.hasLeft()) {
+                    // Wait for a stop signal, or until this server has left the cluster.
                 }
                 log.info("server stopping");
                 return 0;
@@ -222,7 +187,7 @@ public final class ServerMain {
         }
     }
 
-    /** One group for all clusters: that a peer is of this one, its certificate says. */
+    /** All clusters use the same Raft group id; a peer's certificate proves that it belongs to this cluster. */
     private static ControlPlane.Raft raft(ServerConfig config, DataDir dataDir, String serverId, RaftFile file) {
         String address = config.addresses().raftAddress();
         RaftTls tls = new RaftTls();
@@ -255,23 +220,22 @@ public final class ServerMain {
                 serverId, serverId, List.of(address), ServiceFeature.VERSION, config.overlayPrefix());
     }
 
-    /** The signal's thread: asks the main thread to stop and waits for it, so that the process ends in order. */
+    /** The shutdown hook: asks the main thread to stop and waits for it, so that the process exits cleanly. */
     private static void awaitStop(CountDownLatch stop, CountDownLatch stopped) {
         stop.countDown();
         try {
-            if (!stopped.await(STOP_LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.warn("server did not stop in time seconds={}", STOP_LIMIT.toSeconds());
+            if (!stopped.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+                log.warn("server did not stop in time seconds={}", STOP_TIMEOUT.toSeconds());
                 return;
             }
-            // The main thread ends the process with its exit code (V7); if this one ended first, it would be that of
-            // the signal.
-            Thread.sleep(END_LIMIT);
+            // The main thread exits with its own code. If this hook returned first, the code would be the signal's.
+            Thread.sleep(EXIT_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** The database: our own, or one that a URL names. */
+    /** The database: embedded, or an external one given by URL. */
     private record Postgres(
             PostgresAddress address, @Nullable EmbeddedPostgres embedded) implements AutoCloseable {
         static Postgres open(@Nullable URI url, DataDir dataDir) {

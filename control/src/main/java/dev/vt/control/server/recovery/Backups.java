@@ -33,7 +33,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code vt server backup} and {@code restore}: prints what it did, answers the exit code of cli.md §7. */
+/** Implements {@code vt server backup} and {@code restore}. */
 public final class Backups {
     private static final Logger log = LoggerFactory.getLogger(Backups.class);
     static final int OK = 0;
@@ -53,23 +53,12 @@ public final class Backups {
         this.err = err;
     }
 
-    /** @param args {@code backup} or {@code restore}, and what follows */
-    public static int run(String[] args, PrintStream out, PrintStream err) {
-        return new Backups(out, err).run(args);
+    /** Performs the operation, prints its result and returns the exit code. */
+    public static int run(BackupOptions options, PrintStream out, PrintStream err) {
+        return new Backups(out, err).run(options);
     }
 
-    private int run(String[] args) {
-        List<String> all = List.of(args);
-        if (all.contains("--help") || all.contains("-h")) {
-            out.print(BackupOptions.USAGE);
-            return OK;
-        }
-        BackupOptions options;
-        try {
-            options = BackupOptions.parse(args);
-        } catch (IllegalArgumentException e) {
-            return refuse(INVALID_USAGE, e.getMessage() + "\n" + BackupOptions.USAGE.stripTrailing());
-        }
+    private int run(BackupOptions options) {
         try {
             return switch (options.action()) {
                 case BACKUP -> backup(options);
@@ -86,11 +75,11 @@ public final class Backups {
         } catch (LogArchive.NotEmptyException e) {
             return refuse(CONFLICT, "already_bootstrapped: " + e.getMessage() + "; restore into an empty directory");
         } catch (NoSuchFileException e) {
-            return refuse(NOT_FOUND, "there is no file " + e.getFile());
+            return refuse(NOT_FOUND, "file " + e.getFile() + " does not exist");
         } catch (FileAlreadyExistsException e) {
-            return refuse(CONFLICT, "there is a file " + e.getFile() + " already");
+            return refuse(CONFLICT, "file " + e.getFile() + " already exists");
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot " + args[0], e);
+            throw new UncheckedIOException("backup or restore failed", e);
         }
     }
 
@@ -124,7 +113,7 @@ public final class Backups {
                 + contents.sideRecords() + " side records");
     }
 
-    /** Into a database that is thrown away; touches neither the server nor its data. */
+    /** Replays the backup in a temporary database, without touching the server or its data. */
     private int verify(BackupOptions options) throws IOException {
         BackupKey key = key(options);
         Path scratch = Files.createTempDirectory("vt-backup-verify-");
@@ -147,7 +136,7 @@ public final class Backups {
                 MasterKeyFile.open(options.masterKeyFile());
                 install(options.masterKeyFile(), dataDir.masterKey());
             }
-            // What the log keeps sealed opens with it only; without it the restored server would not start.
+            // Require the master key even with a passphrase: the restored server cannot decrypt its keys without it.
             BackupKey.Master master = new BackupKey.Master(MasterKeyFile.open(dataDir.masterKey()));
             BackupKey key = options.passphraseFile() == null ? master : key(options);
             try (InputStream content = BackupFile.open(options.file(), key);
@@ -167,12 +156,12 @@ public final class Backups {
                 Verification found = recovered.verification();
                 found.differences().forEach(difference -> err.println("error: " + difference));
                 if (!found.ok()) {
-                    print("restored, but not what the log says", contents);
+                    print("restored, but verification failed", contents);
                     return NOT_CLEAN;
                 }
                 dataDir.recovered();
                 print("restored", contents);
-                out.println("next: vt server run on this directory, with --mode raft if other servers shall join; they"
+                out.println("next: vt server run on this directory, with --mode raft if other servers will join; they"
                         + " join with empty directories");
                 return OK;
             }
@@ -206,7 +195,7 @@ public final class Backups {
         }
         Path master = options.masterKeyFile();
         if (master == null && options.dataDir() == null) {
-            throw new BackupFormatException("--data-dir, --master-key-file or --passphrase-file is needed");
+            throw new BackupFormatException("--data-dir, --master-key-file or --passphrase-file is required");
         }
         KeyWrapper keys = MasterKeyFile.open(
                 master != null
@@ -215,13 +204,13 @@ public final class Backups {
         return new BackupKey.Master(keys);
     }
 
-    /** The database, and what must be closed after it. */
+    /** A database, and the resources to close after using it. */
     private record Source(PostgresAddress address, List<AutoCloseable> owned) implements AutoCloseable {
         Source {
             owned = List.copyOf(owned);
         }
 
-        /** Of a running server its own PostgreSQL is used; of a stopped one it is started. */
+        /** Uses a running server's embedded PostgreSQL, or starts it if the server is stopped. */
         static Source of(BackupOptions options, Path dataDir) {
             if (options.postgresUrl() != null) {
                 return new Source(PostgresAddress.of(options.postgresUrl()), List.of());

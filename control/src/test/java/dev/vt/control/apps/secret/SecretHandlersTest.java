@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.cluster.store.DataDir;
 import dev.vt.control.crypto.masterkey.MasterKeyCheck;
+import dev.vt.control.crypto.masterkey.MasterKeyCommand;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
+import dev.vt.control.server.launcher.ServerConfig;
 import dev.vt.control.server.launcher.ServerMain;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
@@ -13,13 +16,16 @@ import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Ids;
 import dev.vt.kernel.Json;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -332,28 +338,20 @@ class SecretHandlersTest {
         List<String> shares = Stream.of("a", "b", "c")
                 .map(name -> server.dataDir().resolve("share-" + name).toString())
                 .toList();
-        assertThat(ServerMain.admin(new String[] {
-                    "keys",
-                    "split",
-                    "--data-dir",
-                    dir,
-                    "--to",
-                    shares.get(0),
-                    "--to",
-                    shares.get(1),
-                    "--to",
-                    shares.get(2)
-                }))
-                .isZero();
+        MasterKeyCommand keys = new MasterKeyCommand(
+                DataDir.masterKeyOf(server.dataDir()),
+                System.out,
+                System.err,
+                prefix -> prefix + "_2",
+                new SecureRandom());
+        assertThat(keys.split(shares.stream().map(Path::of).toList(), 2)).isZero();
         Files.delete(server.dataDir().resolve("master.key"));
-        assertThat(ServerMain.run(new String[] {"run", "--data-dir", dir}))
+        assertThat(ServerMain.run(ServerConfig.Command.RUN, Map.of("--data-dir", dir)))
                 .as("it makes no other key")
                 .isEqualTo(5);
         assertThat(server.dataDir().resolve("master.key")).doesNotExist();
 
-        assertThat(ServerMain.admin(new String[] {
-                    "keys", "combine", "--data-dir", dir, "--from", shares.get(2), "--from", shares.get(0)
-                }))
+        assertThat(keys.combine(List.of(shares.get(2), shares.get(0)), InputStream.nullInputStream()))
                 .isZero();
         server.restart();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -90,21 +93,22 @@ class KeyShareTest {
         assertThat(share.toString()).isEqualTo("KeyShare[3, redacted]");
     }
 
-    private String command(int exit, String input, String... words) {
+    private String command(int exit, Path keyset, ToIntFunction<MasterKeyCommand> action) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        List<String> args = new ArrayList<>(List.of("keys"));
-        args.addAll(List.of(words));
-        int code = MasterKeyCommand.run(
-                args.toArray(String[]::new),
-                Path::toAbsolutePath,
-                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-                print,
-                print,
-                prefix -> prefix + "_2",
-                RANDOM);
+        int code = action.applyAsInt(new MasterKeyCommand(keyset, print, print, prefix -> prefix + "_2", RANDOM));
         assertThat(code).as(out.toString(StandardCharsets.UTF_8)).isEqualTo(exit);
         return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private String split(int exit, Path keyset, int threshold, String... names) {
+        List<Path> files = Stream.of(names).map(directory::resolve).toList();
+        return command(exit, keyset, keys -> keys.split(files, threshold));
+    }
+
+    private String combine(int exit, Path keyset, String input, String... sources) {
+        InputStream in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+        return command(exit, keyset, keys -> keys.combine(List.of(sources), in));
     }
 
     private String file(String name) {
@@ -115,10 +119,9 @@ class KeyShareTest {
     void aKeysetComesBackFromTwoOfThreeShares() throws Exception {
         Path key = directory.resolve("master.key");
         MasterKeyFile before = MasterKeyFile.createIfAbsent(key, prefix -> prefix + "_1", RANDOM);
-        command(0, "", "add", "--data-dir", key.toString());
+        command(0, key, MasterKeyCommand::add);
         MasterKeyFile both = MasterKeyFile.open(key);
-        String printed = command(
-                0, "", "split", "--data-dir", key.toString(), "--to", file("a"), "--to", file("b"), "--to", file("c"));
+        String printed = split(0, key, 2, "a", "b", "c");
         assertThat(printed).contains("restore mk_1 mk_2");
         for (String each : List.of("a", "b", "c")) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(each))))
@@ -127,63 +130,32 @@ class KeyShareTest {
             assertThat(printed).doesNotContain(share.lines().toList().get(3));
         }
 
-        assertThat(command(0, "", "combine", "--data-dir", key.toString(), "--from", file("a"), "--from", file("b")))
-                .as("a drill")
-                .contains("give the keys of");
+        assertThat(combine(0, key, "", file("a"), file("b"))).as("a drill").contains("match the keys of");
         Files.delete(key);
-        assertThat(command(2, "", "combine", "--data-dir", key.toString(), "--from", file("a"), "--from", file("a")))
-                .contains("takes 2 different shares");
+        assertThat(combine(2, key, "", file("a"), file("a"))).contains("requires 2 different shares");
         assertThat(key).doesNotExist();
-        command(
-                0,
-                Files.readString(directory.resolve("c")),
-                "combine",
-                "--data-dir",
-                key.toString(),
-                "--from",
-                file("b"),
-                "--from",
-                "-");
+        combine(0, key, Files.readString(directory.resolve("c")), file("b"), "-");
         assertThat(MasterKeyFile.open(key).holdsTheSameAs(both)).isTrue();
         assertThat(MasterKeyFile.open(key).primaryKeyId()).isEqualTo(before.primaryKeyId());
     }
 
     @Test
-    void nothingIsOverwrittenAndNoShareIsAnArgument() throws Exception {
+    void nothingIsOverwritten() throws Exception {
         Path key = directory.resolve("master.key");
         MasterKeyFile.createIfAbsent(key, prefix -> prefix + "_1", RANDOM);
-        String dir = key.toString();
-        command(
-                0,
-                "",
-                "split",
-                "--data-dir",
-                dir,
-                "--threshold",
-                "3",
-                "--to",
-                file("a"),
-                "--to",
-                file("b"),
-                "--to",
-                file("c"));
-        command(0, "", "split", "--data-dir", dir, "--to", file("d"), "--to", file("e"));
-        assertThat(command(2, "", "split", "--data-dir", dir, "--to", file("a"), "--to", file("f")))
-                .contains("new file");
+        split(0, key, 3, "a", "b", "c");
+        split(0, key, 2, "d", "e");
+        assertThat(split(2, key, 2, "a", "f")).contains("new file");
         assertThat(directory.resolve("f")).doesNotExist();
-        command(2, "", "split", "--data-dir", dir, "--to", file("f"), "--to", file("f"));
-        command(2, "", "split", "--data-dir", dir, "--to", file("f"));
-        command(2, "", "split", "--data-dir", dir, "--threshold", "1", "--to", file("f"), "--to", file("g"));
-        assertThat(command(2, "", "combine", "--data-dir", dir, "--from", file("a"), "--from", file("d")))
-                .contains("different sets");
-        assertThat(command(2, "", "combine", "--data-dir", dir, "vt-share:SECRET"))
-                .doesNotContain("SECRET");
-        command(2, "", "combine", "--data-dir", dir);
+        split(2, key, 2, "f", "f");
+        split(2, key, 2, "f");
+        split(2, key, 1, "f", "g");
+        assertThat(combine(2, key, "", file("a"), file("d"))).contains("different sets");
+        combine(2, key, "");
 
         Files.delete(key);
         MasterKeyFile.createIfAbsent(key, prefix -> prefix + "_9", RANDOM);
-        assertThat(command(5, "", "combine", "--data-dir", dir, "--from", file("d"), "--from", file("e")))
-                .contains("nothing is changed");
+        assertThat(combine(5, key, "", file("d"), file("e"))).contains("nothing was changed");
         assertThat(MasterKeyFile.open(key).primaryKeyId()).isEqualTo("mk_9");
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.vt.kernel.IdSource;
 import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,9 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,21 +41,11 @@ class MasterKeyFileTest {
         assertThat(second.toString()).isEqualTo("MasterKeyFile[primary=mk_1]");
     }
 
-    private String command(int exit, String... words) {
+    private String command(int exit, Path keyset, ToIntFunction<MasterKeyCommand> action) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        List<String> args = new ArrayList<>(List.of("keys"));
-        args.addAll(List.of(words));
-        assertThat(MasterKeyCommand.run(
-                        args.toArray(String[]::new),
-                        Path::toAbsolutePath,
-                        InputStream.nullInputStream(),
-                        print,
-                        print,
-                        ids,
-                        new SecureRandom()))
-                .as(out.toString(StandardCharsets.UTF_8))
-                .isEqualTo(exit);
+        int code = action.applyAsInt(new MasterKeyCommand(keyset, print, print, ids, new SecureRandom()));
+        assertThat(code).as(out.toString(StandardCharsets.UTF_8)).isEqualTo(exit);
         return out.toString(StandardCharsets.UTF_8);
     }
 
@@ -68,30 +57,28 @@ class MasterKeyFileTest {
         MasterKeyFile before = MasterKeyFile.createIfAbsent(one, ids, new SecureRandom());
         before.save(two);
         byte[] wrapped = before.wrap(new byte[32], CONTEXT);
-        assertThat(command(0, "add", "--data-dir", one.toString())).isEqualTo("mk_2\n");
-        assertThat(command(0, "list", "--data-dir", one.toString())).isEqualTo("mk_1  primary\nmk_2\n");
-        command(4, "use", "mk_2", "--data-dir", two.toString());
-        assertThat(command(0, "add", "--from", one.toString(), "--data-dir", two.toString()))
-                .isEqualTo("mk_2\n");
-        command(0, "use", "mk_2", "--data-dir", one.toString());
+        assertThat(command(0, one, MasterKeyCommand::add)).isEqualTo("mk_2\n");
+        assertThat(command(0, one, MasterKeyCommand::list)).isEqualTo("mk_1  primary\nmk_2\n");
+        command(4, two, keys -> keys.use("mk_2"));
+        assertThat(command(0, two, keys -> keys.addFrom(one))).isEqualTo("mk_2\n");
+        command(0, one, keys -> keys.use("mk_2"));
         MasterKeyFile now = MasterKeyFile.open(one);
         assertThat(now.primaryKeyId()).isEqualTo("mk_2");
         assertThat(now.unwrap("mk_1", wrapped, CONTEXT)).isEqualTo(new byte[32]);
         assertThat(MasterKeyFile.open(two).unwrap("mk_2", now.wrap(new byte[32], CONTEXT), CONTEXT))
                 .isEqualTo(new byte[32]);
-        command(2, "forget", "--data-dir", one.toString());
 
-        String retired = directory.resolve("retired").toString();
-        command(2, "retire", "mk_2", "--to", retired, "--data-dir", one.toString());
-        command(4, "retire", "mk_7", "--to", retired, "--data-dir", one.toString());
-        command(5, "retire", "mk_1", "--to", two.toString(), "--data-dir", one.toString());
-        command(0, "retire", "mk_1", "--to", retired, "--data-dir", one.toString());
-        assertThat(command(0, "list", "--data-dir", one.toString())).isEqualTo("mk_2  primary\n");
+        Path retired = directory.resolve("retired");
+        command(2, one, keys -> keys.retire("mk_2", retired));
+        command(4, one, keys -> keys.retire("mk_7", retired));
+        command(5, one, keys -> keys.retire("mk_1", two));
+        command(0, one, keys -> keys.retire("mk_1", retired));
+        assertThat(command(0, one, MasterKeyCommand::list)).isEqualTo("mk_2  primary\n");
         assertThatThrownBy(() -> MasterKeyFile.open(one).unwrap("mk_1", wrapped, CONTEXT))
                 .isInstanceOf(MasterKeyUnavailableException.class);
-        command(0, "add", "--from", retired, "--data-dir", one.toString());
+        command(0, one, keys -> keys.addFrom(retired));
         assertThat(MasterKeyFile.open(one).unwrap("mk_1", wrapped, CONTEXT)).isEqualTo(new byte[32]);
-        command(4, "list", "--data-dir", directory.resolve("none").toString());
+        command(4, directory.resolve("none"), MasterKeyCommand::list);
     }
 
     @Test
@@ -132,7 +119,6 @@ class MasterKeyFileTest {
     @Test
     void aProgramPrintsTheKeysOnceItHasShownThatItHasThem() throws Exception {
         Path file = directory.resolve("master");
-        String dir = file.toString();
         MasterKeyFile first = MasterKeyFile.createIfAbsent(file, ids, new SecureRandom());
         byte[] wrapped = first.wrap(new byte[32], CONTEXT);
         Path sealed = directory.resolve("sealed");
@@ -140,21 +126,22 @@ class MasterKeyFileTest {
         Path other = directory.resolve("other");
         MasterKeyFile.createIfAbsent(other, prefix -> "mk_1", new SecureRandom());
 
-        assertThat(command(3, "source", "--data-dir", dir, "--", "/bin/cat", other.toString()))
+        assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/cat", other.toString()))))
                 .contains("prints other master keys");
-        assertThat(command(3, "source", "--data-dir", dir, "--", "/bin/false")).contains("exit code 1");
-        assertThat(command(3, "source", "--data-dir", dir, "--", "/bin/echo", "hunter2"))
+        assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/false"))))
+                .contains("exit code 1");
+        assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/echo", "hunter2"))))
                 .doesNotContain("hunter2");
-        command(2, "source", "--data-dir", dir, "--", "cat", sealed.toString());
+        command(2, file, keys -> keys.sourceProgram(List.of("cat", sealed.toString())));
         assertThat(Files.readString(file)).contains("keys");
 
-        command(0, "source", "--data-dir", dir, "--", "/bin/cat", sealed.toString());
+        command(0, file, keys -> keys.sourceProgram(List.of("/bin/cat", sealed.toString())));
         assertThat(Files.readString(file)).isEqualTo("{\"command\":[\"/bin/cat\",\"" + sealed + "\"]}");
         assertThat(MasterKeyFile.createIfAbsent(file, ids, new SecureRandom()).unwrap("mk_1", wrapped, CONTEXT))
                 .isEqualTo(new byte[32]);
-        command(5, "add", "--data-dir", dir);
+        command(5, file, MasterKeyCommand::add);
 
-        command(0, "source", "file", "--data-dir", dir);
+        command(0, file, MasterKeyCommand::sourceFile);
         Files.delete(sealed);
         assertThat(MasterKeyFile.open(file).unwrap("mk_1", wrapped, CONTEXT)).isEqualTo(new byte[32]);
     }

@@ -45,9 +45,9 @@ class RecoverOperatorTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-    private int command(String... args) {
+    private int command(Path dataDir) {
         return RecoverOperator.run(
-                args,
+                dataDir,
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8),
                 Clock.systemUTC());
@@ -57,8 +57,7 @@ class RecoverOperatorTest {
         // The process writes it at its start; a test's server has no process of its own.
         Files.writeString(server.dataDir().resolve("server-id"), "srv_test\n");
         out.reset();
-        assertThat(command("recover-operator", "--data-dir", server.dataDir().toString()))
-                .isZero();
+        assertThat(command(server.dataDir())).isZero();
         return Files.readString(Path.of(out.toString(StandardCharsets.UTF_8).trim()))
                 .trim();
     }
@@ -82,9 +81,7 @@ class RecoverOperatorTest {
 
     @Test
     void itIsForAServersDataDirectory() {
-        assertThat(command("recover-operator")).isEqualTo(2);
-        assertThat(command("recover-operator", "--data-dir", "/nonexistent")).isEqualTo(4);
-        assertThat(command("recover-operator", "--help")).isZero();
+        assertThat(command(Path.of("/nonexistent"))).isEqualTo(4);
     }
 
     @Test

@@ -3,18 +3,30 @@ package dev.vt.control.server.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vt.control.server.launcher.ServerConfig.Command;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServerConfigTest {
+    /** @param flags each in the form {@code --name=value} */
+    private static ServerConfig config(Command command, String... flags) throws ServerConfig.InvalidException {
+        return ServerConfig.of(
+                command,
+                Stream.of(flags)
+                        .map(flag -> flag.split("=", 2))
+                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
+    }
+
     @Test
     void defaultsAreLoopback() throws ServerConfig.InvalidException {
-        ServerConfig config = ServerConfig.parse("run", "--data-dir", "/d");
+        ServerConfig config = config(Command.RUN, "--data-dir=/d");
 
-        assertThat(config.command()).isEqualTo(ServerConfig.Command.RUN);
+        assertThat(config.command()).isEqualTo(Command.RUN);
         assertThat(config.dataDir()).isEqualTo(Path.of("/d"));
         assertThat(config.listen().getAddress().isLoopbackAddress()).isTrue();
         assertThat(config.listen().getPort()).isEqualTo(8440);
@@ -26,17 +38,15 @@ class ServerConfigTest {
 
     @Test
     void everyFlagIsUnderstood() throws ServerConfig.InvalidException {
-        ServerConfig config = ServerConfig.parse(
-                "init",
+        ServerConfig config = config(
+                Command.INIT,
                 "--data-dir=/d",
-                "--listen",
-                "[::1]:1",
+                "--listen=[::1]:1",
                 "--grpc-listen=127.0.0.1:2",
-                "--postgres-url",
-                "postgresql://vt:pw@db:5433/vt",
-                "--dev");
+                "--postgres-url=postgresql://vt:pw@db:5433/vt",
+                "--dev=true");
 
-        assertThat(config.command()).isEqualTo(ServerConfig.Command.INIT);
+        assertThat(config.command()).isEqualTo(Command.INIT);
         assertThat(config.listen().getPort()).isEqualTo(1);
         assertThat(config.grpcListen().getPort()).isEqualTo(2);
         assertThat(config.postgresUrl()).hasHost("db").hasPort(5433);
@@ -54,23 +64,23 @@ class ServerConfigTest {
         "10.0.0.0/8,",
         "prefix,"
     })
-    void aNewClusterHasThePrefixThatItIsGiven_A1(String said, @Nullable String prefix) throws Exception {
-        String flag = "--overlay-prefix=" + said;
+    void aNewClusterHasThePrefixThatItIsGiven(String given, @Nullable String prefix) throws Exception {
+        String flag = "--overlay-prefix=" + given;
         if (prefix == null) {
-            assertThatThrownBy(() -> ServerConfig.parse("init", "--data-dir=/d", flag))
+            assertThatThrownBy(() -> config(Command.INIT, "--data-dir=/d", flag))
                     .hasMessageContaining("prefix_invalid");
         } else {
-            assertThat(ServerConfig.parse("init", "--data-dir=/d", flag).overlayPrefix())
+            assertThat(config(Command.INIT, "--data-dir=/d", flag).overlayPrefix())
                     .isEqualTo(prefix);
         }
     }
 
     @Test
-    void aServerSaysWhereOthersReachIt() throws ServerConfig.InvalidException {
-        assertThatThrownBy(() -> ServerConfig.parse("run", "--data-dir=/d", "--mode=raft", "--listen=0.0.0.0:1"))
+    void aRaftServerNeedsReachableAddresses() throws ServerConfig.InvalidException {
+        assertThatThrownBy(() -> config(Command.RUN, "--data-dir=/d", "--mode=raft", "--listen=0.0.0.0:1"))
                 .hasMessageContaining("--advertise");
-        assertThatThrownBy(() -> ServerConfig.parse(
-                        "join",
+        assertThatThrownBy(() -> config(
+                        Command.JOIN,
                         "--data-dir=/d",
                         "--server=192.0.2.1:8441",
                         "--token-file=/t",
@@ -79,8 +89,8 @@ class ServerConfigTest {
                         "--name=b"))
                 .hasMessageContaining("loopback");
 
-        ServerConfig config = ServerConfig.parse(
-                "run",
+        ServerConfig config = config(
+                Command.RUN,
                 "--data-dir=/d",
                 "--mode=raft",
                 "--listen=0.0.0.0:1",
@@ -92,22 +102,13 @@ class ServerConfigTest {
     }
 
     @Test
-    void everythingWrongIsSaidAtOnce() {
-        assertThatThrownBy(() -> ServerConfig.parse(
-                        "rnu",
-                        "--liste",
-                        "--dev",
-                        "--listen",
-                        "192.0.2.1:80",
-                        "--grpc-listen",
-                        "x",
-                        "--postgres-url",
-                        "db"))
+    void allErrorsAreReportedTogether() {
+        assertThatThrownBy(() -> config(
+                        Command.RUN, "--dev=true", "--listen=192.0.2.1:80", "--grpc-listen=x", "--postgres-url=db"))
                 .isInstanceOfSatisfying(
                         ServerConfig.InvalidException.class,
                         e -> assertThat(e.errors())
-                                .hasSize(6)
-                                .anyMatch(error -> error.contains("did you mean --listen?"))
+                                .hasSize(4)
                                 .anyMatch(error -> error.contains("--data-dir"))
                                 .anyMatch(error -> error.contains("loopback")));
     }

@@ -3,6 +3,8 @@ package dev.vt.control.server.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.server.recovery.BackupOptions;
+import dev.vt.control.server.recovery.Backups;
 import dev.vt.eventlog.postgres.PostgresAddress;
 import dev.vt.kernel.Json;
 import dev.vt.testkit.TestDatabase;
@@ -18,7 +20,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -34,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real process with its own PostgreSQL, killed and started again on the same directory. */
+/** Tests a real server process with its embedded PostgreSQL, including kills and restarts on the same directory. */
 @Tag("slow")
 @Timeout(360)
 class ServerMainTest {
@@ -45,7 +49,7 @@ class ServerMainTest {
     @TempDir
     Path temporary;
 
-    /** Of the data directory; a test may have a second server. */
+    /** The name of the data directory; a test may have a second server. */
     private String name = "data";
 
     private int port;
@@ -81,7 +85,7 @@ class ServerMainTest {
 
     private Process launchServer(String command, List<String> more) throws IOException {
         List<String> arguments =
-                new ArrayList<>(List.of(command, "--data-dir", dataDir().toString(), "--dev"));
+                new ArrayList<>(List.of(command, "--data-dir", dataDir().toString(), "--dev", "true"));
         arguments.addAll(more);
         arguments.addAll(List.of("--listen", "127.0.0.1:" + port, "--grpc-listen", "127.0.0.1:" + freePort()));
         return launch("server.log", arguments);
@@ -107,15 +111,38 @@ class ServerMainTest {
                 .start();
     }
 
-    /** What the child process runs. */
+    /** The main class of the child process. Its arguments are a command and pairs of a flag and its value. */
     static final class Entry {
         private Entry() {}
 
         public static void main(String[] args) {
-            int exit = ServerMain.run(args);
+            Map<String, String> flags = new HashMap<>();
+            for (int i = 1; i < args.length; i += 2) {
+                flags.put(args[i], args[i + 1]);
+            }
+            int exit = switch (args[0]) {
+                case "backup" -> backups(BackupOptions.Action.BACKUP, "--out", flags);
+                case "restore" -> backups(BackupOptions.Action.RESTORE, "--from", flags);
+                default -> ServerMain.run(ServerConfig.Command.valueOf(args[0].toUpperCase(Locale.ROOT)), flags);
+            };
             System.out.flush();
-            // As the program does: an exit waits for the signal's thread, which waits for this one.
+            // Halt, as the real program does: System.exit would wait for the shutdown hook, which waits for this
+            // thread.
             Runtime.getRuntime().halt(exit);
+        }
+
+        private static int backups(BackupOptions.Action action, String fileFlag, Map<String, String> flags) {
+            String key = flags.get("--master-key-file");
+            BackupOptions options = new BackupOptions(
+                    action,
+                    Path.of(Objects.requireNonNull(flags.get("--data-dir"))),
+                    Path.of(Objects.requireNonNull(flags.get(fileFlag))),
+                    null,
+                    key == null ? null : Path.of(key),
+                    null,
+                    BackupOptions.ALL_EVENTS,
+                    "");
+            return Backups.run(options, System.out, System.err);
         }
     }
 
@@ -140,7 +167,7 @@ class ServerMainTest {
         return Files.readString(temporary.resolve("server.log"));
     }
 
-    /** Empty: no answer. */
+    /** Returns empty if there is no response. */
     private Optional<HttpResponse<String>> call(
             String method, String path, @Nullable String token, @Nullable String key, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
@@ -261,7 +288,7 @@ class ServerMainTest {
                                 .body())
                         .path("ipv6_prefix")
                         .asText())
-                .as("network.md A1")
+                .as("the prefix given to init")
                 .isEqualTo("2001:db8:7::/48");
         Process second = launch("run");
         assertThat(second.waitFor(30, TimeUnit.SECONDS)).isTrue();
@@ -272,13 +299,13 @@ class ServerMainTest {
         Process running = Objects.requireNonNull(server);
         running.destroy();
         assertThat(running.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(running.exitValue()).as("V7").isZero();
+        assertThat(running.exitValue()).as("SIGTERM is a clean exit").isZero();
         assertThat(dataDir().resolve("postgres/data/postmaster.pid")).doesNotExist();
     }
 
-    /** The backup is taken of the running server; its directory is then lost but for the master key. */
+    /** Backs up the running server, and then loses its whole directory except the master key. */
     @Test
-    void aRestoredServerIsTheSameClusterInALaterRecoveryEpoch_B1_B2() throws Exception {
+    void aRestoredServerIsTheSameClusterInALaterRecoveryEpoch() throws Exception {
         start();
         JsonNode bootstrapped = bootstrap();
         String token = bootstrapped.path("secret").asText();
@@ -325,9 +352,9 @@ class ServerMainTest {
         assertThat(verified.path("clean").asBoolean()).as(verified.toString()).isTrue();
     }
 
-    /** Two processes on one database: one leads, the other takes writes to it, and leads when it is gone. */
+    /** Of two processes on one database, one leads; the other forwards writes to it and takes over when it dies. */
     @Test
-    void serversThatShareADatabaseAreOneCluster_V13() throws Exception {
+    void serversThatShareADatabaseAreOneCluster() throws Exception {
         try (TestDatabase database = TestDatabase.createEmpty()) {
             PostgresAddress address = database.address();
             String url = address.url()
@@ -350,7 +377,7 @@ class ServerMainTest {
                 assertThat(call("POST", projects, token, "shared-key-1", body)
                                 .orElseThrow()
                                 .statusCode())
-                        .as("V10")
+                        .as("a standby forwards writes to the leader")
                         .isEqualTo(201);
                 assertThat(count(projects, token)).isEqualTo(1);
             } finally {

@@ -1,9 +1,11 @@
 package dev.vt.control.server.recovery;
 
+import static dev.vt.control.server.recovery.BackupOptions.ALL_EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.server.Catalogue;
+import dev.vt.control.server.recovery.BackupOptions.Action;
 import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestServer;
 import dev.vt.eventlog.EventFilter;
@@ -23,10 +25,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,9 +57,9 @@ class BackupsTest {
         operator.delete(org + "/projects/" + id);
     }
 
-    private int run(String... args) {
+    private int run(BackupOptions options) {
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-        return Backups.run(args, out, out);
+        return Backups.run(options, out, out);
     }
 
     private String output() {
@@ -71,17 +73,21 @@ class BackupsTest {
                 + jdbc.getPath();
     }
 
-    private void backUp(String... more) {
-        List<String> args = new ArrayList<>(List.of(
-                "backup",
-                "--data-dir",
-                server.dataDir().toString(),
-                "--out",
-                file.toString(),
-                "--postgres-url",
-                url()));
-        args.addAll(List.of(more));
-        assertThat(run(args.toArray(String[]::new))).as(output()).isZero();
+    private void backUp() {
+        assertThat(backUp(null)).as(output()).isZero();
+    }
+
+    private int backUp(@Nullable Path passphrase) {
+        return run(new BackupOptions(
+                Action.BACKUP, server.dataDir(), file, passphrase, null, URI.create(url()), ALL_EVENTS, ""));
+    }
+
+    private int verify(Path backup, @Nullable Path dataDir, @Nullable Path passphrase, @Nullable Path masterKey) {
+        return run(new BackupOptions(Action.VERIFY, dataDir, backup, passphrase, masterKey, null, ALL_EVENTS, ""));
+    }
+
+    private int restore(Path target, @Nullable Path masterKey, long toEvent) {
+        return run(new BackupOptions(Action.RESTORE, target, file, null, masterKey, null, toEvent, ""));
     }
 
     private static List<StoredEvent> events(EventStore store) {
@@ -91,21 +97,12 @@ class BackupsTest {
     @Test
     void aBackupOfARunningServerRestoresIntoAnEmptyOne_B1_B2() throws IOException {
         backUp();
-        assertThat(run(
-                        "backup",
-                        "--verify",
-                        file.toString(),
-                        "--data-dir",
-                        server.dataDir().toString()))
-                .as(output())
-                .isZero();
+        assertThat(verify(file, server.dataDir(), null, null)).as(output()).isZero();
         Verification original = server.control().store().store().verify();
 
         Path target = temp.resolve("restored");
-        String key = server.dataDir().resolve("master.key").toString();
-        assertThat(run("restore", "--data-dir", target.toString(), "--from", file.toString(), "--master-key-file", key))
-                .as(output())
-                .isZero();
+        Path key = server.dataDir().resolve("master.key");
+        assertThat(restore(target, key, ALL_EVENTS)).as(output()).isZero();
 
         assertThat(output()).contains("restored: last event " + original.head() + ", chain " + original.chainHash());
         Catalogue catalogue = Catalogue.of(target);
@@ -142,7 +139,7 @@ class BackupsTest {
                     .usingRecursiveFieldByFieldElementComparator()
                     .isEqualTo(server.control().store().store().sideRecords().list("wrapped_key", "", 100));
         }
-        assertThat(run("restore", "--data-dir", target.toString(), "--from", file.toString()))
+        assertThat(restore(target, null, ALL_EVENTS))
                 .as("the directory is not empty any more")
                 .isEqualTo(5);
         assertThat(output()).contains("already_bootstrapped");
@@ -153,20 +150,9 @@ class BackupsTest {
         backUp();
         long head = server.control().store().head();
         long wanted = head - 3;
-        String key = server.dataDir().resolve("master.key").toString();
+        Path key = server.dataDir().resolve("master.key");
 
-        assertThat(run(
-                        "restore",
-                        "--data-dir",
-                        temp.resolve("restored").toString(),
-                        "--from",
-                        file.toString(),
-                        "--to-event",
-                        Long.toString(wanted),
-                        "--master-key-file",
-                        key))
-                .as(output())
-                .isZero();
+        assertThat(restore(temp.resolve("restored"), key, wanted)).as(output()).isZero();
 
         assertThat(output()).contains("restored: last event " + wanted);
     }
@@ -187,21 +173,10 @@ class BackupsTest {
         }
         MasterKeyFile.createIfAbsent(
                 temp.resolve("other.key"), Ids.uuidV7(Clock.systemUTC(), new SecureRandom()), new SecureRandom());
-        assertThat(run(
-                        "backup",
-                        "--verify",
-                        file.toString(),
-                        "--master-key-file",
-                        temp.resolve("other.key").toString()))
-                .isEqualTo(2);
-        assertThat(run(
-                        "backup",
-                        "--verify",
-                        temp.resolve("nothing").toString(),
-                        "--data-dir",
-                        server.dataDir().toString()))
+        assertThat(verify(file, null, null, temp.resolve("other.key"))).isEqualTo(2);
+        assertThat(verify(temp.resolve("nothing"), server.dataDir(), null, null))
                 .isEqualTo(4);
-        assertThat(run("restore", "--data-dir", temp.resolve("keyless").toString(), "--from", file.toString()))
+        assertThat(restore(temp.resolve("keyless"), null, ALL_EVENTS))
                 .as("without the master key")
                 .isEqualTo(2);
         assertThat(new String(whole, StandardCharsets.ISO_8859_1))
@@ -211,35 +186,18 @@ class BackupsTest {
     private int verifies(byte[] content) throws IOException {
         Path damaged = temp.resolve("damaged.vt");
         Files.write(damaged, content);
-        return run(
-                "backup",
-                "--verify",
-                damaged.toString(),
-                "--data-dir",
-                server.dataDir().toString());
+        return verify(damaged, server.dataDir(), null, null);
     }
 
     @Test
     void aPassphraseOpensWhatItClosed_B1() throws IOException {
         Path phrase = Files.writeString(temp.resolve("phrase"), "correct horse battery\n");
         Path wrong = Files.writeString(temp.resolve("wrong"), "correct horse batterie\n");
-        backUp("--passphrase-file", phrase.toString());
+        assertThat(backUp(phrase)).as(output()).isZero();
 
-        assertThat(run("backup", "--verify", file.toString(), "--passphrase-file", wrong.toString()))
-                .isEqualTo(2);
-        assertThat(run(
-                        "backup",
-                        "--verify",
-                        file.toString(),
-                        "--data-dir",
-                        server.dataDir().toString()))
-                .isEqualTo(2);
-        assertThat(run("backup", "--verify", file.toString(), "--passphrase-file", phrase.toString()))
-                .as(output())
-                .isZero();
-        assertThat(run("backup", "--data-dir", server.dataDir().toString(), "--out", file.toString()))
-                .as("a backup is never overwritten")
-                .isEqualTo(5);
-        assertThat(run("backup", "--outt", "x")).isEqualTo(2);
+        assertThat(verify(file, null, wrong, null)).isEqualTo(2);
+        assertThat(verify(file, server.dataDir(), null, null)).isEqualTo(2);
+        assertThat(verify(file, null, phrase, null)).as(output()).isZero();
+        assertThat(backUp(null)).as("a backup is never overwritten").isEqualTo(5);
     }
 }
