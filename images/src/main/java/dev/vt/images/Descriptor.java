@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 
 /**
- * Names a piece of content: what it is, its digest and how large it must be.
+ * An OCI content descriptor: media type, digest and expected size.
  *
  * @param size in bytes
  */
@@ -19,7 +19,7 @@ public record Descriptor(String mediaType, OciDigest digest, long size) {
         }
         if (!node.path("urls").isEmpty()) {
             throw new ImageException(
-                    ImageFailure.UNSUPPORTED, "the image has a foreign layer, which its registry does not hold");
+                    ImageFailure.UNSUPPORTED, "the image has a foreign layer, which is not stored in its registry");
         }
         return new Descriptor(node.path("mediaType").asText(""), OciDigest.parse(digest), size.asLong());
     }

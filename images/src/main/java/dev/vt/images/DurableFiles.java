@@ -14,14 +14,14 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** Files that are whole or absent after a crash: written aside, synced, renamed, directory synced. */
+/** Writes files atomically and durably: write a temporary file, sync it, rename it and sync the directory. */
 public final class DurableFiles {
-    /** How names of files begin that are being written; a process that is killed leaves one behind. */
+    /** The name prefix of temporary files. A process that is killed while writing leaves one behind. */
     public static final String TEMPORARY = ".new-";
 
     private DurableFiles() {}
 
-    /** Writes a small file in place of what may be there. The temporary file lies beside the target. */
+    /** Creates or replaces a small file. The temporary file is created in the target's directory. */
     public static void write(Path target, byte[] content) throws IOException {
         Path parent = parentOf(target);
         Path temporary = Files.createTempFile(parent, TEMPORARY, "");
@@ -34,7 +34,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Syncs a finished file and gives it its name; both lie on one file system. */
+    /** Syncs a finished file and renames it to the target, which must be on the same file system. */
     public static void publish(Path finished, Path target) throws IOException {
         try (FileChannel channel = FileChannel.open(finished, StandardOpenOption.WRITE)) {
             channel.force(true);
@@ -53,7 +53,7 @@ public final class DurableFiles {
         }
     }
 
-    /** Removes a directory and what is in it, not following links; absent is fine. */
+    /** Deletes a directory tree without following links. Does nothing if it does not exist. */
     public static void deleteTree(Path root) {
         if (!Files.exists(root)) {
             return;
@@ -66,7 +66,7 @@ public final class DurableFiles {
                     return FileVisitResult.CONTINUE;
                 }
 
-                // Another one may have been faster, as with a temporary file that got its name meanwhile.
+                // A file may disappear concurrently, for example a temporary file that is renamed.
                 @Override
                 public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
                     if (failure instanceof NoSuchFileException) {
@@ -93,7 +93,7 @@ public final class DurableFiles {
     private static Path parentOf(Path file) throws IOException {
         Path parent = file.getParent();
         if (parent == null) {
-            throw new IOException("a durable file needs a directory");
+            throw new IOException("the path has no parent directory");
         }
         return parent;
     }

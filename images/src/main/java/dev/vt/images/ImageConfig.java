@@ -9,16 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of an OCI image configuration that decide how the image runs.
+ * The parts of an OCI image configuration that determine how the image runs.
  *
- * @param os as the image says
- * @param architecture as the image says
- * @param entrypoint comes before {@code cmd} when a process has no command of its own
+ * @param os as declared by the image
+ * @param architecture as declared by the image
+ * @param entrypoint precedes {@code cmd} when a process has no command of its own
  * @param cmd arguments of the entry point, or the whole command
  * @param env {@code NAME=value}, in the image's order
- * @param workingDir absent: {@code /}
- * @param user absent: root; name or number, optionally {@code :group}
- * @param stopSignal absent: the platform's default
+ * @param workingDir null for {@code /}
+ * @param user a name or number, optionally with {@code :group}; null for root
+ * @param stopSignal null for the platform's default
  * @param exposedPorts as written, for example {@code 8080/tcp}, sorted
  */
 @JsonNaming(SnakeCaseStrategy.class)

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An image that could not be resolved, pulled, pushed or built. The message is fit for a user: it holds no host path and
- * no credential.
+ * Thrown when an image cannot be resolved, pulled, pushed or built. The message is safe to show to users: it contains
+ * no host path and no credential.
  */
 public final class ImageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -31,7 +31,7 @@ public final class ImageException extends RuntimeException {
         return failure;
     }
 
-    /** What the user can do about it, as a command where possible. */
+    /** Returns a suggested fix, as a command where possible. */
     public Optional<String> fix() {
         return fix.isEmpty() ? Optional.empty() : Optional.of(fix);
     }
@@ -40,7 +40,7 @@ public final class ImageException extends RuntimeException {
         return new ImageException(failure, String.valueOf(getMessage()), other, getCause());
     }
 
-    /** The same failure for another waiter, whose stack trace is its own. */
+    /** Returns a copy with a new stack trace, for rethrowing on another thread. */
     public ImageException again() {
         return new ImageException(failure, String.valueOf(getMessage()), fix, this);
     }

@@ -1,6 +1,6 @@
 package dev.vt.images;
 
-/** The detail codes of runtime.md §4 that have to do with images, each below its reason. */
+/** The causes of image failures, each with the reason and detail code reported in an instance's status. */
 public enum ImageFailure {
     NETWORK("image_pull_failed", "network", true),
     TIMEOUT("image_pull_failed", "timeout", true),
@@ -41,7 +41,7 @@ public enum ImageFailure {
         return detail;
     }
 
-    /** Whether the node may try again by itself. */
+    /** Whether the node may retry automatically. */
     public boolean retryable() {
         return retryable;
     }

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One image for several platforms. Entries without a usable platform, such as attestations, are left out.
+ * An OCI image index, which lists the manifests of one image for several platforms. Entries without a usable platform,
+ * such as attestations, are omitted.
  *
  * @param entries in the index's order
  */
@@ -17,7 +18,11 @@ public record ImageIndex(List<Entry> entries) {
         entries = List.copyOf(entries);
     }
 
-    /** @param variant empty if the entry has none */
+    /**
+     * The manifest of one platform.
+     *
+     * @param variant empty if the entry has none
+     */
     public record Entry(Platform platform, String variant, Descriptor manifest) {}
 
     /** @throws ImageException {@code unsupported} if the content is not an index */
@@ -41,7 +46,7 @@ public record ImageIndex(List<Entry> entries) {
         return new ImageIndex(entries);
     }
 
-    /** The entry for a platform: the plain one if there is one, else the first variant. */
+    /** Returns the entry for a platform, preferring the default variant and otherwise taking the first. */
     public Optional<Entry> entryFor(Platform platform) {
         List<Entry> matching =
                 entries.stream().filter(e -> e.platform().equals(platform)).toList();

@@ -3,14 +3,14 @@ package dev.vt.images;
 import java.time.Duration;
 
 /**
- * What an image may cost a node (runtime.md §10).
+ * Limits on the resources that one image may consume on a node.
  *
- * @param compressedBytes sum of the layers as stored, known from the manifest
- * @param uncompressedBytes sum of the layers' tar streams
- * @param layers in one manifest
- * @param entries tar headers in all layers
- * @param layerTime to pull one layer
- * @param imageTime to pull and build one image
+ * @param compressedBytes total size of the layers as stored, known from the manifest
+ * @param uncompressedBytes total size of the layers' tar streams
+ * @param layers number of layers in one manifest
+ * @param entries number of tar headers in all layers
+ * @param layerTime timeout for pulling one layer
+ * @param imageTime timeout for pulling and building one image
  */
 public record ImageLimits(
         long compressedBytes, long uncompressedBytes, int layers, int entries, Duration layerTime, Duration imageTime) {

@@ -18,7 +18,7 @@ public record ImageManifest(String mediaType, Descriptor config, List<Descriptor
     }
 
     /**
-     * Reads a manifest and refuses what no node would take: foreign layers, unknown media types, too much of anything.
+     * Parses a manifest and rejects what no node can run: foreign layers, unknown media types and exceeded limits.
      *
      * @throws ImageException {@code unsupported}, {@code layers} or {@code compressed}
      */
@@ -29,7 +29,7 @@ public record ImageManifest(String mediaType, Descriptor config, List<Descriptor
         }
         Descriptor config = Descriptor.parse(document.path("config"));
         if (!MediaTypes.CONFIGS.contains(config.mediaType())) {
-            throw new ImageException(ImageFailure.UNSUPPORTED, "the manifest is of an artifact, not of an image");
+            throw new ImageException(ImageFailure.UNSUPPORTED, "the manifest describes an artifact, not an image");
         }
         if (config.size() > MediaTypes.MAX_MANIFEST_BYTES) {
             throw new ImageException(ImageFailure.TOO_LARGE_COMPRESSED, "the image configuration is too large");
@@ -67,7 +67,7 @@ public record ImageManifest(String mediaType, Descriptor config, List<Descriptor
             throw new ImageException(ImageFailure.UNSUPPORTED, "the manifest is not JSON", e);
         }
         if (document.path("schemaVersion").asInt() != 2) {
-            throw new ImageException(ImageFailure.UNSUPPORTED, "the manifest is not of schema version 2");
+            throw new ImageException(ImageFailure.UNSUPPORTED, "the manifest does not use schema version 2");
         }
         return document;
     }

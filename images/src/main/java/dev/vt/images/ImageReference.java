@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where an image is: {@code host[:port]/path[:tag][@digest]}. A reference without a host means Docker Hub, as it does
- * for every other tool; one without tag and digest means {@code latest}.
+ * An image reference: {@code host[:port]/path[:tag][@digest]}. As in other tools, the host defaults to Docker Hub, and
+ * a reference with neither tag nor digest means {@code latest}.
  *
  * @param host registry host, with port if given; IPv6 addresses in brackets
- * @param path repository below the host
- * @param tag set unless a digest is
- * @param digest if set, it alone decides what is meant
+ * @param path the repository path
+ * @param tag present if there is no digest
+ * @param digest takes precedence over the tag
  */
 public record ImageReference(String host, String path, Optional<String> tag, Optional<OciDigest> digest) {
     private static final String DOCKER_HUB = "docker.io";
@@ -35,7 +35,7 @@ public record ImageReference(String host, String path, Optional<String> tag, Opt
         }
     }
 
-    /** @throws IllegalArgumentException if the text is not an image reference; the message says which part */
+    /** @throws IllegalArgumentException if the text is not an image reference; the message names the invalid part */
     public static ImageReference parse(String text) {
         String rest = text;
         Optional<OciDigest> digest = Optional.empty();
@@ -98,7 +98,7 @@ public record ImageReference(String host, String path, Optional<String> tag, Opt
         return host + "/" + path;
     }
 
-    /** What the registry's manifest address ends in: the digest, else the tag. */
+    /** Returns the last segment of the manifest's URL: the digest if there is one, otherwise the tag. */
     public String target() {
         return digest.map(OciDigest::toString).orElseGet(tag::orElseThrow);
     }

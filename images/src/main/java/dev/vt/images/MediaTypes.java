@@ -2,7 +2,7 @@ package dev.vt.images;
 
 import java.util.Set;
 
-/** The media types that images are made of: OCI and Docker schema 2. */
+/** The media types of OCI and Docker schema 2 images. */
 public final class MediaTypes {
     public static final String OCI_INDEX = "application/vnd.oci.image.index.v1+json";
     public static final String OCI_MANIFEST = "application/vnd.oci.image.manifest.v1+json";
@@ -20,12 +20,12 @@ public final class MediaTypes {
     public static final Set<String> MANIFESTS = Set.of(OCI_MANIFEST, DOCKER_MANIFEST);
     public static final Set<String> CONFIGS = Set.of(OCI_CONFIG, DOCKER_CONFIG);
 
-    /** Manifests are small; anything larger is an attack or a mistake (runtime.md §10). */
+    /** Real manifests are small; anything larger is an attack or a mistake. */
     public static final int MAX_MANIFEST_BYTES = 4 << 20;
 
     private MediaTypes() {}
 
-    /** How a layer's bytes are compressed. */
+    /** The compression format of a layer. */
     public enum Compression {
         NONE,
         GZIP,
@@ -42,7 +42,7 @@ public final class MediaTypes {
                 throw new ImageException(
                         ImageFailure.UNSUPPORTED,
                         mediaType.contains("foreign") || mediaType.contains("nondistributable")
-                                ? "the image has a foreign layer, which its registry does not hold"
+                                ? "the image has a foreign layer, which is not stored in its registry"
                                 : "the image has a layer of an unknown media type");
         };
     }

@@ -4,7 +4,7 @@ import dev.vt.kernel.Digests;
 import java.util.regex.Pattern;
 
 /**
- * A content digest of the only algorithm accepted here, written {@code sha256:} and 64 lower-case hexadecimal digits.
+ * A content digest: {@code sha256:} and 64 lower-case hexadecimal digits. No other algorithm is accepted.
  *
  * @param hex the 64 digits
  */

@@ -1,7 +1,7 @@
 package dev.vt.images;
 
 /**
- * What an image is built for, in the words of the OCI image index.
+ * The operating system and architecture of an image, named as in the OCI image index.
  *
  * @param os {@code linux}
  * @param arch {@code amd64} or {@code arm64}

@@ -1,6 +1,6 @@
 package dev.vt.images;
 
-/** What a registry is shown; kept in memory only and never printed. */
+/** Credentials for a registry. They are held only in memory and never printed. */
 public sealed interface RegistryCredentials {
     /** No credentials: public repositories. */
     record Anonymous() implements RegistryCredentials {}
@@ -17,7 +17,7 @@ public sealed interface RegistryCredentials {
         }
     }
 
-    /** A token that the registry takes as it is. */
+    /** A token that is sent to the registry unchanged. */
     record Bearer(byte[] token) implements RegistryCredentials {
         public Bearer {
             token = token.clone();

@@ -97,12 +97,12 @@ public record RegistryHost(String name, int port) {
                 || literal().filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
-    /** As one shell word: brackets would be a file name pattern. */
+    /** Returns the host as one shell word, quoted if its brackets would be read as a glob. */
     public String shellWord() {
         return name.contains(":") ? "'" + this + "'" : toString();
     }
 
-    /** As in an image reference. */
+    /** Returns the form used in image references. */
     @Override
     public String toString() {
         return (name.contains(":") ? "[" + name + "]" : name) + (port == HTTPS_PORT ? "" : ":" + port);

@@ -8,8 +8,8 @@ import java.util.List;
 
 /**
  * The JSON Canonicalization Scheme (RFC 8785) for documents without fractions: members sorted by UTF-16 code unit, no
- * white space, shortest escapes. Numbers must be integers within ±(2^53 − 1) or any {@code long}; vt's documents hold no
- * floating point (state.md S2), and one is refused here rather than printed differently elsewhere.
+ * white space, shortest escapes. Numbers must be integers that fit in a {@code long}. vt's documents contain no
+ * floating-point numbers; they are rejected because other implementations might print them differently.
  */
 public final class CanonicalJson {
     private CanonicalJson() {}

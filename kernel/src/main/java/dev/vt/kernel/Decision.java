@@ -3,7 +3,7 @@ package dev.vt.kernel;
 import java.util.List;
 
 /**
- * What a decider answers: the events to append (none: the target state already holds), or a refusal.
+ * The result of a decider: the events to append (none if the target state already holds), or a refusal.
  *
  * @param <E> the event type of the resource
  */

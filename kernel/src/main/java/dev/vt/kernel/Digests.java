@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 (FIPS 180-4) in the forms vt writes down. */
+/** Computes SHA-256 (FIPS 180-4) digests in the formats that vt stores. */
 public final class Digests {
     private Digests() {}
 
@@ -13,7 +13,7 @@ public final class Digests {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available on this Java platform", e);
         }
     }
 
@@ -21,12 +21,12 @@ public final class Digests {
         return newSha256().digest(data);
     }
 
-    /** Lower-case hexadecimal, 64 characters. */
+    /** Returns the digest as 64 lower-case hexadecimal characters. */
     public static String sha256Hex(byte[] data) {
         return HexFormat.of().formatHex(sha256(data));
     }
 
-    /** {@code sha256:} and the hash of the document's RFC 8785 form. */
+    /** Returns {@code sha256:} followed by the hash of the document's RFC 8785 form. */
     public static String ofJson(JsonNode document) {
         return "sha256:" + sha256Hex(CanonicalJson.bytes(document));
     }

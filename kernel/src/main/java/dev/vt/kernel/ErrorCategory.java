@@ -1,6 +1,6 @@
 package dev.vt.kernel;
 
-/** Kind of a refusal; decides the exit code of the command line (cli.md §7). */
+/** The category of an error, which determines the exit code of the CLI. */
 public enum ErrorCategory {
     INVALID(2),
     AUTH(3),

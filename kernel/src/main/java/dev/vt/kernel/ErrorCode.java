@@ -7,9 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The registry of error codes (api.md §5). A code is never renamed or reused; the lower-case name is what clients see.
- */
+/** The registry of error codes. A code is never renamed or reused; clients see the lower-case name. */
 public enum ErrorCode {
     INVALID_ARGUMENT(400, ErrorCategory.INVALID, false),
     UNKNOWN_FIELD(400, ErrorCategory.INVALID, false),
@@ -146,7 +144,7 @@ public enum ErrorCode {
         return retryable;
     }
 
-    /** The code a server sent; empty for one this version does not know. */
+    /** Looks up a code sent by a server; empty if this version does not know it. */
     public static Optional<ErrorCode> of(String code) {
         return Optional.ofNullable(BY_CODE.get(code));
     }

@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The one form in which a hostname is stored, compared and looked up (ingress.md R1): lower case, no trailing dot, two labels
- * or more of letters, digits and inner hyphens, each of 1 to 63 characters, 253 in all (RFC 1035 §2.3.4, RFC 1123 §2.1). No IP
- * literal, no wildcard.
+ * Normalizes hostnames to the form in which they are stored, compared and looked up: lower case, no trailing dot, two
+ * or more labels of letters, digits and inner hyphens, 1 to 63 characters per label and 253 in total (RFC 1035 §2.3.4,
+ * RFC 1123 §2.1). IP literals and wildcards are rejected.
  *
- * <p>This is the whole rule for names that are ASCII already, as all names on the wire are (RFC 6066 §3). People may also write
- * U-labels: {@code dev.vt.manifest.Hostnames} maps those by UTS 46, then asks here (ADR 50).
+ * <p>This is the complete rule for ASCII names, which includes all names on the wire (RFC 6066 §3). Users may also
+ * write U-labels: {@code dev.vt.manifest.Hostnames} maps those with UTS 46 and then calls this class (ADR 50).
  */
 public final class Hostname {
     private static final int MAX_LENGTH = 253;
@@ -17,7 +17,10 @@ public final class Hostname {
 
     private Hostname() {}
 
-    /** The normal form; empty if that is no hostname. Idempotent; the cost is linear and bounded by the longest name. */
+    /**
+     * Returns the normalized name, or empty if it is not a valid hostname. Idempotent; the cost is linear and bounded
+     * by the maximum name length.
+     */
     public static Optional<String> normalize(String name) {
         int length = name.endsWith(".") ? name.length() - 1 : name.length();
         if (length > MAX_LENGTH) {
@@ -47,15 +50,15 @@ public final class Hostname {
     }
 
     /**
-     * Whether software takes this for an address and not for a name: it has a colon, or its last label is a number (WHATWG URL,
-     * "ends in a number"), so {@code 127.1} and {@code a.0x7f} are such.
+     * Whether URL parsers treat the name as an IP address: it contains a colon, or its last label is a number (WHATWG
+     * URL, "ends in a number"). This includes {@code 127.1} and {@code a.0x7f}.
      */
     public static boolean isIpLiteral(String name) {
         int length = name.endsWith(".") ? name.length() - 1 : name.length();
         return name.indexOf(':') >= 0 || isNumber(name, name.lastIndexOf('.', length - 1) + 1, length);
     }
 
-    /** Decimal, octal or hexadecimal digits. */
+    /** Whether the range is a decimal, octal or hexadecimal number. */
     private static boolean isNumber(String name, int from, int to) {
         boolean hex = to - from >= 2 && name.charAt(from) == '0' && (name.charAt(from + 1) | 0x20) == 'x';
         for (int i = hex ? from + 2 : from; i < to; i++) {

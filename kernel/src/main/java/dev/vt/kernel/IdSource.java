@@ -1,8 +1,8 @@
 package dev.vt.kernel;
 
-/** Makes identifiers of the form {@code <prefix>_<26 characters>} (state.md §2); tests hand in a counting one. */
+/** Generates identifiers of the form {@code <prefix>_<26 characters>}. Tests use a sequential implementation. */
 @FunctionalInterface
 public interface IdSource {
-    /** @param prefix the kind, for example {@code env} */
+    /** @param prefix the resource type, for example {@code env} */
     String next(String prefix);
 }

@@ -3,13 +3,19 @@ package dev.vt.kernel;
 import java.time.Clock;
 import java.util.random.RandomGenerator;
 
-/** Identifiers: a kind, an underscore and a UUIDv7 (RFC 9562 §5.7) in lower-case Crockford base 32, 26 characters. */
+/**
+ * Generates and validates identifiers: a type prefix, an underscore and a UUIDv7 (RFC 9562 §5.7) as 26 characters of
+ * lower-case Crockford base 32.
+ */
 public final class Ids {
     private static final String ALPHABET = "0123456789abcdefghjkmnpqrstvwxyz";
 
     private Ids() {}
 
-    /** A source whose ids sort by the clock's millisecond, then at random. The random generator must be a secure one. */
+    /**
+     * Returns a source whose ids sort by the clock's millisecond and randomly within it. The random generator must be
+     * cryptographically secure.
+     */
     public static IdSource uuidV7(Clock clock, RandomGenerator random) {
         return prefix -> {
             long high = (clock.millis() << 16) | 0x7000L | (random.nextLong() & 0x0fffL);
@@ -18,7 +24,9 @@ public final class Ids {
         };
     }
 
-    /** 128 bits as 26 base-32 characters, the first holding only three bits, so that text order is numeric order. */
+    /**
+     * Encodes 128 bits as 26 base-32 characters. The first holds only three bits, so that text order is numeric order.
+     */
     static String encode(long high, long low) {
         char[] out = new char[26];
         for (int i = 25; i >= 0; i--) {
@@ -29,7 +37,7 @@ public final class Ids {
         return new String(out);
     }
 
-    /** Whether {@code id} has this kind and the form of an identifier. */
+    /** Whether {@code id} is a well-formed identifier with this prefix. */
     public static boolean isValid(String prefix, String id) {
         int start = prefix.length() + 1;
         if (id.length() != start + 26

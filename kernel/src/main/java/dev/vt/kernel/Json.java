@@ -14,7 +14,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 
-/** The one JSON configuration: duplicate keys and trailing tokens are errors, nesting is at most 64 deep. */
+/**
+ * The shared JSON configuration: duplicate keys and trailing tokens are errors, and nesting is limited to 64 levels.
+ */
 public final class Json {
     /** Strict about unknown fields; snake case comes from annotations on the records. Thread-safe. */
     public static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
@@ -51,7 +53,7 @@ public final class Json {
     }
 
     /**
-     * Of what this program wrote, canonical: not searched for duplicate keys.
+     * Parses canonical JSON that vt wrote, skipping the check for duplicate keys.
      *
      * @throws IllegalArgumentException if the bytes are not one JSON document
      */

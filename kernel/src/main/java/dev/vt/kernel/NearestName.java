@@ -3,13 +3,18 @@ package dev.vt.kernel;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Finds what a person probably meant: the known name within a Levenshtein distance of three, and of two thirds of its length. */
+/**
+ * Suggests a known name for a misspelled one. The Levenshtein distance must be at most three, and at most two thirds of
+ * the length of the longer name.
+ */
 public final class NearestName {
     private static final int MAX_DISTANCE = 3;
 
     private NearestName() {}
 
-    /** The closest of {@code known}, the first in iteration order among equals; empty if none is near. */
+    /**
+     * Returns the closest of {@code known}, or empty if none is close enough. Ties go to the first in iteration order.
+     */
     public static Optional<String> of(String wanted, Collection<String> known) {
         String best = null;
         int bestDistance = MAX_DISTANCE + 1;

@@ -4,12 +4,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why something was refused: an expected outcome, passed as a value (RFC 9457 in HTTP answers).
+ * The reason a request was refused: an expected outcome, passed as a value and rendered as RFC 9457 in HTTP responses.
  *
- * @param code the contract
- * @param detail one sentence for the user; never a secret, never a request body
- * @param hint one next step, or null
- * @param details typed per code; values are JSON-compatible (String, Long, Integer, Boolean, List, Map)
+ * @param code the stable code that clients rely on
+ * @param detail one sentence for the user; never contains a secret or a request body
+ * @param hint a suggested next step, or null
+ * @param details fields that depend on the code; values are JSON-compatible (String, Long, Integer, Boolean, List, Map)
  */
 public record Problem(
         ErrorCode code, String detail, @Nullable String hint, Map<String, Object> details) {
@@ -29,12 +29,12 @@ public record Problem(
         return new Problem(code, detail, hint, more);
     }
 
-    /** As its code is, unless the detail {@code permanent} states that this cause needs a fix first. */
+    /** Whether the code is retryable and the details do not mark this cause as {@code permanent}. */
     public boolean retryable() {
         return code.retryable() && !details.containsKey("permanent");
     }
 
-    /** When a retryable one is worth trying again: what the details say, else one second. */
+    /** Returns how long to wait before a retry: {@code retry_after_seconds} from the details, or one second. */
     public long retryAfterSeconds() {
         return details.get("retry_after_seconds") instanceof Number seconds ? seconds.longValue() : 1;
     }

@@ -1,8 +1,8 @@
 /**
- * What every module shares: identifiers, problems with stable codes, canonical JSON, sizes.
+ * Types shared by all modules: identifiers, problems with stable codes, canonical JSON and sizes.
  *
- * <p><b>Architecture Invariant:</b> nothing here does I/O, reads a clock or draws a random number; sources of time and
- * chance are handed in.
+ * <p><b>Architecture Invariant:</b> nothing here does I/O, reads the system clock or creates a random generator;
+ * callers pass in clocks and random sources.
  */
 @NullMarked
 package dev.vt.kernel;

@@ -53,7 +53,7 @@ public final class CronSchedule {
         return new CronSchedule(expression, times);
     }
 
-    /** The text as the manifest has it. */
+    /** Returns the expression as written in the manifest. */
     @JsonValue
     public String expression() {
         return expression;

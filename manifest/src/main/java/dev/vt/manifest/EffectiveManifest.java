@@ -13,14 +13,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The manifest as one environment has it (manifest.md M8), typed, all defaults filled in.
+ * The typed manifest of one environment, with its overrides merged and all defaults filled in.
  *
- * @param hash {@code effective_hash}: as {@code manifest_hash}, over the merged document without {@code environments}
+ * @param hash {@code effective_hash}: computed like {@code manifest_hash}, over the merged document without
+ *     {@code environments}
  * @param pullPolicy {@code if_not_present} or {@code always}
  * @param processes by name
  * @param volumes sorted by name
- * @param routes sorted by hostname and port; null: the manifest has no {@code routes} key and leaves routes alone (M2)
- * @param releaseCommand null: a deploy starts its rollout immediately
+ * @param routes sorted by hostname and port; null if the manifest has no {@code routes} key, in which case a deploy
+ *     does not change routes
+ * @param releaseCommand null if a deploy starts its rollout immediately
  */
 public record EffectiveManifest(
         String hash,
@@ -39,21 +41,21 @@ public record EffectiveManifest(
         return Optional.ofNullable(processes.get(name));
     }
 
-    /** A volume created with the environment's first deploy (M3). */
+    /** A volume created by the environment's first deploy. */
     @JsonNaming(SnakeCaseStrategy.class)
     public record VolumeSpec(String name, long sizeBytes, String filesystem, boolean backupEnabled) {}
 
     /**
-     * A route the deploy makes.
+     * A route that the deploy creates.
      *
-     * @param hostname in the form of R1; null only for {@code tcp_raw}
-     * @param listenPort port of the edge
+     * @param hostname normalized by {@link Hostnames}; null only for {@code tcp_raw}
+     * @param listenPort the port that the edge listens on
      * @param process target process type
      * @param port target port number
      * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
      * @param proxyProtocol {@code off} or {@code v2}
      * @param ipv4 {@code off}, {@code also} or {@code required}
-     * @param pathPrefix only of an {@code http} route, with no trailing slash; null: every path
+     * @param pathPrefix for {@code http} routes only, without a trailing slash; null matches every path
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record RouteSpec(

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a table whose values may be absent or of the wrong type: those, already reported, read as absent. */
+/** A lenient view of a TOML table. Values of the wrong type, which are already reported, read as absent. */
 record Fields(Table table) {
     private static final Table NOTHING = new Table(new Place("", 1, 1), Map.of());
 
@@ -20,7 +20,7 @@ record Fields(Table table) {
         return table.at();
     }
 
-    /** The table below a key, an empty one if there is none. */
+    /** Returns the table at a key, or an empty table. */
     Fields sub(String key) {
         return new Fields(get(key, Table.class).orElse(NOTHING));
     }
@@ -45,7 +45,7 @@ record Fields(Table table) {
         return get(key, Flag.class).map(Flag::value).orElse(false);
     }
 
-    /** Tables by name, those of the table below a key. */
+    /** Returns the tables nested in the table at a key, by name. */
     Map<String, Table> tables(String key) {
         Map<String, Table> tables = new LinkedHashMap<>();
         sub(key).table.entries().forEach((name, value) -> {

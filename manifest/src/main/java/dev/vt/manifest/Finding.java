@@ -7,13 +7,13 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing wrong with a manifest, or (a code that starts with {@code W}) doubtful about it.
+ * A manifest error, or a warning if the code starts with {@code W}.
  *
- * @param path {@code processes.web.health.port}; empty for the file
- * @param line from 1
- * @param column from 1, of the key
- * @param message a sentence without the place; never a variable's value
- * @param nearest the known name that was probably meant
+ * @param path for example {@code processes.web.health.port}; empty for the whole file
+ * @param line 1-based
+ * @param column 1-based column of the key
+ * @param message the description, without the location; never contains a variable's value
+ * @param nearest a suggested correction for a misspelled name
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,6 +1,6 @@
 package dev.vt.manifest;
 
-/** What can be wrong (E) or doubtful (W) in a manifest; the table of manifest.md §2. Names are the contract. */
+/** The codes of manifest errors (E) and warnings (W). The names are part of the API. */
 public enum FindingCode {
     E_SYNTAX,
     E_SIZE,

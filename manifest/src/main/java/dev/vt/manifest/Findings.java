@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Collects findings; the same code at the same place counts once, however many environments repeat it. One thread. */
+/** Collects findings. A code is reported once per location, even if several environments repeat it. Not thread-safe. */
 final class Findings {
     private record Spot(FindingCode code, Place place) {}
 
     private final Map<Spot, Finding> found = new LinkedHashMap<>();
     private String suffix = "";
 
-    /** Says from here on that findings hold for the merged document of this environment. */
+    /** Attributes subsequent findings to the merged document of this environment. */
     void inEnvironment(String name) {
         suffix = " (in environment " + name + ")";
     }

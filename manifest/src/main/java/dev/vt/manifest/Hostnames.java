@@ -7,12 +7,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Hostnames as people write them, in the form of {@link Hostname} (ingress.md R1). */
+/** Converts hostnames entered by users, which may be internationalized, to the form of {@link Hostname}. */
 public final class Hostnames {
-    /** Longer text than this is no name, whatever it maps to. */
+    /** Longer input is rejected without being mapped. */
     private static final int MAX_GIVEN = 4 * 253;
 
-    /** Hyphens and lengths are checked by {@link Hostname}, in one place for both kinds of names. */
+    /** Errors that are ignored here, because {@link Hostname} checks hyphens and lengths for all names. */
     private static final Set<IDNA.Error> CHECKED_THERE = EnumSet.of(
             IDNA.Error.EMPTY_LABEL,
             IDNA.Error.LABEL_TOO_LONG,
@@ -23,8 +23,8 @@ public final class Hostnames {
     private Hostnames() {}
 
     /**
-     * UTS 46 (non-transitional) to A-labels, then {@link Hostname#normalize}. Empty if that is not a DNS name of at least two
-     * labels, or is an IP literal or a wildcard. Idempotent.
+     * Maps the name to A-labels with UTS 46 (non-transitional), then applies {@link Hostname#normalize}. Returns empty
+     * if the result is not a DNS name of at least two labels, or is an IP literal or a wildcard. Idempotent.
      */
     public static Optional<String> normalize(String name) {
         if (name.length() > MAX_GIVEN) {
@@ -33,13 +33,13 @@ public final class Hostnames {
         return Hostname.normalize(needsTables(name) ? Idna.toAscii(name) : name);
     }
 
-    /** An A-label is decoded, so that one which no U-label maps to is refused. */
+    /** A-labels are decoded too, to reject those that no U-label maps to. */
     private static boolean needsTables(String name) {
         return name.chars().anyMatch(c -> c >= 0x80)
                 || name.toLowerCase(Locale.ROOT).contains("xn--");
     }
 
-    /** Loaded only for names that need it: the tables are large. */
+    /** The IDNA mapping, loaded lazily because its tables are large. */
     private static final class Idna {
         private static final IDNA UTS46 = IDNA.getUTS46Instance(IDNA.USE_STD3_RULES
                 | IDNA.CHECK_BIDI
@@ -47,7 +47,7 @@ public final class Hostnames {
                 | IDNA.NONTRANSITIONAL_TO_ASCII
                 | IDNA.NONTRANSITIONAL_TO_UNICODE);
 
-        /** The A-label form, or text that is no name. */
+        /** Returns the A-label form, or an empty string if the name is invalid. */
         static String toAscii(String name) {
             IDNA.Info info = new IDNA.Info();
             String ascii = UTS46.nameToASCII(name, new StringBuilder(), info).toString();

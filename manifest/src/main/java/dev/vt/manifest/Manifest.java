@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A valid manifest in normalized form (manifest.md M6). Immutable. */
+/** A valid manifest in normalized form. Immutable. */
 public final class Manifest {
     private final ObjectNode normalized;
 
@@ -19,7 +19,10 @@ public final class Manifest {
         return new Manifest(normalized);
     }
 
-    /** A manifest from the normalized JSON of a {@code release.created} event, which was validated when it was made. */
+    /**
+     * Restores a manifest from the normalized JSON of a {@code release.created} event, which was validated when the
+     * release was created.
+     */
     public static Manifest ofNormalized(JsonNode normalized) {
         return new Manifest(Normalizer.complete(normalized.deepCopy()));
     }
@@ -33,7 +36,7 @@ public final class Manifest {
         return normalized.path("schema_version").asText();
     }
 
-    /** {@code sha256:} and the hash of the normalized JSON without {@code app} and {@code image.ref} (M7). */
+    /** Returns {@code sha256:} and the hash of the normalized JSON without {@code app} and {@code image.ref}. */
     public String hash() {
         return hashOf(normalized);
     }
@@ -48,7 +51,10 @@ public final class Manifest {
         return Digests.ofJson(hashed);
     }
 
-    /** The processes that name TERM as their stop signal, sorted. The hash does not tell them from those that name none. */
+    /**
+     * Returns the processes that set TERM as their stop signal, sorted. The hash does not distinguish them from
+     * processes that set no signal.
+     */
     public List<String> processesWithExplicitTerm() {
         return processNames().stream()
                 .filter(name -> normalized.path("processes").path(name).has(Normalizer.EXPLICIT_TERM))
@@ -79,14 +85,14 @@ public final class Manifest {
         return names.stream().sorted().toList();
     }
 
-    /** The environments that have a section of their own; others have the document as it stands. */
+    /** Returns the environments that have overrides. All others use the base document. */
     public List<String> environments() {
         List<String> names = new ArrayList<>();
         normalized.path(Overrides.ENVIRONMENTS).fieldNames().forEachRemaining(names::add);
         return names.stream().sorted().toList();
     }
 
-    /** What holds in an environment of this name (M8). */
+    /** Returns the manifest with the overrides of this environment applied. */
     public EffectiveManifest effective(String environment) {
         return EffectiveManifest.of(Normalizer.complete(Overrides.merge(normalized, environment)));
     }

@@ -2,16 +2,16 @@ package dev.vt.manifest;
 
 import java.util.List;
 
-/** What reading a manifest gave. */
+/** The result of parsing and validating a manifest. */
 public sealed interface ManifestResult {
-    /** Warnings in the order of the file. */
+    /** A valid manifest, with its warnings in file order. */
     record Valid(Manifest manifest, List<Finding> warnings) implements ManifestResult {
         public Valid {
             warnings = List.copyOf(warnings);
         }
     }
 
-    /** All errors, at least one, and the warnings, each in the order of the file. */
+    /** An invalid manifest: all errors (at least one) and warnings, each in file order. */
     record Invalid(List<Finding> errors, List<Finding> warnings) implements ManifestResult {
         public Invalid {
             errors = List.copyOf(errors);

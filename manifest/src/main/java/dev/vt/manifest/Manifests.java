@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads, formats and describes {@code vt.toml}. Pure functions, the same in the command line and in the server: the same bytes
- * give the same findings.
+ * Reads, formats and describes {@code vt.toml}. These are pure functions shared by the CLI and the server, so both
+ * report the same findings for the same bytes.
  */
 public final class Manifests {
     /** 64 KiB. */
@@ -19,7 +19,7 @@ public final class Manifests {
 
     private Manifests() {}
 
-    /** Never throws on any input; takes time in proportion to its length. */
+    /** Parses and validates a manifest in linear time. Never throws. */
     public static ManifestResult read(byte[] utf8) {
         return switch (parse(utf8)) {
             case Source.Bad bad -> new ManifestResult.Invalid(bad.errors(), List.of());
@@ -34,7 +34,7 @@ public final class Manifests {
         };
     }
 
-    /** What {@link #format} made of a manifest. */
+    /** The result of {@link #format}. */
     public sealed interface FormatResult {
         record Formatted(String text) implements FormatResult {}
 
@@ -45,7 +45,7 @@ public final class Manifests {
         }
     }
 
-    /** The same manifest in schema order with its comments (M9). Idempotent; keeps the hash. Refuses an invalid one. */
+    /** Rewrites a valid manifest in schema order, preserving its comments and its hash. Idempotent. */
     public static FormatResult format(byte[] utf8) {
         return switch (parse(utf8)) {
             case Source.Bad bad -> new FormatResult.Invalid(bad.errors());
@@ -60,7 +60,9 @@ public final class Manifests {
         };
     }
 
-    /** The JSON Schema (2020-12) of a manifest as JSON, without the rules that join several keys. Ends with a newline. */
+    /**
+     * Returns the JSON Schema (2020-12) of a manifest, ending with a newline. It omits rules that involve several keys.
+     */
     public static String jsonSchema() {
         return JsonSchemaDocument.text();
     }
@@ -106,7 +108,7 @@ public final class Manifests {
         return findings;
     }
 
-    /** For tests: the document as plain values, what the JSON Schema describes. */
+    /** Returns the unvalidated document, which is what the JSON Schema describes. For tests. */
     static Optional<Table> tree(byte[] utf8) {
         return TomlDocument.read(utf8) instanceof TomlDocument.Parsed parsed
                 ? Optional.of(parsed.root())

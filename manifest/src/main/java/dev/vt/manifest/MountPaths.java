@@ -3,27 +3,27 @@ package dev.vt.manifest;
 import java.util.List;
 import java.util.Optional;
 
-/** Where in a guest a volume may be mounted (runtime.md RT20). */
+/** Validates the guest paths at which volumes are mounted. */
 public final class MountPaths {
     private static final List<String> RESERVED_PATHS = List.of("/proc", "/sys", "/dev", "/run/secrets", "/run/vt");
 
     private MountPaths() {}
 
     /**
-     * What is wrong with a path, as a sentence without subject; empty if it may be mounted.
+     * Returns the validation message for a path, or empty if a volume may be mounted there.
      *
-     * @param others of the same process
+     * @param others the other mount paths of the same process
      */
     public static Optional<String> problem(String path, List<String> others) {
         if (others.contains(path)) {
-            return Optional.of("the process mounts two volumes here");
+            return Optional.of("the process mounts two volumes at this path");
         }
         if (!path.startsWith("/") || path.equals("/")) {
             return Optional.of("must be an absolute path below /");
         }
         for (String part : path.substring(1).split("/", -1)) {
             if (part.isEmpty() || part.equals(".") || part.equals("..")) {
-                return Optional.of("must have no empty part, no . and no ..");
+                return Optional.of("must not have an empty, . or .. segment");
             }
         }
         return RESERVED_PATHS.stream()

@@ -28,8 +28,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes normalized JSON (manifest.md M6) of a valid document. Sections of {@code environments}, and {@code deploy} of a process,
- * keep only what they say: what they inherit is decided after the merge.
+ * Converts a valid document to normalized JSON. Sections of {@code environments}, and the {@code deploy} table of a
+ * process, get no defaults, because their inherited values are resolved after the merge.
  */
 final class Normalizer {
     private static final List<String> INHERITED = List.of("workdir", "user", "prestart_timeout_seconds");
@@ -62,7 +62,7 @@ final class Normalizer {
         return complete(document);
     }
 
-    /** Fills defaults in, resolves and sorts; changes the argument. Idempotent. */
+    /** Fills in defaults, resolves port names and sorts, in place. Idempotent. */
     static ObjectNode complete(ObjectNode document) {
         fill(document, ManifestSchema.ROOT);
         JsonNode env = document.path("env");
@@ -224,7 +224,7 @@ final class Normalizer {
         prune(environments);
     }
 
-    /** Removes tables that say nothing; empty arrays say "none". */
+    /** Removes empty tables. Empty arrays are kept, because they override a list with "none". */
     private static boolean prune(JsonNode node) {
         if (!(node instanceof ObjectNode object)) {
             return false;

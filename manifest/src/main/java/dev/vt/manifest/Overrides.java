@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lays an environment's section over the document (manifest.md §3): tables merge by key, arrays and scalars replace, volumes
- * are found by name. Once over the positioned tree, for validation, and once over normalized JSON, which is all the server
- * keeps; a property test holds the two together.
+ * Merges an environment's overrides into the base document: tables merge by key, arrays and scalars are replaced, and
+ * volumes are matched by name. The merge is implemented twice: on the TOML tree, for validation, and on normalized
+ * JSON, which is all that the server stores. A property test checks that the two agree.
  */
 final class Overrides {
     static final String ENVIRONMENTS = "environments";
@@ -54,7 +54,10 @@ final class Overrides {
         });
     }
 
-    /** The document as the environment has it, without {@code environments}. Keys that may not be overridden are left out. */
+    /**
+     * Returns the merged document without {@code environments}. Overrides of keys that cannot be overridden are
+     * ignored.
+     */
     static Table merge(Table root, Table environment) {
         Map<String, TomlNode> entries = new LinkedHashMap<>(root.entries());
         entries.remove(ENVIRONMENTS);
@@ -124,7 +127,7 @@ final class Overrides {
         return new Array(volumes.at(), items);
     }
 
-    /** The same over normalized JSON. Neither argument is changed. */
+    /** Performs the same merge on normalized JSON, without changing the argument. */
     static ObjectNode merge(ObjectNode normalized, String environment) {
         ObjectNode merged = normalized.deepCopy();
         JsonNode override = merged.path(ENVIRONMENTS).path(environment);

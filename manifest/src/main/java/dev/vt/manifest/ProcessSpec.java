@@ -14,19 +14,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process type of an environment, with what it inherits from {@code env} and {@code deploy} resolved.
+ * One process type of an environment, including the settings it inherits from {@code env} and {@code deploy}.
  *
- * @param command null: the image's entrypoint and cmd
- * @param args null: the image's cmd, or nothing after {@code command}
- * @param schedule null: the process has instances that keep running
+ * @param command null to use the image's entrypoint and cmd
+ * @param args null to use the image's cmd, or no arguments if {@code command} is set
+ * @param schedule null for a long-running process
  * @param scheduleTimeoutSeconds time limit of one scheduled run
- * @param stopSignalFromImage the manifest names no signal, so the image's STOPSIGNAL wins over {@code stop.signal}
- * @param workdir null: the image's
- * @param user null: the image's
- * @param vars {@code env.vars} and the process's own, which win
- * @param prestart in order: that of {@code env}, then the process's own
- * @param health null: ready when the command has run 2 s and its declared ports accept connections
- * @param mounts not empty: at most one replica, replaced in place
+ * @param stopSignalFromImage whether the manifest sets no signal, so that the image's STOPSIGNAL overrides
+ *     {@code stop.signal}
+ * @param workdir null to use the image's working directory
+ * @param user null to use the image's user
+ * @param vars {@code env.vars}, overridden by the variables of the process
+ * @param prestart the command of {@code env}, then that of the process
+ * @param health if null, an instance is ready when the command has run for 2 s and its declared ports accept
+ *     connections
+ * @param mounts if not empty, the process has at most one replica, which is replaced in place
  */
 public record ProcessSpec(
         String name,
@@ -69,13 +71,16 @@ public record ProcessSpec(
         }
     }
 
-    /** CPU is a soft share, memory a hard cap, disk scratch space. */
+    /** The resources of one instance. CPU is a soft share, memory a hard limit, and disk is scratch space. */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Resources(long memoryBytes, int cpuMillis, long diskBytes) {}
 
-    /** {@code min}: replicas until a scale is stored; {@code max}: the most a stored scale may be; 0 is always allowed. */
+    /**
+     * The bounds on the replica count. {@code min} is also the count until a scale is stored. Scaling to 0 is always
+     * allowed.
+     */
     public record Scaling(int min, int max) {
-        /** The nearest allowed number of replicas (M5). */
+        /** Returns the nearest allowed number of replicas. */
         public int clamp(int replicas) {
             return replicas == 0 ? 0 : Math.clamp(replicas, min, max);
         }
@@ -85,15 +90,23 @@ public record ProcessSpec(
         }
     }
 
-    /** @param maxRetries only with {@code on-failure} */
+    /**
+     * The restart policy of a process.
+     *
+     * @param maxRetries set only with {@code on-failure}
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Restart(String policy, @Nullable Integer maxRetries, int backoffSeconds) {}
 
-    /** @param internal the number; unique in the process, as is the name */
+    /** A declared port. Its name and its number, {@code internal}, are each unique in the process. */
     public record Port(String name, int internal, String protocol) {}
 
-    /** @param path only of an {@code http} check */
+    /**
+     * The health check of a process.
+     *
+     * @param path set only for an {@code http} check
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Health(
@@ -109,11 +122,18 @@ public record ProcessSpec(
     @JsonNaming(SnakeCaseStrategy.class)
     public record Mount(String volume, String path, boolean readOnly) {}
 
-    /** @param signal {@code TERM}, {@code INT}, {@code QUIT} or {@code HUP} */
+    /**
+     * The stop signal and grace period of a process.
+     *
+     * @param signal {@code TERM}, {@code INT}, {@code QUIT} or {@code HUP}
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Stop(String signal, int graceSeconds) {}
 
-    /** Label terms are {@code key=value}, {@code key!=value}, {@code key} or {@code !key}. */
+    /**
+     * The placement constraints of a process. Label terms are {@code key=value}, {@code key!=value}, {@code key} or
+     * {@code !key}.
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Placement(
             List<String> require, List<Preference> prefer, List<String> apart, List<String> together, String spreadBy) {
@@ -141,7 +161,10 @@ public record ProcessSpec(
         return mounts.isEmpty() ? "rolling" : "replace";
     }
 
-    /** The part that decides whether a running instance still fits: what goes into {@code group_spec_hash} (scheduler.md §1). */
+    /**
+     * Returns the input of {@code group_spec_hash}: the settings whose change requires running instances to be
+     * replaced.
+     */
     public ObjectNode groupDocument() {
         ObjectNode out = Json.object();
         if (command != null) {

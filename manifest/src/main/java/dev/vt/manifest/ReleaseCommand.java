@@ -20,7 +20,7 @@ public record ReleaseCommand(List<String> argv, String process, int timeoutSecon
         argv = List.copyOf(argv);
     }
 
-    /** Returns null if the table has no command, or an empty one, by which an environment turns it off. */
+    /** Returns null if the table has no command or an empty one, which is how an environment disables it. */
     static @Nullable ReleaseCommand of(JsonNode deploy, SortedMap<String, ProcessSpec> processes) {
         List<String> argv = EffectiveManifest.list(deploy.path("release_command"), String.class);
         if (argv.isEmpty()) {

@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Rules of the {@code routes} list: targets that exist, names that are names, no two routes for one connection. */
+/**
+ * Validates the {@code routes} list: targets exist, hostnames are valid, and no two routes match the same connection.
+ */
 final class RouteRules {
     private static final Pattern DOT_SEGMENT = Pattern.compile("/\\.\\.?(?:/|$)");
 
@@ -68,7 +70,7 @@ final class RouteRules {
                 findings.add(
                         E_ROUTE_PROXY_ACK,
                         at,
-                        "needs backend_expects_proxy_protocol = true: without it the process would take the header for data");
+                        "needs backend_expects_proxy_protocol = true: a process that does not expect the PROXY header reads it as data");
             }
         }
     }
@@ -87,17 +89,17 @@ final class RouteRules {
                 .ifPresent(value -> findings.add(
                         E_VALUE,
                         value.at(),
-                        "is not for http routes, which pass the client's address in X-Forwarded-For; remove it"));
+                        "does not apply to http routes, which pass the client's address in X-Forwarded-For; remove it"));
         route.text("ipv4")
                 .filter(value -> !value.value().equals("off"))
                 .ifPresent(
                         value -> findings.add(
                                 E_VALUE,
                                 value.at(),
-                                "is not for http routes, which are always served on the edges' shared IPv4 addresses; remove it"));
+                                "does not apply to http routes, which are always served on the edges' shared IPv4 addresses; remove it"));
         route.any("allow_no_sni")
                 .filter(value -> route.isTrue("allow_no_sni"))
-                .ifPresent(value -> findings.add(E_VALUE, value.at(), "is not for http routes; remove it"));
+                .ifPresent(value -> findings.add(E_VALUE, value.at(), "does not apply to http routes; remove it"));
     }
 
     /** HTTP routes share a hostname and port if their prefixes differ. */
@@ -156,7 +158,7 @@ final class RouteRules {
                         E_HOSTNAME,
                         given.at(),
                         given.value().contains("*")
-                                ? "wildcards are not supported; list the names"
+                                ? "wildcards are not supported; add a route for each hostname"
                                 : "must be a DNS name of at least two labels");
             }
             return normal;
@@ -172,7 +174,7 @@ final class RouteRules {
                     E_DUPLICATE,
                     route.at(),
                     name.equals("*") || names.containsKey("*")
-                            ? "port " + port + " is used by another route, and a tcp_raw route shares none"
+                            ? "port " + port + " is used by another route, and a tcp_raw route cannot share its port"
                             : "two routes for " + name + " on port " + port);
         } else {
             names.put(name, route.at());

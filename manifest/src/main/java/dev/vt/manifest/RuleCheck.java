@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Rules that join several keys, over a whole document: the base, or the merged one of an environment. */
+/** Validates rules that involve several keys, on the base document or the merged document of an environment. */
 final class RuleCheck {
 
     private final Fields root;
@@ -57,7 +57,7 @@ final class RuleCheck {
         root.sub("image").text("ref").ifPresent(ref -> {
             if (ManifestSchema.IMAGE_REF.matcher(ref.value()).matches()
                     && !ref.value().contains("@")) {
-                findings.add(W_TAG, ref.at(), "a tag can move; the release keeps the digest it points at now");
+                findings.add(W_TAG, ref.at(), "tags can change; the release is pinned to the digest that this tag currently points to");
             }
         });
     }
@@ -69,9 +69,9 @@ final class RuleCheck {
                 findings.add(
                         E_SECRET_VALUE,
                         value.at(),
-                        "holds " + secret.get() + "; manifests are kept for ever, use vt secrets set");
+                        "contains " + secret.get() + "; manifests are stored permanently, so use vt secrets set instead");
             } else if (SecretForms.isCredentialName(name)) {
-                findings.add(W_SECRET_NAME, value.at(), "is named like a credential; use vt secrets set for one");
+                findings.add(W_SECRET_NAME, value.at(), "is named like a credential; if it is one, use vt secrets set instead");
             }
         });
     }
@@ -82,7 +82,7 @@ final class RuleCheck {
         if (!restart.text("policy").map(Text::value).orElse("always").equals("on-failure")) {
             restart.any("max_retries")
                     .ifPresent(retries -> findings.add(
-                            E_RESTART_RETRIES, retries.at(), "only has a meaning with policy = \"on-failure\""));
+                            E_RESTART_RETRIES, retries.at(), "applies only with policy = \"on-failure\""));
         }
         ports(process);
         health(process);
@@ -118,7 +118,7 @@ final class RuleCheck {
                 .or(() -> port.whole("internal").map(number -> "p" + number.value()));
     }
 
-    /** Whether the process declares what a name or number refers to; reports it if not. */
+    /** Whether the process declares the port that a name or number refers to. Adds a finding if not. */
     static boolean isDeclared(TomlNode reference, Fields process, String whose, Findings findings) {
         List<String> names = new ArrayList<>();
         for (Fields port : process.elements("ports")) {
@@ -157,7 +157,7 @@ final class RuleCheck {
                     "path is required for an http check");
         } else if (!http) {
             health.any("path")
-                    .ifPresent(path -> findings.add(E_VALUE, path.at(), "only has a meaning with type = \"http\""));
+                    .ifPresent(path -> findings.add(E_VALUE, path.at(), "applies only with type = \"http\""));
         }
         long interval = health.whole("interval_seconds").map(Whole::value).orElse(10L);
         long timeout = health.whole("timeout_seconds").map(Whole::value).orElse(2L);
@@ -178,7 +178,7 @@ final class RuleCheck {
             findings.add(
                     E_VOLUME_REPLICA_LIMIT,
                     culprit(scaling, max > 1 ? "max" : "min", "min"),
-                    "a process with mounts has at most one replica");
+                    "a process with mounts can have at most one replica");
         } else if (max < min) {
             findings.add(
                     E_RANGE, culprit(scaling, "max", "min"), "scaling.max must be at least scaling.min (" + min + ")");
@@ -220,7 +220,10 @@ final class RuleCheck {
         return own.whole(key).or(() -> shared.whole(key)).map(Whole::value).orElse(otherwise);
     }
 
-    /** The one of some keys that an environment set, since the others hold without it; else the first that is there. */
+    /**
+     * Chooses the key to report an error at: one that an environment overrides, since the base document is valid
+     * without it, or else the first that is present.
+     */
     private static Place culprit(Fields table, String... keys) {
         Place found = null;
         for (String key : keys) {
@@ -259,7 +262,7 @@ final class RuleCheck {
                         findings.add(
                                 E_VOLUME_SHARED,
                                 volume.at(),
-                                "process " + users.get(volume.value()) + " mounts this volume already");
+                                "process " + users.get(volume.value()) + " already mounts this volume");
                     }
                 });
             }

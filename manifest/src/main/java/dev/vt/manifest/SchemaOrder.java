@@ -12,7 +12,7 @@ import dev.vt.manifest.toml.TomlNode.Table;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Puts the keys of a valid document into the order of the schema; names a person gave keep their order. */
+/** Sorts the keys of a valid document into schema order. User-defined names keep their order. */
 final class SchemaOrder {
     private SchemaOrder() {}
 

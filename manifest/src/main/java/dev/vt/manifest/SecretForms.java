@@ -33,7 +33,7 @@ final class SecretForms {
         return new Form(what, Pattern.compile(pattern));
     }
 
-    /** What kind of credential the value holds, for a message; the value itself is never repeated. */
+    /** Returns the kind of credential that the value contains, for use in a message. Never returns the value. */
     static Optional<String> find(String value) {
         return FORMS.stream()
                 .filter(form -> form.pattern().matcher(value).find())

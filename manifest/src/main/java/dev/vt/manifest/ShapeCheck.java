@@ -130,7 +130,7 @@ final class ShapeCheck {
             KnownKey key = shape.key(name).orElse(null);
             if (key == null) {
                 if (shape.refused().contains(name)) {
-                    findings.add(E_OVERRIDE, value.at(), "an environment cannot change this key");
+                    findings.add(E_OVERRIDE, value.at(), "this key cannot be overridden per environment");
                 } else {
                     findings.add(E_UNKNOWN_KEY, value.at(), "unknown key", name, known);
                 }
@@ -143,7 +143,7 @@ final class ShapeCheck {
         for (KnownKey key : shape.keys()) {
             if (key.absentCode() != null && !given.entries().containsKey(key.name())) {
                 FindingCode code = FindingCode.valueOf(key.absentCode());
-                // Files have no place for what is absent: the table it belongs to stands in.
+                // A missing key has no location, so use that of its table.
                 Place place = code == E_MISSING_KEY
                         ? new Place(
                                 given.at().child(key.name()),
@@ -153,14 +153,14 @@ final class ShapeCheck {
                 findings.add(
                         code,
                         place,
-                        code == E_NO_PROCESS ? "at least one process is needed" : key.name() + " is required");
+                        code == E_NO_PROCESS ? "at least one process is required" : key.name() + " is required");
             }
         }
     }
 
     private void map(Table given, MapShape shape) {
         if (given.entries().size() < shape.min()) {
-            findings.add(E_NO_PROCESS, given.at(), "at least one " + shape.what() + " is needed");
+            findings.add(E_NO_PROCESS, given.at(), "at least one " + shape.what() + " is required");
         }
         if (given.entries().size() > shape.max()) {
             findings.add(E_RANGE, given.at(), "at most " + shape.max() + " entries are allowed");
@@ -185,7 +185,7 @@ final class ShapeCheck {
     private void text(Text given, TextShape shape) {
         int length = given.value().codePointCount(0, given.value().length());
         if (!isStorable(given.value())) {
-            findings.add(E_PATTERN, given.at(), "must not contain U+0000 or half of a surrogate pair");
+            findings.add(E_PATTERN, given.at(), "must not contain U+0000 or an unpaired surrogate");
         } else if (length < shape.minLength() || length > shape.maxLength()) {
             range(given.at(), length, shape.minLength(), shape.maxLength(), " characters");
         } else if (shape.form() != null && !shape.form().matcher(given.value()).matches()) {
@@ -193,7 +193,7 @@ final class ShapeCheck {
         }
     }
 
-    /** Text the log can keep: no U+0000, no lone surrogate. */
+    /** Whether the event log can store the text: it has no U+0000 and no unpaired surrogate. */
     private static boolean isStorable(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -236,7 +236,7 @@ final class ShapeCheck {
         if (value.compareTo(shape.min()) < 0 || value.compareTo(shape.max()) > 0) {
             findings.add(E_RANGE, at, "must be " + shape.min() + " to " + shape.max());
         } else if (value.stripTrailingZeros().scale() > 3) {
-            findings.add(E_PATTERN, at, "must have at most three decimals");
+            findings.add(E_PATTERN, at, "must have at most three decimal places");
         }
     }
 

@@ -3,7 +3,7 @@ package dev.vt.manifest;
 import dev.vt.manifest.schema.Shape.SizeShape;
 import java.util.regex.Matcher;
 
-/** Sizes as people write them: {@code 256Mi}, {@code 2Gi}. */
+/** Parses and formats sizes such as {@code 256Mi} and {@code 2Gi}. */
 public final class Sizes {
     private static final long MIB = 1L << 20;
     private static final long GIB = 1L << 30;
@@ -20,7 +20,7 @@ public final class Sizes {
         return mebibytes != null ? Long.parseLong(mebibytes) * MIB : Long.parseLong(size.group(2)) * GIB;
     }
 
-    /** The shortest exact form; bytes if neither unit fits. */
+    /** Returns the shortest exact form, or the number of bytes if neither unit divides it. */
     public static String text(long bytes) {
         if (bytes > 0 && bytes % GIB == 0) {
             return bytes / GIB + "Gi";

@@ -1,5 +1,5 @@
 /**
- * {@code vt.toml} (manifest.md): what an app is made of, as a person writes it and as the platform keeps it.
+ * Parses, validates and normalizes {@code vt.toml}, the manifest that describes an app.
  *
  * <pre>
  * bytes → toml (positions) → schema shapes + rules → findings
@@ -7,11 +7,14 @@
  *                                                       └ + environments.&lt;name&gt; → {@link dev.vt.manifest.EffectiveManifest}
  * </pre>
  *
- * <p>{@link dev.vt.manifest.Manifests} is the way in. The schema itself is data, in {@code dev.vt.manifest.schema}.
+ * <p>{@link dev.vt.manifest.Manifests} is the entry point. The schema is declared as data in
+ * {@code dev.vt.manifest.schema}.
  *
- * <p><b>Architecture Invariant:</b> one validator serves the command line and the server; nothing here does I/O, and what only a
- * server knows (who holds a hostname, which images exist) is not asked here. <b>Architecture Invariant:</b> the defaults of
- * {@code v1} never change: hashes of stored releases depend on them.
+ * <p><b>Architecture Invariant:</b> the CLI and the server use the same validator. Nothing here does I/O or checks
+ * server state, such as who owns a hostname or which images exist.
+ *
+ * <p><b>Architecture Invariant:</b> the defaults of {@code v1} never change, because the hashes of stored releases
+ * depend on them.
  */
 @NullMarked
 package dev.vt.manifest;

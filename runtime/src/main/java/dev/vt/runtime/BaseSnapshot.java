@@ -1,9 +1,8 @@
 package dev.vt.runtime;
 
 /**
- * A guest that waits for its first config, to start VMs of one shape from (runtime.md §15, tier {@code base}). It holds nothing of any
- * tenant.
+ * A snapshot of an unconfigured guest, from which VMs of one shape are restored. It contains no tenant data.
  *
- * @param id names the shape: kernel bundle, driver version, accelerator, vCPUs, memory, devices
+ * @param id identifies the shape: kernel bundle, driver version, accelerator, vCPUs, memory and devices
  */
 public record BaseSnapshot(String id, String guestId, String guestBootId) implements SavedGuest {}

@@ -3,18 +3,21 @@ package dev.vt.runtime;
 import java.util.Locale;
 
 /**
- * What a driver may be able to do beyond running a VM. {@link DriverFacts#capabilities()} holds the words of those that were measured to work
- * on this machine (RT13); a call that needs another one answers {@code UNSUPPORTED}.
+ * An optional feature of a driver. {@link DriverFacts#capabilities()} lists those that the self-test found to work on
+ * this host; a call that needs any other fails with {@code UNSUPPORTED}.
  */
 public enum Capability {
     /** {@link VmDriver#pause} and {@link VmDriver#resume}. */
     PAUSE,
-    /** {@link VmDriver#console} holds what the guest printed. */
+    /** {@link VmDriver#console} returns the guest's console output. */
     CONSOLE,
     STATS,
     /** {@link VmDriver#restore(BaseSnapshot, VmSpec)}: instances start from a snapshot of their shape. */
     BASE_SNAPSHOT,
-    /** {@link VmDriver#restoreStandby} and {@link VmDriver#takeStandby}: machines that are there before they are needed. */
+    /**
+     * {@link VmDriver#restoreStandby} and {@link VmDriver#takeStandby}: standby VMs are restored before they are
+     * needed.
+     */
     STANDBY,
     /** {@link VmDriver#snapshot} with memory, and {@link VmDriver#restore(VmSnapshot, VmSpec)}. */
     FULL_SNAPSHOT,
@@ -32,10 +35,10 @@ public enum Capability {
     LIVE_MIGRATION,
     /** {@link VmDriver#pressPowerButton}. */
     POWER_BUTTON,
-    /** {@link VmSpec.Firmware}: the guest brings its own kernel on its first disk. */
+    /** {@link VmSpec.Firmware}: the guest boots its own kernel from its first disk. */
     FIRMWARE_BOOT;
 
-    /** As published: {@code full_snapshot}. */
+    /** Returns the published name, such as {@code full_snapshot}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a driver's self-test measured and placement may rely on (RT13).
+ * The result of a driver's self-test, which placement relies on.
  *
  * @param isolation {@code vm}, {@code namespaces (weak)} or {@code none}
  * @param accelerator {@code kvm}, {@code tcg} or {@code none}
- * @param acceleratorReason why not a faster one; null if it is the fastest
- * @param unusableReason why the driver cannot run here; null if it can
- * @param capabilities words of {@link Capability}
+ * @param acceleratorReason why a faster accelerator is not used; null if this is the fastest
+ * @param unusableReason why the driver cannot run on this host; null if it can
+ * @param capabilities published names of {@link Capability}
  */
 public record DriverFacts(
         String driver,

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A kernel bundle on disk (runtime.md §6): {@code bundle.json} and the files it names.
+ * A kernel bundle on disk: {@code bundle.json} and the files that it lists.
  *
- * @param hash SHA-256 of {@code bundle.json}, so of everything it names
+ * @param hash SHA-256 of {@code bundle.json}, which contains the hashes of all the files
  * @param kernel uncompressed ELF, booted by PVH
- * @param initramfs with the guest's init
+ * @param initramfs contains the guest's init
  * @param commandLine parts of the guest kernel's command line: {@code common}, one per driver, one per accelerator
  */
 public record KernelBundle(Path directory, String hash, Path kernel, Path initramfs, Map<String, String> commandLine) {
@@ -29,9 +29,9 @@ public record KernelBundle(Path directory, String hash, Path kernel, Path initra
     }
 
     /**
-     * Reads a bundle and compares its files with the hashes it names (RT15): some 50 MB, so callers keep the result.
+     * Reads a bundle and verifies the hashes of its files. This reads about 50 MB, so callers cache the result.
      *
-     * @throws VmDriverException permanent, {@code kernel_bundle}, if a file is missing or another
+     * @throws VmDriverException permanent, {@code kernel_bundle}, if a file is missing or does not match its hash
      */
     public static KernelBundle open(Path directory) {
         try {
@@ -52,9 +52,9 @@ public record KernelBundle(Path directory, String hash, Path kernel, Path initra
     }
 
     /**
-     * One file of a bundle, compared with the hash that the bundle names (RT15); callers keep the result.
+     * Returns one file of a bundle after verifying its hash. Callers cache the result.
      *
-     * @throws VmDriverException permanent, {@code kernel_bundle}, if it is missing or another
+     * @throws VmDriverException permanent, {@code kernel_bundle}, if it is missing or does not match its hash
      */
     public static Path file(Path directory, String name) {
         try {
@@ -80,7 +80,7 @@ public record KernelBundle(Path directory, String hash, Path kernel, Path initra
             throw new VmDriverException(
                     Kind.PERMANENT,
                     "kernel_bundle",
-                    name + " does not have the hash that the kernel bundle names",
+                    name + " does not match its hash in the kernel bundle",
                     null);
         }
         return file;

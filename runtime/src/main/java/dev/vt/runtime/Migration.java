@@ -3,10 +3,10 @@ package dev.vt.runtime;
 import java.time.Duration;
 
 /**
- * How a live migration went, as its source measured it.
+ * The statistics of a live migration, measured at the source.
  *
- * @param bytes sent: memory, disks and devices
- * @param total from the call to the target's confirmation
- * @param pause how long the guest had stood still by then; it goes on doing so until the target resumes it
+ * @param bytes the bytes sent for memory, disks and devices
+ * @param total the time from the call to the target's confirmation
+ * @param pause the guest's downtime up to that confirmation; it stays paused until the target resumes it
  */
 public record Migration(long bytes, Duration total, Duration pause) {}

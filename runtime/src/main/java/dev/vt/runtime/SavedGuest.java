@@ -1,10 +1,10 @@
 package dev.vt.runtime;
 
-/** Whose names a restored guest says in HELLO until it has been given its own (RT36). */
+/** The identity of a saved guest. A restored guest reports it in HELLO until it is assigned its own. */
 public interface SavedGuest {
-    /** The instance or VM that was saved. */
+    /** The id of the instance or VM that was saved. */
     String guestId();
 
-    /** The boot that was saved. */
+    /** The id of the boot that was saved. */
     String guestBootId();
 }

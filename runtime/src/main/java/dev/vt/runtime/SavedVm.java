@@ -12,14 +12,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a driver's {@code vm.json} holds: enough to find the VM again after the agent died. Written before the process starts.
+ * The content of a driver's {@code vm.json}, which lets a restarted agent adopt the VM. It is written before the
+ * process starts.
  *
- * @param uid the VM's own, or the first of its own, or −1 if it runs as the agent's user
- * @param hotDisks how many of the spec's last disks were attached while it ran
- * @param group name of its control group: its id, or that of the standby VM that it was
+ * @param uid the VM's uid, or the first of its range, or −1 if it runs as the agent's user
+ * @param hotDisks how many of the spec's last disks were hot-plugged
+ * @param group the name of its cgroup: its id, or the id of the standby VM that it was created from
  */
 public record SavedVm(VmSpec spec, int uid, int hotDisks, String group) {
-    /** As it starts. */
+    /** Creates the record of a newly started VM. */
     public SavedVm(VmSpec spec, int uid) {
         this(spec, uid, 0, spec.id());
     }

@@ -15,9 +15,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
-/** For drivers: copies of a VM's disks, while the driver holds the VM still; and the directory of a {@link VmSnapshot}, whole or not at all. */
+/**
+ * Writes the directory of a {@link VmSnapshot} atomically and copies disks. The calling driver keeps the VM paused
+ * meanwhile.
+ */
 public final class SnapshotWriter {
-    /** Puts what the driver needs to go on into the directory, under names of its own. */
+    /** Saves a VM's memory and device state into a directory, under driver-specific file names. */
     @FunctionalInterface
     public interface Memory {
         void save(Path directory) throws IOException, InterruptedException;
@@ -28,13 +31,13 @@ public final class SnapshotWriter {
     /**
      * @param machine see {@link VmSnapshot#machine}
      * @param target must not exist
-     * @param memory asked for {@link Contents#FULL} only
-     * @throws VmDriverException {@code snapshot}; nothing is left behind
+     * @param memory called only for {@link Contents#FULL}
+     * @throws VmDriverException {@code snapshot}; no files are left behind
      */
     public static VmSnapshot write(
             VmSpec spec, Contents contents, String driver, String machine, Path target, Memory memory) {
         if (Files.exists(target)) {
-            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot's directory exists", null);
+            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot directory already exists", null);
         }
         Path fresh = target.resolveSibling(target.getFileName() + ".new");
         try {
@@ -69,13 +72,13 @@ public final class SnapshotWriter {
     }
 
     /**
-     * Gives each writable disk of {@code to} the content of the disk in its place.
+     * Copies each writable disk of {@code from} to the disk at the same position in {@code to}.
      *
      * @throws VmDriverException {@code device}
      */
     public static void copyDisks(List<VmSpec.Disk> from, List<VmSpec.Disk> to) {
         if (from.size() != to.size()) {
-            throw new VmDriverException(Kind.PERMANENT, "device", "the VMs have not as many disks", null);
+            throw new VmDriverException(Kind.PERMANENT, "device", "the VMs have different numbers of disks", null);
         }
         try {
             for (int i = 0; i < from.size(); i++) {

@@ -8,46 +8,49 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Makes and ends virtual machines. Calls block, are keyed by {@link VmSpec#id()} and idempotent; at most one call per VM at a
- * time (the agent's actor owns the VM), any number for different VMs.
+ * Manages the lifecycle of virtual machines. Calls block, are keyed by {@link VmSpec#id()} and are idempotent. Calls
+ * for different VMs may be concurrent, but there is at most one per VM at a time, because the agent's actor owns the
+ * VM.
  *
  * <pre>
  * absent -create→ created -start→ running ⇄pause/resume paused; any -kill→ stopped; any -destroy→ absent
  * absent -restore→ paused
  * </pre>
  *
- * <p>What an instance does not need is at the end, and may be unsupported: see {@link Capability}.
+ * <p>Operations that instances do not need are declared last and may be unsupported; see {@link Capability}.
  */
 public interface VmDriver extends AutoCloseable {
     /** {@code firecracker}, {@code qemu}, {@code container} or {@code sim}. */
     String name();
 
-    /** What the self-test measured (RT13): a driver that could not boot the bundle reports why and is not usable. */
+    /** Returns the result of the self-test. A driver that cannot boot the kernel bundle is unusable and reports why. */
     DriverFacts selfTest();
 
-    /** What a VM has its network by. */
+    /** The kind of host device that connects a VM to the network. */
     enum NetworkDevice {
         /** A tap of the host, opened by the VMM. */
         TAP,
-        /** One end of a pair, which goes into the container; the host keeps the other. */
+        /** One end of a veth pair, which is moved into the container; the host keeps the other. */
         VETH
     }
 
-    /** What {@link VmSpec.Nic#tap()} names. */
+    /** Returns the kind of device that {@link VmSpec.Nic#tap()} names. */
     default NetworkDevice networkDevice() {
         return NetworkDevice.TAP;
     }
 
     /**
-     * The uid that must own the tap of this VM, reserved for it until {@link #destroy}; empty if the driver has no use for
-     * one.
+     * Returns the uid that must own this VM's tap and reserves it until {@link #destroy}; empty if the driver uses no
+     * tap.
      */
     OptionalInt tapOwner(String vmId);
 
     /**
-     * absent → created; no guest code runs. The same spec again gives the same VM, another spec is {@code Permanent}.
+     * absent → created; no guest code runs. Repeating the call with the same spec does nothing; a different spec fails
+     * with {@code PERMANENT}.
      *
-     * @throws VmDriverException {@code TRANSIENT} with detail {@code disk_busy} if another process has one of its exclusive disks
+     * @throws VmDriverException {@code TRANSIENT} with detail {@code disk_busy} if another process has locked one of
+     *     its exclusive disks
      */
     void create(VmSpec spec);
 
@@ -55,53 +58,58 @@ public interface VmDriver extends AutoCloseable {
     void start(String vmId);
 
     /**
-     * The snapshot that a VM of this shape can start from; empty if there is none, or none that still fits this machine. Of the
-     * spec, only kernel, vCPUs, memory, the number and kind of devices, and {@link VmSpec.Disk#emptyBytes} matter.
+     * Returns the base snapshot for this shape, or empty if there is none that is compatible with this host. The shape
+     * consists of the spec's kernel, vCPUs, memory, number and kind of devices, and {@link VmSpec.Disk#emptyBytes}.
      */
     Optional<BaseSnapshot> baseSnapshot(VmSpec shape);
 
     /**
-     * Makes the snapshot for VMs of this shape, unless there is one, and proves it by a restore. Blocks for about a cold boot; one is
-     * made at a time.
+     * Creates the base snapshot for this shape unless it exists, and verifies it with a trial restore. Blocks for about
+     * as long as a cold boot; snapshots are created one at a time.
      *
-     * @throws VmDriverException nothing is left behind
+     * @throws VmDriverException on failure; nothing is left behind
      */
     void takeBaseSnapshot(VmSpec shape) throws InterruptedException;
 
-    /** It turned out not to work: no VM starts from it again. Fine if it is gone. */
+    /** Deletes a snapshot that turned out not to work, if it still exists. */
     void discard(BaseSnapshot snapshot);
 
     /**
-     * absent → paused, with the spec's own disks, network and channel; {@link #resume} lets it run. What speaks then is {@code
-     * snapshot}'s guest, until it is given its identity (RT36): see {@link
-     * dev.vt.runtime.channel.GuestChannel#openRestored}.
+     * absent → paused, with the spec's own disks, network and channel; {@link #resume} starts it. The guest keeps the
+     * identity of {@code snapshot} until {@link dev.vt.runtime.channel.GuestChannel#openRestored} assigns its own.
      *
-     * @throws VmDriverException {@code TRANSIENT} with detail {@code snapshot} if it cannot be restored: the snapshot is discarded,
-     *     no VM is there, and what was reserved by {@link #tapOwner} stays, so that the same spec can be created once its empty
-     *     disk is made anew
+     * @throws VmDriverException {@code TRANSIENT} with detail {@code snapshot} if the restore fails. The snapshot is
+     *     discarded and the VM is absent. The uid from {@link #tapOwner} stays reserved, so the same spec can be
+     *     created once its empty disk has been recreated
      */
     void restore(BaseSnapshot snapshot, VmSpec spec);
 
-    /** What ids of standby VMs begin with: whoever adopts ends them, since nobody waits for them any more. */
+    /**
+     * The id prefix of standby VMs. {@link #adopt} destroys them, because the pool that owned them no longer exists.
+     */
     String STANDBY_PREFIX = "standby_";
 
     /**
-     * absent → paused: a VM that waits to become another ({@link Capability#STANDBY}). It has what the base snapshot has, no tenant's byte, and a
-     * network device; its guest has run and said HELLO. Blocks for about as long as a restore and a HELLO.
+     * absent → paused: restores a standby VM ({@link Capability#STANDBY}). It has the state of the base snapshot and a
+     * network device, but no tenant data, and its guest has already sent HELLO. Blocks for about as long as a restore
+     * and a handshake.
      *
-     * @param spec its id begins with {@link #STANDBY_PREFIX}; of the disks, only number and kind matter
-     * @throws VmDriverException {@code TRANSIENT} with detail {@code snapshot}: no VM is there, and the snapshot is discarded
+     * @param spec its id starts with {@link #STANDBY_PREFIX}; only the number and kind of its disks matter
+     * @throws VmDriverException {@code TRANSIENT} with detail {@code snapshot}; the VM is absent and the snapshot is
+     *     discarded
      */
     default void restoreStandby(BaseSnapshot snapshot, VmSpec spec) throws InterruptedException {
         throw unsupported(Capability.STANDBY);
     }
 
     /**
-     * The standby VM is the VM of this spec from now on, paused as after {@link #restore(BaseSnapshot, VmSpec)}, and gets an identity in the same
-     * way; no VM has the standby's id any more. What {@link #tapOwner} reserved for the new id is given up: the uid comes with the VM.
+     * Turns a standby VM into the VM of this spec. It is paused and gets its identity as after
+     * {@link #restore(BaseSnapshot, VmSpec)}, and the standby id ceases to exist. The VM keeps its uid, so any uid that
+     * {@link #tapOwner} reserved for the new id is released.
      *
-     * @param spec of the same shape, with the disks it shall have; its tap is the standby's, perhaps under another name
-     * @throws VmDriverException {@code TRANSIENT} if the standby VM has ended, or a disk is busy ({@code disk_busy}): neither VM is there
+     * @param spec of the same shape, with the real disks; its tap is the standby VM's, possibly renamed
+     * @throws VmDriverException {@code TRANSIENT} if the standby VM has exited or a disk is busy ({@code disk_busy});
+     *     both VMs are then absent
      */
     default void takeStandby(String standbyId, VmSpec spec) {
         throw unsupported(Capability.STANDBY);
@@ -117,8 +125,8 @@ public interface VmDriver extends AutoCloseable {
     void resume(String vmId);
 
     /**
-     * The byte stream to the guest's control port (runtime.md §8). One open stream per VM; closing it leaves the VM alone. May
-     * overlap other calls for the VM.
+     * Opens the byte stream to the guest's control port. A VM has one open stream at a time; closing it does not affect
+     * the VM. May be called concurrently with other calls for the VM.
      */
     ByteChannelPair control(String vmId) throws IOException;
 
@@ -129,29 +137,32 @@ public interface VmDriver extends AutoCloseable {
 
     VmState state(String vmId);
 
-    /** Waits until the VM's process has ended; false if it still runs at the deadline. */
+    /** Waits until the VM's process has exited. Returns false on timeout. */
     boolean awaitExit(String vmId, Duration timeout) throws InterruptedException;
 
     /** Whether the host killed the VM for using more memory than its limit; meaningful until {@link #destroy}. */
     boolean outOfMemory(String vmId);
 
-    /** Takes over VMs that an earlier process of this driver left running, from what it saved on disk (RT10). */
+    /** Takes over the VMs that an earlier agent process left running, using the state saved on disk. */
     List<VmState> adopt();
 
     List<VmState> list();
 
-    /** Removes every process, file, mount, cgroup and tap it made for this VM; fine if there is none. */
+    /**
+     * Removes every process, file, mount, cgroup and tap that the driver created for this VM. Does nothing if there are
+     * none.
+     */
     void destroy(String vmId);
 
-    // ---- what only some can do: each needs its Capability in selfTest().capabilities(), else it is UNSUPPORTED
+    // ---- optional operations: each fails with UNSUPPORTED unless selfTest() lists its Capability
 
     /**
-     * Saves a VM into a new directory and leaves it in the phase it was in; on failure also, and there is no directory. The guest
-     * stands still for as long as it takes to write its memory and copy the disks it can write to, which is a moment where the file
-     * system shares blocks. {@code FULL} needs a running or paused VM ({@link Capability#FULL_SNAPSHOT}), {@code DISK} takes any
-     * phase ({@link Capability#DISK_SNAPSHOT}).
+     * Saves a VM into a new directory. The VM returns to its previous phase, also on failure, which leaves no
+     * directory. The guest is paused while its memory is written and its writable disks are copied; copying is brief on
+     * file systems with reflinks. {@code FULL} needs a running or paused VM ({@link Capability#FULL_SNAPSHOT});
+     * {@code DISK} works in any phase ({@link Capability#DISK_SNAPSHOT}).
      *
-     * @param target does not exist yet; its parent does, with room for the memory and the disks
+     * @param target must not exist; its parent must, with free space for the memory and the disks
      * @throws VmDriverException {@code snapshot}
      */
     default VmSnapshot snapshot(String vmId, VmSnapshot.Contents contents, Path target) {
@@ -159,84 +170,92 @@ public interface VmDriver extends AutoCloseable {
     }
 
     /**
-     * absent → paused, from a {@code FULL} snapshot, with the spec's own disks, network and channel. The caller has made the disks:
-     * each writable one with the content of {@link VmSnapshot#disks()}, by whatever its pool does best ({@link
-     * dev.vt.runtime.host.DiskCopy} otherwise). After {@link #resume} the guest needs its new identity, entropy and time: {@link
-     * dev.vt.runtime.channel.GuestChannel#openRestored}. From a {@code DISK} snapshot, {@link #create} a VM with such disks.
+     * absent → paused, from a {@code FULL} snapshot, with the spec's own disks, network and channel. The caller first
+     * fills each writable disk from {@link VmSnapshot#disks()}, using its storage pool or
+     * {@link dev.vt.runtime.host.DiskCopy}. After {@link #resume},
+     * {@link dev.vt.runtime.channel.GuestChannel#openRestored} must give the guest a new identity, entropy and the
+     * time. To restore a {@code DISK} snapshot, {@link #create} a VM with such disks.
      *
-     * @throws VmDriverException permanent, {@code snapshot}, for another machine than it was made on (CPU, driver, memory, devices);
-     *     no VM is there, and what was reserved by {@link #tapOwner} stays until {@link #destroy}
+     * @throws VmDriverException permanent, {@code snapshot}, if the snapshot was taken with a different CPU, driver,
+     *     memory size or devices; the VM is absent, and the uid from {@link #tapOwner} stays reserved until
+     *     {@link #destroy}
      */
     default void restore(VmSnapshot snapshot, VmSpec spec) {
         throw unsupported(Capability.FULL_SNAPSHOT);
     }
 
     /**
-     * A second VM with the disks of one that does not run: {@code vmId} is created, paused or stopped, and stays so; {@code spec} becomes
-     * created, and boots as itself. Each writable disk of the spec gets the content of the first VM's disk in its place.
+     * Creates a VM with copies of another VM's writable disks, matched by position. The source {@code vmId} must be
+     * created, paused or stopped, and stays so. The new VM is in phase created and boots with its own identity.
      *
-     * @throws VmDriverException no second VM is there
+     * @throws VmDriverException on failure; the new VM is absent
      */
     default void clone(String vmId, VmSpec spec) {
         throw unsupported(Capability.CLONE);
     }
 
     /**
-     * Asks a running guest to shut down, as by its power button: for those without an init of ours, which {@link
-     * dev.vt.runtime.channel.GuestChannel#stop} asks.
+     * Asks a running guest to shut down by pressing its power button. For guests without vt's init, which is stopped
+     * with {@link dev.vt.runtime.channel.GuestChannel#stop}.
      */
     default void pressPowerButton(String vmId) {
         throw unsupported(Capability.POWER_BUTTON);
     }
 
     /**
-     * The serial line of a VM that boots by firmware ({@link Capability#FIRMWARE_BOOT}), both ways: what its guest wrote that nobody has read yet,
-     * of that at most the newest 256 KiB, and what comes. One reader at a time; closing it leaves the line as it is.
+     * Attaches to the serial port of a VM that boots by firmware ({@link Capability#FIRMWARE_BOOT}). The input starts
+     * with the guest's unread output, at most the newest 256 KiB. One reader at a time; closing the pair does not close
+     * the port.
      */
     default ByteChannelPair serial(String vmId) throws IOException {
         throw unsupported(Capability.FIRMWARE_BOOT);
     }
 
-    /** Whether a VM that has stopped was switched off by its own guest; meaningful until {@link #destroy}. */
+    /** Whether a stopped VM was powered off by its guest; meaningful until {@link #destroy}. */
     default boolean poweredOff(String vmId) {
         return false;
     }
 
     /**
-     * Tells a running or paused guest that a disk has grown; makes the file larger if it is not yet.
+     * Notifies a running or paused guest that a disk has grown, extending the file if necessary.
      *
-     * @param disk its place in the spec, from 0
-     * @param bytes not less than it has
+     * @param disk the 0-based index in the spec
+     * @param bytes at least the current size
      */
     default void growDisk(String vmId, int disk, long bytes) {
         throw unsupported(Capability.GROW_DISK);
     }
 
-    /** Gives a running guest other vCPUs and memory. Where this is unsupported, a stopped VM is made anew with another spec. */
+    /**
+     * Changes the vCPUs and memory of a running guest. Where this is unsupported, stop the VM and recreate it with a
+     * new spec.
+     */
     default void resize(String vmId, int vcpus, long memoryBytes) {
         throw unsupported(Capability.RESIZE);
     }
 
-    /** Adds a disk to a running or paused VM, after those it has; it is then part of its spec. */
+    /** Hot-plugs a disk into a running or paused VM and appends it to the VM's spec. */
     default void attachDisk(String vmId, VmSpec.Disk disk) {
         throw unsupported(Capability.HOT_DISK);
     }
 
     /**
-     * Takes a disk away that {@link #attachDisk} added. The guest has to let go of it: unmount it before.
+     * Removes a disk that {@link #attachDisk} added. The guest must release it, so unmount it first.
      *
      * @throws VmDriverException {@code TRANSIENT} with detail {@code disk_busy} if the guest does not; the disk stays
+     *     attached
      */
     default void detachDisk(String vmId, Path disk) {
         throw unsupported(Capability.HOT_DISK);
     }
 
     /**
-     * Sends a running VM, with the disks it can write to, to another machine's {@link #migrateFrom} while it goes on running. Returns once
-     * the other side has confirmed that it has all of it: the VM is then paused on both. Now {@link #destroy} it on one side, and only then
-     * {@link #resume} it on the other, whichever that is (cluster.md L3). On failure it runs on here as if nothing had been; what the other side has must not be resumed.
+     * Live-migrates a running VM and its writable disks to {@link #migrateFrom} on another host. Returns once the
+     * target has confirmed that it has everything; the VM is then paused on both sides. The caller must
+     * {@link #destroy} it on one side before it calls {@link #resume} on the other, so that it never runs twice. On
+     * failure the VM keeps running here, and the target's copy must not be resumed.
      *
-     * @param target both directions of one connection, which the caller carries to the other node and closes
+     * @param target a connection to the other node, which the caller provides and closes
      * @throws VmDriverException {@code migration}
      */
     default Migration migrateTo(String vmId, ByteChannelPair target) {
@@ -244,11 +263,13 @@ public interface VmDriver extends AutoCloseable {
     }
 
     /**
-     * absent → paused: takes what {@link #migrateTo} sends. The VM keeps its id, boot and guest; greet it with {@link
-     * dev.vt.runtime.channel.GuestChannel#open} and set its clock.
+     * absent → paused: receives the VM that {@link #migrateTo} sends. The VM keeps its id, boot id and guest identity;
+     * connect with {@link dev.vt.runtime.channel.GuestChannel#open} and set its clock.
      *
-     * @param spec the same machine as at the source, with this node's disks (as large, any content) and tap
-     * @throws VmDriverException {@code migration}; no VM is there, and what was reserved by {@link #tapOwner} stays until {@link #destroy}
+     * @param spec the same machine as at the source, with this node's tap and disks (of the same size, with any
+     *     content)
+     * @throws VmDriverException {@code migration}; the VM is absent, and the uid from {@link #tapOwner} stays reserved
+     *     until {@link #destroy}
      */
     default void migrateFrom(VmSpec spec, ByteChannelPair source) {
         throw unsupported(Capability.LIVE_MIGRATION);
@@ -258,11 +279,11 @@ public interface VmDriver extends AutoCloseable {
         return new VmDriverException(
                 VmDriverException.Kind.UNSUPPORTED,
                 capability.word(),
-                "driver " + name() + " has no " + capability.word() + " here",
+                "driver " + name() + " does not support " + capability.word() + " on this node",
                 null);
     }
 
-    /** Lets go without touching any VM: they outlive the agent (RT2). */
+    /** Releases the driver's resources without affecting any VM: VMs outlive the agent. */
     @Override
     void close();
 }

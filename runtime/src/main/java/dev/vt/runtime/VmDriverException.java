@@ -2,7 +2,10 @@ package dev.vt.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/** A driver call that failed. The kind decides whether trying again can help; the detail is a code of runtime.md §4. */
+/**
+ * Thrown when a driver call fails. The kind determines whether a retry can help; the detail is the code reported in the
+ * VM's status.
+ */
 public final class VmDriverException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -5,18 +5,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The drivers of one machine, the preferred first (RT14). A VM stays with the driver that made it, whatever is preferred or offered by
- * now. Any thread may call.
+ * The drivers of one host, in order of preference. A VM stays with the driver that created it, even if the
+ * configuration changes. Thread-safe.
  *
- * @param offered take new VMs, if their self-test says so
- * @param retired take none, but may have some from before
+ * @param offered accept new VMs if their self-test passes
+ * @param retired accept no new VMs, but may still run existing ones
  */
 public record VmDrivers(List<VmDriver> offered, List<VmDriver> retired) implements AutoCloseable {
     public VmDrivers {
         offered = List.copyOf(offered);
         retired = List.copyOf(retired);
         if (offered.isEmpty()) {
-            throw new IllegalArgumentException("a machine without a driver");
+            throw new IllegalArgumentException("at least one driver is required");
         }
     }
 
@@ -25,8 +25,8 @@ public record VmDrivers(List<VmDriver> offered, List<VmDriver> retired) implemen
     }
 
     /**
-     * The driver of a VM: the one that has it, else the offered one of this name, else the first that works. Who is about to create a VM
-     * compares the name.
+     * Returns the driver that has this VM, or else the offered driver with this name, or else the first usable one. A
+     * caller that is about to create a VM must check the name.
      */
     public VmDriver of(String vmId, Optional<String> name) {
         return all().filter(driver -> driver.state(vmId).phase() != VmState.Phase.ABSENT)
@@ -48,12 +48,15 @@ public record VmDrivers(List<VmDriver> offered, List<VmDriver> retired) implemen
                         .orElse(offered.getFirst());
     }
 
-    /** What may be placed here, and why not, in order of preference. The first call takes as long as the self-tests. */
+    /**
+     * Returns the self-test results of the offered drivers, in order of preference. The first call blocks while the
+     * self-tests run.
+     */
     public List<DriverFacts> facts() {
         return offered.stream().map(VmDriver::selfTest).toList();
     }
 
-    /** As {@link VmDriver#adopt}, of all of them. */
+    /** Calls {@link VmDriver#adopt} on all drivers. */
     public List<VmState> adopt() {
         return all().flatMap(driver -> driver.adopt().stream()).toList();
     }
@@ -62,7 +65,7 @@ public record VmDrivers(List<VmDriver> offered, List<VmDriver> retired) implemen
         return all().flatMap(driver -> driver.list().stream()).toList();
     }
 
-    /** Lets go without touching any VM. */
+    /** Closes all drivers without affecting any VM. */
     @Override
     public void close() {
         all().forEach(VmDriver::close);

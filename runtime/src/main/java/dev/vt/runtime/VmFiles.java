@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a driver leaves on disk for the agent that comes after: of each VM a directory that survives a host reboot, with what the VM is,
- * and one that does not, with its sockets and its process. Any thread may call, one call per VM at a time.
+ * The files that let a restarted agent adopt a driver's VMs. Each VM has a state directory with its spec, which
+ * survives a host reboot, and a run directory with its sockets and process file, which does not. Thread-safe, with one
+ * call per VM at a time.
  */
 public final class VmFiles {
     private static final Logger log = LoggerFactory.getLogger(VmFiles.class);
@@ -34,10 +35,10 @@ public final class VmFiles {
     private final Path bundle;
 
     /**
-     * Makes both directories.
+     * Creates both directories.
      *
-     * @param runPermissions of {@code runDir}, such as {@code rwx--x--x}: whether the VMs' own users come to their sockets
-     * @param bundle of a VM of which nothing is known
+     * @param runPermissions of {@code runDir}; {@code rwx--x--x} lets the VMs' own users reach their sockets
+     * @param bundle the kernel bundle assumed for a VM without readable state
      */
     public VmFiles(Path stateDir, Path runDir, String runPermissions, Path bundle) throws IOException {
         this.stateDir = stateDir;
@@ -47,7 +48,7 @@ public final class VmFiles {
         FileTrees.makeDirectory(runDir, runPermissions);
     }
 
-    /** Where a VM's sockets and process file are. */
+    /** Returns the directory with a VM's sockets and process file. */
     public Path run(String id) {
         return runDir.resolve(id);
     }
@@ -56,7 +57,7 @@ public final class VmFiles {
         return stateDir.resolve(id);
     }
 
-    /** All VMs that have left something here. */
+    /** Returns the ids of all VMs that have a state or run directory. */
     public Set<String> ids() {
         Set<String> ids = new TreeSet<>();
         for (Path parent : List.of(stateDir, runDir)) {
@@ -72,7 +73,7 @@ public final class VmFiles {
         return ids;
     }
 
-    /** Not synced: should the host lose power, the VM is gone as well. */
+    /** Saves a VM's state without syncing, because a power loss also ends the VM. */
     public void save(SavedVm saved) throws IOException {
         Path state = state(saved.spec().id());
         FileTrees.makeDirectory(state, "rwx------");
@@ -80,8 +81,8 @@ public final class VmFiles {
     }
 
     /**
-     * A standby VM is another from now on. Whoever finds half of this finds either the standby VM or the other with its process, and perhaps
-     * an empty rest of the standby VM.
+     * Moves the files of a standby VM to its new id. After a crash partway through, the process belongs to exactly one
+     * of the two ids, and the other may remain without a process.
      */
     public void move(String standbyId, SavedVm now) throws IOException {
         save(now);
@@ -89,7 +90,7 @@ public final class VmFiles {
         FileTrees.delete(state(standbyId));
     }
 
-    /** What an earlier process saved; of a VM without that, only its id is known, and that it can be ended. */
+    /** Loads a VM's saved state, or returns {@link #unknown} if it is unreadable. */
     public SavedVm load(String id) {
         try {
             return SavedVm.fromJson(Json.parse(Files.readAllBytes(state(id).resolve(SAVED))));
@@ -99,7 +100,7 @@ public final class VmFiles {
         }
     }
 
-    /** A VM that can be ended, and nothing more. */
+    /** Returns a placeholder that is only sufficient to destroy the VM. */
     public SavedVm unknown(String id) {
         return new SavedVm(new VmSpec(id, "", bundle, 1, 0, 100, List.of(), List.of(), Map.of()), -1);
     }
@@ -127,7 +128,7 @@ public final class VmFiles {
         }
     }
 
-    /** The end of what was printed into a file of the VM's run directory, on one line; empty if there is none. */
+    /** Returns the end of a file in the VM's run directory as one line, or an empty string if it is unreadable. */
     public String output(String id, String file) {
         try {
             String text = Files.readString(run(id).resolve(file), StandardCharsets.UTF_8)

@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A VM as it was at one moment: a directory with {@code snapshot.json}, a copy of each disk that it could write to, and for {@link
- * Contents#FULL} what the driver needs to go on from there. It can be copied to another machine and read there. Full ones hold the guest's
- * memory, so its secrets too: the directory is its owner's alone.
+ * A snapshot of a VM: a directory with {@code snapshot.json}, a copy of each writable disk and, for
+ * {@link Contents#FULL}, the driver's memory and device state. It can be copied to another host. A full snapshot
+ * contains the guest's memory, including its secrets, so only its owner may access the directory.
  *
- * @param machine what a full one can be restored on, in the driver's words; another machine is refused
- * @param disks in device order; empty for a disk that was read-only, which is the caller's to have again
+ * @param machine a driver-specific id of the machine configuration; a full snapshot can be restored only on the same
+ *     one
+ * @param disks in device order; empty for a read-only disk, which the caller must provide again
  */
 public record VmSnapshot(
         Path directory,
@@ -34,16 +35,16 @@ public record VmSnapshot(
     }
 
     public enum Contents {
-        /** Memory, devices and disks: the guest goes on where it was. */
+        /** Memory, devices and disks: the guest resumes where it was. */
         FULL,
-        /** Disks only, as after a power cut: freeze the guest's file systems before, or they have to recover. */
+        /** Disks only, as after a power loss. Freeze the guest's file systems first, or they will need recovery. */
         DISK
     }
 
     /**
-     * Reads a snapshot that {@link VmDriver#snapshot} made, here or elsewhere.
+     * Reads a snapshot that {@link VmDriver#snapshot} created on any host.
      *
-     * @throws VmDriverException permanent, {@code snapshot}, if there is none
+     * @throws VmDriverException permanent, {@code snapshot}, if it is missing or unreadable
      */
     public static VmSnapshot read(Path directory) {
         try {
@@ -62,7 +63,7 @@ public record VmSnapshot(
                     json.path("guest_boot_id").asText(),
                     disks);
         } catch (IOException | IllegalArgumentException e) {
-            throw new VmDriverException(Kind.PERMANENT, "snapshot", "there is no readable snapshot", e);
+            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot is missing or unreadable", e);
         }
     }
 

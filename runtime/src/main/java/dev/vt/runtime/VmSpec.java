@@ -6,17 +6,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One virtual machine.
+ * The specification of a virtual machine.
  *
- * @param id of the instance or VM, also names its directory
+ * @param id the id of the instance or VM; also the name of its directory
  * @param bootId new at every boot; passed on the kernel command line
- * @param boot what the machine starts
+ * @param boot how the VM boots
  * @param vcpus 1 or more
- * @param memoryBytes of the guest, a hard cap
- * @param cpuWeight share of CPU and disks among VMs of a node, as cgroup v2 counts it, 1 to 10000
+ * @param memoryBytes the guest's memory, a hard limit
+ * @param cpuWeight share of CPU and disk I/O among the VMs of a node, as a cgroup v2 weight from 1 to 10000
  * @param disks in device order: {@code vda} first
- * @param nics in device order: {@code eth0} first; each beyond it takes the place of a disk
- * @param labels kept with the VM and given back by {@link VmDriver#adopt}
+ * @param nics in device order: {@code eth0} first; each further one reduces the maximum number of disks by one
+ * @param labels stored with the VM and returned by {@link VmDriver#adopt}
  */
 public record VmSpec(
         String id,
@@ -34,7 +34,7 @@ public record VmSpec(
         labels = Map.copyOf(labels);
     }
 
-    /** A VM that boots a kernel bundle: every instance, and VMs made from an OCI image. */
+    /** Creates the spec of a VM that boots a kernel bundle: every instance, and VMs created from an OCI image. */
     public VmSpec(
             String id,
             String bootId,
@@ -69,15 +69,19 @@ public record VmSpec(
         return new VmSpec(id, bootId, boot, vcpus, memoryBytes, cpuWeight, others, nics, labels);
     }
 
-    /** What the machine starts. */
+    /** The boot method of a VM. */
     public sealed interface Boot {}
 
-    /** @param bundle directory of {@code vmlinux}, {@code initramfs.cpio.zst} and {@code bundle.json} */
+    /**
+     * Direct boot of a kernel bundle.
+     *
+     * @param bundle directory of {@code vmlinux}, {@code initramfs.cpio.zst} and {@code bundle.json}
+     */
     public record Kernel(Path bundle) implements Boot {}
 
     /**
-     * The boot loader of the first disk, which brings its own kernel: {@link Capability#FIRMWARE_BOOT}. Such a guest has no init of ours, so
-     * nothing answers on its control channel unless the image has put something there.
+     * Firmware that starts the boot loader on the first disk ({@link Capability#FIRMWARE_BOOT}). Such a guest does not
+     * run vt's init, so nothing responds on its control channel unless the image provides it.
      */
     public enum Firmware implements Boot {
         BIOS,
@@ -85,11 +89,13 @@ public record VmSpec(
     }
 
     /**
-     * @param format of the file behind it; the guest sees plain blocks
-     * @param serial what the guest sees as the disk's serial, at most 20 characters
-     * @param exclusive the VM locks the file, flock(2), and has no start without; the lock lasts as long as its process
-     * @param emptyBytes of a second disk that is an empty ext4 at the start and thrown away at the end: its length. A driver may then put
-     *     another empty one in the file's place, which its base snapshot has mounted. 0 for every other disk.
+     * A disk of a VM.
+     *
+     * @param format the format of the backing file; the guest sees plain blocks
+     * @param serial the serial number that the guest sees, at most 20 characters
+     * @param exclusive whether the VM must lock the file with flock(2) to start; the lock lasts as long as its process
+     * @param emptyBytes the size of the second disk if it is a disposable, initially empty ext4, otherwise 0. A driver
+     *     may replace such a file with the empty disk that its base snapshot has mounted.
      */
     public record Disk(
             Path path,
@@ -108,12 +114,17 @@ public record VmSpec(
     }
 
     public enum Format {
-        /** A file or a block device; every driver takes it. */
+        /** A file or a block device; supported by every driver. */
         RAW,
-        /** Only with {@link Firmware}, and never on top of another file. */
+        /** Only with {@link Firmware}, and never with a backing file. */
         QCOW2
     }
 
-    /** @param tap name of an existing device of the driver's kind: a tap that its user may open, or the end of a pair to be given away */
+    /**
+     * A network interface of a VM.
+     *
+     * @param tap an existing device of the driver's kind: a tap that the VM's user may open, or the veth end to move
+     *     into the container
+     */
     public record Nic(String tap, String mac, int mtu) {}
 }

@@ -3,10 +3,10 @@ package dev.vt.runtime;
 import java.util.Map;
 
 /**
- * A VM as its driver sees it.
+ * The state of a VM as reported by its driver.
  *
- * @param bootId of the spec it was created with
- * @param labels of the spec
+ * @param bootId from the spec that it was created with
+ * @param labels from the spec
  */
 public record VmState(String id, Phase phase, String bootId, Map<String, String> labels) {
     public VmState {

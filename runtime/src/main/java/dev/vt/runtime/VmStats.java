@@ -1,4 +1,4 @@
 package dev.vt.runtime;
 
-/** What a VM used so far: CPU time in microseconds, resident memory in bytes. */
+/** The resource usage of a VM: total CPU time in microseconds and resident memory in bytes. */
 public record VmStats(long cpuMicros, long residentBytes) {}

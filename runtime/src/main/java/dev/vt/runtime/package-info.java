@@ -1,8 +1,8 @@
 /**
- * Virtual machines behind one interface (runtime.md §5): {@link dev.vt.runtime.VmDriver} and what it takes and gives;
- * {@link dev.vt.runtime.VmDrivers} where a machine has several.
+ * The driver interface for virtual machines: {@link dev.vt.runtime.VmDriver} and its value types, and
+ * {@link dev.vt.runtime.VmDrivers} for a host with several drivers.
  *
- * <p><b>Architecture Invariant:</b> nothing here knows instances, plans or servers; the agent does.
+ * <p><b>Architecture Invariant:</b> nothing here depends on instances, plans or servers; those belong to the agent.
  */
 @NullMarked
 package dev.vt.runtime;

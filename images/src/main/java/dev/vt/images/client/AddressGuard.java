@@ -9,15 +9,16 @@ import java.net.UnknownHostException;
 import java.util.Collection;
 
 /**
- * Which addresses may be asked on behalf of others (security.md SC-18): whoever names an image, and whoever a registry redirects to,
- * chooses where a server sends a request. Asked before each; the JVM keeps a name's addresses for longer than there is between the two.
+ * Restricts the addresses of registry requests, to prevent server-side request forgery: the user who names an image,
+ * and a registry that redirects, both choose where a server connects. It is checked before each request. The JVM's DNS
+ * cache outlasts the gap between check and request, so both see the same addresses.
  */
 @FunctionalInterface
 public interface AddressGuard {
-    /** For a machine that asks for itself. */
+    /** Allows every address. For clients that choose their own registry. */
     AddressGuard NONE = target -> {};
 
-    /** @throws ImageException if it may not be asked */
+    /** @throws ImageException if the target is not allowed */
     void check(URI target);
 
     /** @param allowed entries of {@link PrivateHosts}: the registries that may have private addresses */
@@ -40,7 +41,7 @@ public interface AddressGuard {
         };
     }
 
-    /** Whether an address is one of this host, its network, or another one that is not the internet (RFC 6890). */
+    /** Whether an address is loopback, private or otherwise not globally routable (RFC 6890). */
     static boolean isInternal(InetAddress address) {
         byte[] bytes = address.getAddress();
         if (address.isAnyLocalAddress()
@@ -55,7 +56,7 @@ public interface AddressGuard {
             boolean carrierGrade = first == 100 && (bytes[1] & 0xc0) == 64;
             return first == 0 || carrierGrade || first >= 240;
         }
-        // Only 2000::/3 is the internet: no unique local address, and no IPv4 address in disguise.
+        // Only 2000::/3 is global. This excludes unique local, IPv4-mapped and NAT64 addresses.
         return (bytes[0] & 0xe0) != 0x20;
     }
 }

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A {@code WWW-Authenticate} header, as far as registries use it.
+ * The parts of a {@code WWW-Authenticate} header that registries use.
  *
  * @param scheme lower case
  * @param parameters names in lower case

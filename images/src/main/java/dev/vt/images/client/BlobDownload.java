@@ -20,8 +20,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A blob on its way to a file. One thread drives it; between attempts it keeps the bytes and the running hash, so the
- * next attempt asks for the rest only.
+ * A resumable download of a blob to a file, driven by one thread. The bytes and the running hash are retained between
+ * attempts, so a retry requests only the remainder.
  */
 final class BlobDownload {
     private static final int BUFFER = 1 << 16;
@@ -48,7 +48,7 @@ final class BlobDownload {
         return received;
     }
 
-    /** Receives until the end; returns when the file is complete and has the right digest. */
+    /** Runs one attempt. Returns when the file is complete and matches its digest. */
     void attempt() throws IOException, InterruptedException {
         OutputStream file = out == null ? openAndRehash() : out;
         if (received < blob.size() || blob.size() == 0) {
@@ -59,7 +59,7 @@ final class BlobDownload {
         }
         if (!HexFormat.of().formatHex(hash.digest()).equals(blob.digest().hex())) {
             Files.deleteIfExists(partial);
-            throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a blob does not have its digest");
+            throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a blob does not match its digest");
         }
     }
 
@@ -72,7 +72,7 @@ final class BlobDownload {
             if (response.statusCode() == 416 || (resuming && !continuesHere(response))) {
                 restart();
                 if (response.statusCode() != 200) {
-                    throw new IOException("the registry does not serve the rest of a blob");
+                    throw new IOException("the registry did not resume the download of a blob");
                 }
                 receive(body, openAndRehash());
             } else {
@@ -90,7 +90,7 @@ final class BlobDownload {
             }
             if (size + n > blob.size()) {
                 restart();
-                throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a blob is larger than its manifest says");
+                throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a blob is larger than the size in its manifest");
             }
             try {
                 file.write(buffer, 0, n);
@@ -101,7 +101,7 @@ final class BlobDownload {
             size += n;
             received = size;
             if (System.nanoTime() - deadlineNanos > 0) {
-                throw new ImageException(ImageFailure.TIMEOUT, "a layer took too long to pull");
+                throw new ImageException(ImageFailure.TIMEOUT, "pulling a layer timed out");
             }
         }
     }
@@ -111,7 +111,7 @@ final class BlobDownload {
         return response.statusCode() == 206 && range.isPresent() && range.get().startsWith("bytes " + received + "-");
     }
 
-    /** Forgets what was received. */
+    /** Discards the bytes received so far. */
     private void restart() throws IOException {
         close();
         Files.deleteIfExists(partial);
@@ -143,7 +143,7 @@ final class BlobDownload {
         }
     }
 
-    /** Closes the file; what was received stays for another download. */
+    /** Closes the file, leaving the received bytes for a later download to resume. */
     void close() {
         OutputStream open = out;
         out = null;

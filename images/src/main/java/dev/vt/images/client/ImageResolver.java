@@ -17,7 +17,7 @@ import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Optional;
 
-/** Turns a reference into digests, once, at release creation (runtime.md §10). Calls block for network round trips. */
+/** Resolves an image reference to digests. This is done once, when a release is created. Calls block on the network. */
 public final class ImageResolver {
     private final RegistryClient registries;
     private final ImageLimits limits;
@@ -28,9 +28,9 @@ public final class ImageResolver {
     }
 
     /**
-     * @throws ImageException {@code not_found} if there is no such image, or none for the platform; {@code unsupported} or
-     *     a size code if no node would take it; {@code auth}, {@code network}, {@code timeout} if the registry cannot be
-     *     asked
+     * @throws ImageException {@code not_found} if there is no such image; {@code unsupported} or a size code if it is
+     *     not published for the platform or no node can run it; {@code auth}, {@code network} or {@code timeout} if the
+     *     request to the registry fails
      */
     public ResolvedImage resolve(ImageReference reference, Platform platform, RegistryCredentials credentials)
             throws InterruptedException {

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
-/** The way to all registries: connections, retries, verification. Safe for use by many threads. */
+/** A client for OCI registries that manages connections, retries and verification. Thread-safe. */
 public final class RegistryClient implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(8);
     private static final String ACCEPT = String.join(
@@ -46,7 +46,7 @@ public final class RegistryClient implements AutoCloseable {
     /** A manifest or index, byte for byte, with a verified digest. */
     public record FetchedManifest(String mediaType, OciDigest digest, byte[] content) {}
 
-    /** What a pull needs: where from, and as whom. */
+    /** A repository and the credentials to pull from it. */
     public final class Repository {
         private final RegistrySession session;
         private final ImageReference reference;
@@ -59,7 +59,7 @@ public final class RegistryClient implements AutoCloseable {
         /**
          * Fetches a manifest or index by tag or digest.
          *
-         * @throws ImageException {@code digest_mismatch} if it was asked for by digest and has another
+         * @throws ImageException {@code digest_mismatch} if it was requested by digest and does not match
          */
         public FetchedManifest manifest(String target) throws InterruptedException {
             try {
@@ -87,7 +87,7 @@ public final class RegistryClient implements AutoCloseable {
             }
             OciDigest digest = OciDigest.of(content);
             if (OciDigest.isValid(target) && !target.equals(digest.toString())) {
-                throw new ImageException(ImageFailure.DIGEST_MISMATCH, "the manifest does not have its digest");
+                throw new ImageException(ImageFailure.DIGEST_MISMATCH, "the manifest does not match its digest");
             }
             Optional<String> type = response.headers().firstValue("Content-Type");
             return new FetchedManifest(
@@ -106,20 +106,20 @@ public final class RegistryClient implements AutoCloseable {
                     content = body.readNBytes((int) blob.size() + 1);
                 }
                 if (content.length < blob.size()) {
-                    throw new IOException("the registry sent less than announced");
+                    throw new IOException("the registry sent an incomplete blob");
                 }
                 if (content.length != blob.size() || !OciDigest.of(content).equals(blob.digest())) {
-                    throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a blob does not have its digest or size");
+                    throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a blob does not match its digest or size");
                 }
                 return content;
             });
         }
 
         /**
-         * Downloads a blob into a file, going on where an earlier attempt left off, and verifies size and digest.
+         * Downloads a blob into a file, resuming an earlier attempt, and verifies its size and digest.
          *
-         * @param partial the file that grows; deleted if its content turns out wrong
-         * @param limit for the whole download
+         * @param partial the file to write; deleted if its content is wrong
+         * @param limit timeout for the whole download
          */
         public void download(Descriptor blob, Path partial, Duration limit) throws InterruptedException {
             BlobDownload download = new BlobDownload(session, blob, partial, options.stallTimeout(), limit);

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Settings of a client that apply to all registries.
+ * Client settings that apply to all registries.
  *
  * @param plainHttpHosts {@code host[:port]} of registries and redirect targets that use HTTP without TLS
  * @param stallTimeout a request or transfer that receives nothing for this long is aborted

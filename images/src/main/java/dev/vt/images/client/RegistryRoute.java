@@ -1,7 +1,7 @@
 package dev.vt.images.client;
 
 /**
- * How to connect to one registry.
+ * The connection settings for one registry.
  *
  * @param plainHttp use HTTP without TLS
  * @param guard checks the target of every request, including redirects and token services

@@ -30,9 +30,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One repository with one set of credentials, for the length of a pull or push. Safe for use by many threads. Every call
- * is one attempt: transient failures come out as {@link TransientRegistryException}, final ones as
- * {@link ImageException}.
+ * The authenticated requests of one pull or push, for one repository. Thread-safe. Each call makes one attempt and
+ * throws {@link TransientRegistryException} for transient failures and {@link ImageException} for permanent ones.
  */
 final class RegistrySession {
     private static final int MAX_REDIRECTS = 5;
@@ -55,8 +54,8 @@ final class RegistrySession {
     private volatile boolean reached;
 
     /**
-     * @param path of the repository; empty for a session that only checks a login
-     * @param actions of a token that the session asks for: {@code pull} or {@code pull,push}
+     * @param path the repository; empty for a session that only checks a login
+     * @param actions the scope of requested tokens: {@code pull} or {@code pull,push}
      */
     RegistrySession(
             HttpClient http,
@@ -116,15 +115,15 @@ final class RegistrySession {
         return isAnonymous() ? RegistryErrors.loginNeeded(registry()) : RegistryErrors.loginRejected(registry());
     }
 
-    /** Sends a GET; the answer has a status below 300 and its body must be closed. */
+    /** Sends a GET. The caller must close the body of the successful response. */
     HttpResponse<InputStream> get(URI uri, Map<String, String> headers) throws IOException, InterruptedException {
         return exchange("GET", uri, headers, BodyPublishers.noBody());
     }
 
     /**
-     * Sends a request and follows redirects if it is a GET or HEAD. Answers 401 once by asking for a token.
+     * Sends a request, following redirects for GET and HEAD. After a 401 it fetches a token and retries once.
      *
-     * @return an answer below 300, or 416
+     * @return a response with a status below 300, or 416
      */
     HttpResponse<InputStream> exchange(String method, URI uri, Map<String, String> headers, BodyPublisher body)
             throws IOException, InterruptedException {
@@ -185,7 +184,7 @@ final class RegistrySession {
         return "https".equals(target.getScheme()) || (plainAllowed && "http".equals(target.getScheme()));
     }
 
-    /** Credentials are shown to the registry's own host only. */
+    /** Credentials are sent only to the registry's own host. */
     private boolean isOwnHost(URI uri) {
         return sameHost(uri, root());
     }
@@ -246,11 +245,11 @@ final class RegistrySession {
             String token =
                     answer.path("token").asText(answer.path("access_token").asText(""));
             if (token.isEmpty() || token.chars().anyMatch(c -> c <= ' ' || c > '~')) {
-                throw new ImageException(ImageFailure.AUTH, "the token service answered without a token");
+                throw new ImageException(ImageFailure.AUTH, "the registry's token service returned no token");
             }
             return token;
         } catch (IllegalArgumentException e) {
-            throw new ImageException(ImageFailure.AUTH, "the token service answered with something else", e);
+            throw new ImageException(ImageFailure.AUTH, "the registry's token service returned an invalid response", e);
         }
     }
 

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a reference meant at one moment.
+ * The digests that an image reference resolved to at one point in time.
  *
- * @param reference as it was asked for
- * @param indexDigest if the tag named an index
- * @param digest of the manifest for the wanted platform: the only thing nodes pull
- * @param platforms every platform that the image is published for, the wanted one included
- * @param config of the wanted platform
- * @param compressedBytes of all layers
+ * @param reference as requested
+ * @param indexDigest present if the tag named an index
+ * @param digest the manifest for the requested platform; nodes pull only by this digest
+ * @param platforms every platform that the image is published for, including the requested one
+ * @param config the configuration for the requested platform
+ * @param compressedBytes the total size of the layers
  */
 public record ResolvedImage(
         ImageReference reference,
@@ -31,7 +31,10 @@ public record ResolvedImage(
     /** One platform's manifest. */
     public record PlatformDigest(Platform platform, OciDigest digest) {}
 
-    /** What the tag itself names: the index if there is one. Two pushes of the same content have the same. */
+    /**
+     * Returns the digest that the tag points to: that of the index, if there is one. It is the same for two pushes of
+     * the same content.
+     */
     public OciDigest imageDigest() {
         return indexDigest.orElse(digest);
     }

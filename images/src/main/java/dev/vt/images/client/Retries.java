@@ -10,7 +10,7 @@ public final class Retries {
     private static final int MAX_RETRIES_NEVER_REACHED = 2;
     private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-    /** Lets time pass; tests hand in one that only notes the duration. */
+    /** Waits between attempts. Tests use an implementation that only records the duration. */
     @FunctionalInterface
     public interface Pause {
         void pause(Duration duration) throws InterruptedException;
@@ -49,7 +49,7 @@ public final class Retries {
         return run(attempt, () -> 0);
     }
 
-    /** @param progress a number that rises while attempts get further; each rise starts the count anew */
+    /** @param progress a value that increases as attempts make progress; each increase resets the failure count */
     <T> T run(Attempt<T> attempt, LongSupplier progress) throws InterruptedException {
         int failures = 0;
         long reached = progress.getAsLong();
@@ -58,7 +58,7 @@ public final class Retries {
                 return attempt.run();
             } catch (IOException e) {
                 if (Thread.interrupted()) {
-                    throw new InterruptedException("interrupted while talking to a registry");
+                    throw new InterruptedException("interrupted during a registry request");
                 }
                 if (progress.getAsLong() > reached) {
                     reached = progress.getAsLong();

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A response body that is broken off when no byte arrives for a while. The reader's thread reads; one virtual thread per
- * body watches and closes.
+ * A response body that is aborted when no data arrives within a timeout. The caller's thread reads; one virtual thread
+ * per body watches the timeout and closes the stream.
  */
 final class StallGuard extends FilterInputStream {
     private static final Logger log = LoggerFactory.getLogger(StallGuard.class);
@@ -80,7 +80,7 @@ final class StallGuard extends FilterInputStream {
         super.close();
     }
 
-    /** The body is given up anyway; its reader reports the failure. */
+    /** The body is being abandoned, and its reader reports the failure. */
     private static void closeQuietly(Closeable body) {
         try {
             body.close();

@@ -33,7 +33,7 @@ final class TransientRegistryException extends IOException {
         return new TransientRegistryException(error, Optional.empty(), true);
     }
 
-    /** What to report if no attempt succeeds. */
+    /** Returns the error to report if no attempt succeeds. */
     ImageException error() {
         return error;
     }

@@ -1,9 +1,9 @@
 /**
- * Speaks to registries: resolves a tag to digests, pulls manifests and blobs by digest, pushes a local image.
+ * The registry client: resolves tags to digests, pulls manifests and blobs by digest, and pushes local images.
  *
- * <p>Everything is verified while it streams: size and digest of manifests, configurations and blobs. Credentials go to
- * the registry host and the token service it names, and are dropped when a redirect leads to another host. Plain HTTP is
- * spoken only with listed registries.
+ * <p>Sizes and digests of manifests, configurations and blobs are verified as they stream. Credentials are sent to the
+ * registry host and the token service that it names, and are dropped on a redirect to another host. Plain HTTP is used
+ * only for listed registries.
  */
 @NullMarked
 package dev.vt.images.client;

@@ -5,8 +5,8 @@ import dev.vt.images.OciDigest;
 import java.nio.file.Path;
 
 /**
- * A layer blob on disk, its own digest already verified.
+ * A layer blob on disk whose digest has been verified.
  *
- * @param diffId what the decompressed tar stream must hash to
+ * @param diffId the expected digest of the decompressed tar stream
  */
 public record Layer(Path blob, Compression compression, OciDigest diffId) {}

@@ -26,9 +26,9 @@ import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the layers of one image into a {@link MergedImage}. Compressed layers are decompressed once, into spool files,
- * because the merged order is not theirs. Used by one thread; layers are read on threads of its own, as many at a time as there are
- * processors.
+ * Merges the layers of one image into a {@link MergedImage}. Compressed layers are decompressed once into spool files,
+ * because the merged output reads them out of order. Called by one thread; layers are read in parallel, on at most one
+ * thread per processor.
  */
 public final class LayerMerger {
     private static final int BUFFER = 1 << 16;
@@ -46,7 +46,7 @@ public final class LayerMerger {
     /**
      * Merges layers, lowest first.
      *
-     * @param spoolDirectory an existing directory for this merge alone; closing the result removes what was put there
+     * @param spoolDirectory an existing directory used only by this merge; closing the result deletes the spool files
      * @throws ImageException {@code layer_invalid}, {@code digest_mismatch}, {@code uncompressed}, {@code entries},
      *     {@code disk_full}
      */
@@ -80,7 +80,10 @@ public final class LayerMerger {
         }
     }
 
-    /** Applies the layers in their order. The first of them that fails says why; no thread is left when this returns. */
+    /**
+     * Applies the layers in order and reports the error of the lowest one that fails. All reader threads have exited
+     * when this returns.
+     */
     private static void readAll(List<Callable<List<TarEntry>>> reads, MergedTree tree)
             throws IOException, InterruptedException {
         int threads = Math.clamp(reads.size(), 1, Runtime.getRuntime().availableProcessors());
@@ -122,7 +125,7 @@ public final class LayerMerger {
             tar.drain();
         }
         if (!HexFormat.of().formatHex(hash.digest()).equals(layer.diffId().hex())) {
-            throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a layer does not have its diff_id");
+            throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a layer does not match its diff_id");
         }
         return found;
     }
@@ -141,7 +144,7 @@ public final class LayerMerger {
                 case ZSTD -> new ZstdInputStream(in);
             };
         } catch (IOException e) {
-            throw new ImageException(ImageFailure.LAYER_INVALID, "a layer does not decompress", e);
+            throw new ImageException(ImageFailure.LAYER_INVALID, "a layer cannot be decompressed", e);
         }
     }
 }

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** All layers as one tree, with the contents still in the layers' tar files. Used by one thread; closing removes spools. */
+/**
+ * The merged file tree of an image, with file contents still in the layers' tar files. Not thread-safe. Closing it
+ * deletes the spool files.
+ */
 public final class MergedImage implements Closeable {
     private final MergedTree tree;
     private final List<Path> spooled;
@@ -30,7 +33,7 @@ public final class MergedImage implements Closeable {
         }
     }
 
-    /** Entries that a root file system does not take. */
+    /** Returns the number of device nodes that were left out of the root file system. */
     public int droppedDevices() {
         return tree.droppedDevices();
     }
@@ -72,7 +75,9 @@ public final class MergedImage implements Closeable {
         tar.write(entry, content(node));
     }
 
-    /** The content of a file of the merged view, links resolved; null if there is none or it is larger than the bound. */
+    /**
+     * Reads a file of the merged tree, following links. Returns null if it is missing or larger than {@code maxBytes}.
+     */
     public byte @Nullable [] readFile(String path, int maxBytes) throws IOException {
         Node node = tree.lookUp(path);
         if (node == null
@@ -104,7 +109,7 @@ public final class MergedImage implements Closeable {
                 0);
     }
 
-    /** A stretch of a layer's tar file. */
+    /** A byte range of a layer's tar file. */
     private static final class Content extends InputStream {
         private final FileChannel tar;
         private long position;

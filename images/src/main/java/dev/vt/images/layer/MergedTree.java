@@ -9,10 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file tree that results from laying one layer over another, in memory. Used by one thread.
+ * The in-memory file tree that results from applying layers in order. Not thread-safe.
  *
- * <p>A layer is applied in two steps: its whiteouts first, which therefore reach lower layers only, whatever the order in
- * the stream; then its entries in order, the later one winning.
+ * <p>A layer is applied in two steps. Its whiteouts come first, so they affect only lower layers, wherever they are in
+ * the stream. Its entries follow in order, and later ones replace earlier ones.
  */
 final class MergedTree {
     private static final String WHITEOUT = ".wh.";
@@ -30,15 +30,15 @@ final class MergedTree {
     private int implicitDirectories;
     private int droppedDevices;
 
-    /** @param maxNodes bound on directories that are only implied by paths */
+    /** @param maxNodes the limit on directories that are only implied by paths */
     MergedTree(int maxNodes) {
         this.maxNodes = maxNodes;
     }
 
     /**
-     * Lays a layer over what is there.
+     * Applies a layer on top of the tree.
      *
-     * @param layer number of the layer, from 0
+     * @param layer the 0-based index of the layer
      * @throws ImageException {@code layer_invalid}, or {@code entries} if its paths imply too many directories
      */
     void apply(int layer, List<TarEntry> entries) {
@@ -62,7 +62,7 @@ final class MergedTree {
         return droppedDevices;
     }
 
-    /** What a path means, following all links; null if that is nothing. */
+    /** Resolves a path, following all links. Returns null if it does not exist. */
     @Nullable
     Node lookUp(String path) {
         return walk(split(path), Missing.IS_NULL);
@@ -134,7 +134,7 @@ final class MergedTree {
                 ? null
                 : directory.children().get(path.getLast());
         if (linked == null || linked.isDirectory()) {
-            throw invalid("a hard link leads to nothing");
+            throw invalid("a hard link has no valid target");
         }
         Node replaced = parent.children().put(name, linked);
         if (replaced != linked) {
@@ -145,7 +145,7 @@ final class MergedTree {
     private Node directory(List<String> path) {
         Node node = walk(path, Missing.IS_MADE);
         if (node == null || !node.isDirectory()) {
-            throw invalid("an entry lies below something that is not a directory");
+            throw invalid("the parent of an entry is not a directory");
         }
         return node;
     }
@@ -156,9 +156,9 @@ final class MergedTree {
     }
 
     /**
-     * Walks from the root, resolving links on the way inside the tree: {@code ..} above the root stays at the root.
+     * Walks from the root, resolving links within the tree; {@code ..} at the root stays at the root.
      *
-     * @return null if something is missing, or lies below a thing that is not a directory
+     * @return null if a component is missing or its parent is not a directory
      */
     private @Nullable Node walk(List<String> path, Missing missing) {
         Deque<String> todo = new ArrayDeque<>(path);
@@ -222,7 +222,7 @@ final class MergedTree {
         }
     }
 
-    /** Components of a name as written in a layer; it may begin with a slash, which means nothing. */
+    /** Splits an entry name into its components, ignoring a leading slash. */
     private static List<String> split(String name) {
         requireText(name);
         List<String> path = new ArrayList<>();

@@ -21,12 +21,12 @@ final class Node {
         this.children = attributes.type() == TarEntry.Type.DIRECTORY ? new TreeMap<>() : Map.of();
     }
 
-    /** @param layer whose content the node has */
+    /** @param layer the index of the layer that holds the content */
     static Node of(TarEntry entry, int layer) {
         return new Node(entry, layer);
     }
 
-    /** A directory that no layer mentions but some path needs. */
+    /** Creates a parent directory for which no layer has an entry. */
     static Node implicitDirectory() {
         return new Node(IMPLICIT, 0);
     }
@@ -43,7 +43,7 @@ final class Node {
         return attributes;
     }
 
-    /** A later layer's word on the owner, mode and time of a directory. */
+    /** Replaces the owner, mode and time of a directory with those of a later layer. */
     void setAttributes(TarEntry entry) {
         attributes = entry;
     }

@@ -23,8 +23,8 @@ final class SpoolingStream extends InputStream {
     private int to;
 
     /**
-     * @param total bytes of all layers of the image so far, which may be read at the same time
-     * @param limit of the total
+     * @param total the byte count shared by all layers of the image, which may be read concurrently
+     * @param limit the maximum total
      */
     SpoolingStream(InputStream in, MessageDigest hash, @Nullable Path spoolFile, AtomicLong total, long limit)
             throws IOException {
@@ -47,7 +47,7 @@ final class SpoolingStream extends InputStream {
         try {
             n = in.read(buffer);
         } catch (IOException e) {
-            throw new ImageException(ImageFailure.LAYER_INVALID, "a layer does not decompress", e);
+            throw new ImageException(ImageFailure.LAYER_INVALID, "a layer cannot be decompressed", e);
         }
         if (n < 0) {
             return false;

@@ -3,15 +3,15 @@ package dev.vt.images.layer;
 import java.util.Map;
 
 /**
- * One header of a tar stream with what its extended headers said. Names hold one char per byte.
+ * A tar header, with the values of its extended headers applied. Names hold one char per byte.
  *
- * @param name as written, neither split nor checked
- * @param link target of a symbolic or hard link, else empty
+ * @param name as written, neither split nor validated
+ * @param link target of a symbolic or hard link, otherwise empty
  * @param mode the lower twelve bits
- * @param mtime seconds since 1970, cut to what an unsigned 32-bit number holds
- * @param size of the content, 0 for all but files
- * @param xattrs the attributes that a root file system keeps
- * @param offset of the content in the tar stream
+ * @param mtime seconds since 1970, clamped to an unsigned 32-bit number
+ * @param size content size; 0 for all but files
+ * @param xattrs the extended attributes that are retained in a root file system
+ * @param offset position of the content in the tar stream
  */
 public record TarEntry(
         Type type,
@@ -24,7 +24,7 @@ public record TarEntry(
         long size,
         Map<String, byte[]> xattrs,
         long offset) {
-    /** What the entry makes. */
+    /** The file type of an entry. */
     public enum Type {
         FILE,
         DIRECTORY,

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the headers of a tar stream: ustar, GNU long names, pax extended headers. Everything in it may be hostile; what
- * does not parse is refused as {@code layer_invalid}. Contents are skipped, their offsets noted.
+ * Reads the headers of an untrusted tar stream: ustar, GNU long names and pax extended headers. Malformed input is
+ * rejected as {@code layer_invalid}. Contents are skipped and their offsets recorded.
  */
 public final class TarReader {
     static final int BLOCK = 512;
@@ -32,7 +32,7 @@ public final class TarReader {
         this.in = in;
     }
 
-    /** What pax and GNU headers say about the entry that follows them. */
+    /** The values that pax and GNU headers set for the next entry. */
     private static final class Extended {
         private @Nullable String name;
         private @Nullable String link;
@@ -44,10 +44,10 @@ public final class TarReader {
     }
 
     /**
-     * The next entry; null at the end of the archive, after which the rest of the stream is padding.
+     * Returns the next entry, or null at the end of the archive, after which the rest of the stream is padding.
      *
      * @throws ImageException {@code layer_invalid}
-     * @throws IOException if the stream under it fails
+     * @throws IOException if the underlying stream fails
      */
     public @Nullable TarEntry next() throws IOException {
         skip(skipBeforeNext);
@@ -81,7 +81,7 @@ public final class TarReader {
         if (size > Long.MAX_VALUE - position - BLOCK) {
             throw invalid("an entry's size is out of range");
         }
-        // Only files have content that counts, but the format lets any other entry drag some along.
+        // Only the content of files is used, but the format allows other entries to have content too.
         skipBeforeNext = hasContent ? padded(size) : 0;
         String link = extended.link == null ? field(157, 100) : extended.link;
         return new TarEntry(
@@ -167,8 +167,8 @@ public final class TarReader {
     }
 
     /**
-     * Capabilities and plain user attributes are part of a file. Others belong to the machine that made the layer, and
-     * those of overlayfs would be obeyed by the guest's own overlay.
+     * File capabilities and ordinary user attributes are retained. Other attributes are specific to the build machine,
+     * and overlayfs attributes would be interpreted by the guest's own overlay.
      */
     private static boolean isKept(String xattr) {
         return xattr.equals("security.capability")
@@ -238,7 +238,7 @@ public final class TarReader {
         return value;
     }
 
-    /** A time may be negative in base 256; such files are as old as 1970 here. */
+    /** A base-256 time may be negative; it is clamped to 1970. */
     private long time(int offset) {
         if ((block[offset] & 0xff) == 0xff) {
             return 0;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a tar stream, byte for byte the same for the same entries: ustar, with a pax header only where it must be. */
+/** Writes a deterministic tar stream in ustar format, with pax headers only where needed. */
 public final class TarWriter implements Closeable {
     private static final int BLOCK = TarReader.BLOCK;
     private static final byte[] ZEROS = new byte[2 * BLOCK];
@@ -20,7 +20,10 @@ public final class TarWriter implements Closeable {
     private static final long MAX_OCTAL_SIZE = 077777777777L;
 
     private final OutputStream out;
-    /** One for all files: {@code transferTo} makes one for each, as much garbage as the image is large. */
+    /**
+     * Shared by all files: {@code transferTo} would allocate a buffer per file, creating as much garbage as the image
+     * is large.
+     */
     private final byte[] buffer = new byte[1 << 16];
 
     public TarWriter(OutputStream out) {
@@ -59,7 +62,7 @@ public final class TarWriter implements Closeable {
         }
     }
 
-    /** Ends the archive; the stream under it stays open. */
+    /** Writes the end-of-archive marker without closing the underlying stream. */
     public void finish() throws IOException {
         out.write(ZEROS);
         out.flush();
@@ -102,7 +105,7 @@ public final class TarWriter implements Closeable {
             byte[] name = key.getBytes(ISO_8859_1);
             int rest = name.length + value.length + 3;
             int length = rest + Integer.toString(rest).length();
-            // The length counts its own digits, and may grow by one through them.
+            // The length includes its own digits, which may make it one digit longer.
             if (Integer.toString(length).length() + rest != length) {
                 length++;
             }

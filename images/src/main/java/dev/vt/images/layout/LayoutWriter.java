@@ -46,7 +46,7 @@ public final class LayoutWriter {
 
     private record Content(TarEntry entry, @Nullable Opener bytes) {}
 
-    /** @param path absolute, in the image; parents are made when they are missing */
+    /** @param path an absolute path in the image; missing parents are created */
     public LayoutWriter directory(String path, int mode) {
         String name = relative(path);
         return put(name, TarEntry.directory(name + "/", mode), null);
@@ -57,7 +57,7 @@ public final class LayoutWriter {
         return put(name, TarEntry.file(name, mode, content.length), () -> new ByteArrayInputStream(content));
     }
 
-    /** Takes a file of the host; it must not change before {@link #write}. */
+    /** Adds a host file, which must not change before {@link #write}. */
     public LayoutWriter file(String path, Path content, int mode) throws IOException {
         String name = relative(path);
         return put(name, TarEntry.file(name, mode, Files.size(content)), () -> Files.newInputStream(content));
@@ -68,7 +68,7 @@ public final class LayoutWriter {
         return put(name, TarEntry.symlink(name, new String(target.getBytes(UTF_8), ISO_8859_1)), null);
     }
 
-    /** Takes all files, directories and links below a directory of the host. */
+    /** Adds all files, directories and links below a host directory. */
     public LayoutWriter tree(Path hostDirectory, String prefix) throws IOException {
         try (Stream<Path> paths = Files.walk(hostDirectory)) {
             for (Path path : paths.toList()) {
@@ -113,8 +113,8 @@ public final class LayoutWriter {
     /**
      * Writes the layout.
      *
-     * @param layoutDirectory is made if absent; what it held before is not removed
-     * @return digest of the manifest
+     * @param layoutDirectory created if missing; existing content is not removed
+     * @return the digest of the manifest
      */
     public OciDigest write(Path layoutDirectory, ImageConfig config) throws IOException {
         Path blobs = Files.createDirectories(layoutDirectory.resolve("blobs").resolve("sha256"));
@@ -158,7 +158,7 @@ public final class LayoutWriter {
         return this;
     }
 
-    /** Without slashes at either end; one char per byte, as tar names are kept. */
+    /** Strips leading and trailing slashes and converts to one char per byte, the form of tar names. */
     private static String relative(String path) {
         return new String(path.replaceAll("^/+|/+$", "").getBytes(UTF_8), ISO_8859_1);
     }

@@ -18,7 +18,11 @@ public final class LocalImages {
         ImageLayout load() throws IOException;
     }
 
-    /** @param names as the source records them: {@code shop:1}, a full reference, or a tag alone; may be empty */
+    /**
+     * An image found in a layout or archive.
+     *
+     * @param names as the source records them: {@code shop:1}, a full reference, or a tag alone; may be empty
+     */
     public record Image(List<String> names, Loader loader) {
         public Image {
             names = List.copyOf(names);

@@ -72,7 +72,7 @@ final class UnpackedArchive implements ImageFiles {
         }
     }
 
-    /** Keeps a full disk apart from a damaged archive, whose read errors pass through. */
+    /** Reports write errors as a full disk. Read errors, which indicate a damaged archive, propagate. */
     private static void copy(InputStream from, Path file) throws IOException {
         byte[] buffer = new byte[BUFFER];
         boolean writing = true;
@@ -100,7 +100,7 @@ final class UnpackedArchive implements ImageFiles {
         return Optional.ofNullable(files.get(target));
     }
 
-    /** Without dots and outer slashes. Other characters than printable ASCII occur in no image archive. */
+    /** Removes dot segments and outer slashes. Names in image archives contain only printable ASCII. */
     private static String normal(String name) {
         return Path.of("/", name.replaceAll("[^ -~]", "?"))
                 .normalize()

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The other servers that hold the same content. Thread-safe; what waits has a bound and ends with {@code UNAVAILABLE}. */
+/** Replicates blobs to and from the other servers. Thread-safe; blocking calls time out with {@code UNAVAILABLE}. */
 public interface BlobPeers {
-    /** A registry of one server: what is not here is nowhere, and nothing waits. */
+    /** For a single-server registry, which has no peers. */
     BlobPeers NONE = new BlobPeers() {
         @Override
         public Map<OciDigest, Long> uploads(String repository, Set<OciDigest> digests) {
@@ -31,18 +31,21 @@ public interface BlobPeers {
         public void spread(BlobRef blob) {}
     };
 
-    /** Sizes of those that were uploaded to the repository at another server. */
+    /** Returns the sizes of the blobs that were uploaded to the repository on another server. */
     Map<OciDigest, Long> uploads(String repository, Set<OciDigest> digests);
 
-    /** Whether another server has it. */
+    /** Whether another server has the blob. */
     boolean have(BlobRef blob);
 
-    /** Puts them into this server's store; false if there is one that no other server has. */
+    /** Copies the blobs into this server's store. Returns false if one of them is on no other server. */
     boolean fetch(List<BlobRef> blobs);
 
-    /** Returns once a majority of the voters, this server among them, has all on disk. */
+    /** Returns once a majority of the voters, including this server, has all the blobs on disk. */
     void secure(List<BlobRef> blobs);
 
-    /** Begins to do so, so that {@link #secure} finds it done; may be left undone when much is under way. */
+    /**
+     * Starts replicating a blob in the background, so that {@link #secure} does not have to wait. May be skipped under
+     * load.
+     */
     void spread(BlobRef blob);
 }

@@ -15,8 +15,8 @@ import java.util.HexFormat;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A blob on its way in. One request at a time may write; the digest is computed as the bytes pass, and stays in step with
- * the file when a request breaks off, so the client can go on from {@link #size}.
+ * A blob upload in progress. One request at a time may write. The digest is computed incrementally and stays consistent
+ * with the file when a request is aborted, so the client can resume from {@link #size}.
  */
 final class BlobUpload {
     private final String repository;
@@ -54,7 +54,7 @@ final class BlobUpload {
         return writing.isLocked();
     }
 
-    /** Appends a request body. The caller holds the upload by {@link #enter}. */
+    /** Appends a request body. The caller must have locked the upload with {@link #enter}. */
     void append(InputStream body) throws IOException {
         byte[] buffer = new byte[1 << 16];
         long written = size;
@@ -71,7 +71,7 @@ final class BlobUpload {
         }
     }
 
-    /** The digest of all bytes so far; ends the upload. */
+    /** Ends the upload and returns the digest of all its bytes. */
     OciDigest finish() {
         return new OciDigest(HexFormat.of().formatHex(hash.digest()));
     }

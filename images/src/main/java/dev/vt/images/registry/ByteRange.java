@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Part of a blob, both ends inclusive.
+ * An inclusive byte range of a blob.
  *
  * @param first offset of the first byte
  * @param last offset of the last byte
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 record ByteRange(long first, long last) {
     private static final Pattern RANGE = Pattern.compile("bytes=(\\d{0,18})-(\\d{0,18})");
 
-    /** What a Range header asks for; empty if it cannot be served. */
+    /** Parses a Range header. Returns empty if the range cannot be satisfied. */
     static Optional<ByteRange> parse(String header, long size) {
         Matcher matcher = RANGE.matcher(header);
         if (!matcher.matches() || size == 0) {

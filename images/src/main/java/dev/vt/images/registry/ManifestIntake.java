@@ -17,13 +17,15 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Takes a manifest that is pushed: its parts are found, brought here, and are on a majority of servers before the catalogue says
- * that there is such a manifest. Runs on the thread of the request, at the server that decides.
+ * Accepts a pushed manifest. Its blobs are located, fetched to this server and replicated to a majority of servers
+ * before the manifest is added to the catalog. Runs on the request thread of the leader.
  */
 final class ManifestIntake {
     /**
-     * @param subject that it says something about
-     * @param event from which on it is seen
+     * An accepted manifest.
+     *
+     * @param subject the manifest that it refers to, if any
+     * @param event the id of the event that makes it visible
      */
     record Taken(OciDigest digest, Optional<OciDigest> subject, long event) {}
 
@@ -41,14 +43,14 @@ final class ManifestIntake {
 
     /**
      * @param reference a tag, or the digest of the content
-     * @throws RegistryException what is wrong with it, or {@code UNAVAILABLE}: try again
+     * @throws RegistryException if the manifest is invalid, or {@code UNAVAILABLE} if the client should retry
      */
     Taken take(RegistryAccess.Author author, String repository, String reference, String mediaType, byte[] content)
             throws IOException {
         OciDigest digest = OciDigest.of(content);
         boolean byDigest = OciDigest.isValid(reference);
         if (!byDigest && !ImageReference.isTag(reference)) {
-            throw new RegistryException(Code.MANIFEST_INVALID, "neither a tag nor a sha256 digest");
+            throw new RegistryException(Code.MANIFEST_INVALID, "the reference is neither a tag nor a sha256 digest");
         }
         if (byDigest && !reference.equals(digest.toString())) {
             throw new RegistryException(Code.DIGEST_INVALID, "manifest has the digest " + digest);
@@ -56,7 +58,7 @@ final class ManifestIntake {
         Parts parts = parts(mediaType, content);
         for (OciDigest child : parts.manifests()) {
             if (catalog.byDigest(repository, child, false).isEmpty()) {
-                throw new RegistryException(Code.MANIFEST_BLOB_UNKNOWN, "index names an unknown " + child);
+                throw new RegistryException(Code.MANIFEST_BLOB_UNKNOWN, "index references the unknown manifest " + child);
             }
         }
         List<BlobRef> blobs = locate(repository, parts.blobs());
@@ -68,7 +70,7 @@ final class ManifestIntake {
         }
         if (!lacking.isEmpty() && !peers.fetch(lacking)) {
             throw new RegistryException(
-                    Code.MANIFEST_BLOB_UNKNOWN, "manifest names content that is on no server that can be reached");
+                    Code.MANIFEST_BLOB_UNKNOWN, "manifest references a blob that no reachable server has");
         }
         store.put(digest, content);
         RegistryCatalog.Manifest manifest = new RegistryCatalog.Manifest(digest, mediaType, content.length);
@@ -80,7 +82,7 @@ final class ManifestIntake {
         return new Taken(digest, parts.subject(), catalog.push(author, repository, push));
     }
 
-    /** With their true sizes, whatever the manifest says. */
+    /** Returns the blobs with their actual sizes, ignoring the sizes in the manifest. */
     private List<BlobRef> locate(String repository, Set<OciDigest> digests) throws IOException {
         Map<OciDigest, Long> sizes = new LinkedHashMap<>();
         Set<OciDigest> elsewhere = new LinkedHashSet<>();
@@ -110,7 +112,7 @@ final class ManifestIntake {
     }
 
     private static RegistryException unknown(OciDigest digest) {
-        return new RegistryException(Code.MANIFEST_BLOB_UNKNOWN, "manifest names an unknown " + digest);
+        return new RegistryException(Code.MANIFEST_BLOB_UNKNOWN, "manifest references the unknown blob " + digest);
     }
 
     private static Parts parts(String mediaType, byte[] content) {
@@ -139,7 +141,7 @@ final class ManifestIntake {
         }
         if (blobs.size() > RegistryCatalog.MAX_BLOBS || manifests.size() > RegistryCatalog.MAX_BLOBS) {
             throw new RegistryException(
-                    Code.MANIFEST_INVALID, "manifest names more than " + RegistryCatalog.MAX_BLOBS + " parts");
+                    Code.MANIFEST_INVALID, "manifest references more than " + RegistryCatalog.MAX_BLOBS + " blobs or manifests");
         }
         JsonNode subject = manifest.path("subject");
         return new Parts(blobs, manifests, subject.isObject() ? Optional.of(digestOf(subject)) : Optional.empty());

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A catalogue that is forgotten with its process: for a registry that serves a few images for a while. Thread-safe. */
+/** An in-memory catalog, for temporary registries that serve a few images. Thread-safe. */
 public final class MemoryCatalog implements RegistryCatalog {
     private record Repository(Map<OciDigest, Push> manifests, Map<String, OciDigest> tags) {}
 

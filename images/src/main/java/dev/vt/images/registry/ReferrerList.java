@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What says something about a manifest: signatures, bills of materials (OCI distribution specification 1.1, "Listing Referrers"). An answer is
- * an image index, and never "not found": that would tell clients that this registry has no such list.
+ * Lists the manifests that refer to a manifest, such as signatures and bills of materials (OCI distribution
+ * specification 1.1, "Listing Referrers"). The response is always an image index, because clients take a 404 to mean
+ * that the registry lacks this API.
  */
 final class ReferrerList {
     private static final int MOST = 1000;
@@ -47,7 +48,7 @@ final class ReferrerList {
         response.header("Content-Type", MediaTypes.OCI_INDEX).send(Json.bytes(index));
     }
 
-    /** With what the manifest says of itself, if its content can be had. */
+    /** Builds the descriptor, including the artifact type and annotations if the manifest's content is available. */
     private ObjectNode descriptor(RegistryCatalog.Manifest manifest) throws IOException {
         ObjectNode out = Json.object()
                 .put("mediaType", manifest.mediaType())

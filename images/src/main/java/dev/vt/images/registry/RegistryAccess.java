@@ -1,6 +1,6 @@
 package dev.vt.images.registry;
 
-/** What one authenticated caller may do. */
+/** The permissions of an authenticated caller. */
 public interface RegistryAccess {
     enum Action {
         PULL,
@@ -9,7 +9,7 @@ public interface RegistryAccess {
     }
 
     /**
-     * Who writes.
+     * The principal that makes a change.
      *
      * @param type for example {@code user}
      */
@@ -20,6 +20,9 @@ public interface RegistryAccess {
 
     Author author();
 
-    /** Whether it may pull by digest what was deleted and is still kept: nodes may, because releases go on naming it. */
+    /**
+     * Whether the caller may pull deleted but retained content by digest. Nodes may, because releases still reference
+     * it.
+     */
     boolean pullsDeleted();
 }

@@ -6,17 +6,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which repositories, manifests and tags there are, and what each manifest names. It is the truth; the bytes are files of a
- * {@link RegistryStore}. Thread-safe.
+ * The authoritative record of repositories, manifests, tags and the blobs that each manifest references. The content is
+ * in a {@link RegistryStore}. Thread-safe.
  */
 public interface RegistryCatalog {
     /**
-     * The most blobs that one manifest may name. They stand in the log with it, where a payload has 64 KiB; nodes take 128 layers
-     * (runtime.md §10).
+     * The maximum number of blobs in one manifest. They are recorded in one event, whose payload is limited to 64 KiB.
+     * Nodes accept at most 128 layers.
      */
     int MAX_BLOBS = 500;
 
-    /** @param size in bytes, of the manifest as it was pushed */
+    /**
+     * A stored manifest.
+     *
+     * @param size in bytes, as pushed
+     */
     record Manifest(OciDigest digest, String mediaType, long size) {
         public BlobRef content() {
             return new BlobRef(digest, size);
@@ -24,11 +28,12 @@ public interface RegistryCatalog {
     }
 
     /**
-     * A manifest that is pushed.
+     * A push of a manifest.
      *
-     * @param tag moved to it; empty if it was pushed by digest
-     * @param blobs what it names, without manifests of an index; at most {@value #MAX_BLOBS}, none twice
-     * @param subject the manifest that it says something about, which need not be there
+     * @param tag the tag to point at it; empty if it was pushed by digest
+     * @param blobs the distinct blobs that it references, excluding the manifests of an index; at most
+     *     {@value #MAX_BLOBS}
+     * @param subject the manifest that it refers to, which need not exist
      */
     record Push(Manifest manifest, Optional<String> tag, List<BlobRef> blobs, Optional<OciDigest> subject) {
         public Push {
@@ -38,26 +43,26 @@ public interface RegistryCatalog {
 
     Optional<Manifest> byTag(String repository, String tag);
 
-    /** @param deletedToo also one that was deleted and whose content is still kept */
+    /** @param deletedToo whether to include deleted manifests whose content is still retained */
     Optional<Manifest> byDigest(String repository, OciDigest digest, boolean deletedToo);
 
     /**
-     * A blob that a manifest of the repository names.
+     * Finds a blob that a manifest of the repository references.
      *
-     * @param deletedToo as {@link #byDigest}
+     * @param deletedToo as in {@link #byDigest}
      */
     Optional<BlobRef> blob(String repository, OciDigest digest, boolean deletedToo);
 
-    /** Sorted, at most {@code limit} after {@code after}; empty if there is no such repository. */
+    /** Returns at most {@code limit} sorted tags after {@code after}; empty if there is no such repository. */
     Optional<List<String>> tags(String repository, String after, int limit);
 
-    /** Manifests that say something about this one, oldest digest first; none of a repository that is not there. */
+    /** Returns the manifests that refer to the subject, ordered by digest; none if the repository does not exist. */
     List<Manifest> referrers(String repository, OciDigest subject, int limit);
 
     /**
-     * The content is where it must be; this makes it the truth.
+     * Records a manifest whose content is already stored and replicated.
      *
-     * @return the event from which on it is seen
+     * @return the id of the event that makes it visible
      * @throws RegistryException if it cannot be written now
      */
     long push(RegistryAccess.Author author, String repository, Push push);
@@ -66,12 +71,15 @@ public interface RegistryCatalog {
     long deleteTag(RegistryAccess.Author author, String repository, String tag);
 
     /**
-     * And all tags that point at it.
+     * Deletes a manifest and all tags that point to it.
      *
      * @throws RegistryException {@code MANIFEST_UNKNOWN}
      */
     long deleteManifest(RegistryAccess.Author author, String repository, OciDigest digest);
 
-    /** Waits until what was written elsewhere is seen here; gives up in silence, because it will be. */
+    /**
+     * Waits until an event written on another server is visible here. Returns normally on timeout, since the write is
+     * already committed.
+     */
     void await(long event, Duration limit) throws InterruptedException;
 }

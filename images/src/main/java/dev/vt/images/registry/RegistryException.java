@@ -4,7 +4,7 @@ package dev.vt.images.registry;
 public final class RegistryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Codes and the status each is answered with. */
+    /** The error codes and their HTTP statuses. */
     public enum Code {
         BLOB_UNKNOWN(404),
         BLOB_UPLOAD_INVALID(416),
@@ -20,7 +20,7 @@ public final class RegistryException extends RuntimeException {
         DENIED(403),
         UNSUPPORTED(405),
         TOOMANYREQUESTS(429),
-        /** Not of the specification; clients of the Docker registry know it. */
+        /** Not in the OCI specification, but known to Docker registry clients. */
         UNAVAILABLE(503);
 
         private final int status;

@@ -3,21 +3,26 @@ package dev.vt.images.registry;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who decides what changes the catalogue. Thread-safe. */
+/** Forwards catalog changes to the leader. Thread-safe. */
 @FunctionalInterface
 public interface RegistryLeader {
-    /** This server, always. */
+    /** For a registry that is always its own leader. */
     RegistryLeader HERE = (method, target, headers, body) -> Optional.empty();
 
-    /** @param headers names in lower case */
+    /**
+     * The leader's HTTP response.
+     *
+     * @param headers names in lower case
+     */
     record Answer(int status, Map<String, String> headers, byte[] body) {}
 
     /**
-     * The answer of the server that decides, asked as its caller asked this one; empty if that is this server.
+     * Forwards a request to the leader and returns its response, or empty if this server is the leader.
      *
      * @param target path and query
      * @param headers names in lower case
-     * @throws RegistryException {@code UNAVAILABLE} if none is found in time, or it was lost before it answered
+     * @throws RegistryException {@code UNAVAILABLE} if no leader is found in time, or the connection is lost before it
+     *     responds
      */
     Optional<Answer> ask(String method, String target, Map<String, String> headers, byte[] body);
 }

@@ -3,11 +3,11 @@ package dev.vt.images.registry;
 import java.time.Duration;
 
 /**
- * Bounds of the built-in registry.
+ * Limits of the built-in registry.
  *
- * @param maxBlobBytes largest blob
- * @param maxUploads unfinished uploads at one time
- * @param uploadIdle an upload without a request for so long is dropped
+ * @param maxBlobBytes the maximum size of a blob
+ * @param maxUploads the maximum number of unfinished uploads
+ * @param uploadIdle an upload that is idle for this long is discarded
  */
 public record RegistryLimits(long maxBlobBytes, int maxUploads, Duration uploadIdle) {
     public static final RegistryLimits DEFAULT = new RegistryLimits(10L << 30, 256, Duration.ofHours(1));

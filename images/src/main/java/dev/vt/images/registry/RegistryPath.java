@@ -5,7 +5,7 @@ import dev.vt.images.OciDigest;
 import dev.vt.images.registry.RegistryException.Code;
 import java.util.List;
 
-/** What a path below {@code /v2/} names. Repository names have slashes, so it is read from its end. */
+/** A parsed path below {@code /v2/}. Repository names contain slashes, so paths are parsed from the end. */
 sealed interface RegistryPath {
     /** The version check, {@code /v2/}. */
     record Root() implements RegistryPath {}
@@ -22,7 +22,7 @@ sealed interface RegistryPath {
 
     record Referrers(String repository, OciDigest subject) implements RegistryPath {}
 
-    /** @throws RegistryException if it names nothing */
+    /** @throws RegistryException if the path is not part of the API */
     static RegistryPath parse(String path) {
         List<String> parts = List.of(path.replaceAll("^/+", "").split("/", -1));
         int n = parts.size();

@@ -39,18 +39,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The OCI distribution protocol over a {@link RegistryCatalog} and a {@link RegistryStore}; to be mounted at {@code /v2}. What
- * changes the catalogue is decided by the {@link RegistryLeader}; uploads stay at the server that they began at. Handlers run on
- * the web server's virtual threads.
+ * Serves the OCI distribution protocol at {@code /v2}, from a {@link RegistryCatalog} and a {@link RegistryStore}.
+ * Catalog changes are forwarded to the {@link RegistryLeader}; an upload stays on the server where it started. Handlers
+ * run on the web server's virtual threads.
  */
 public final class RegistryService implements HttpService {
     private static final Logger log = LoggerFactory.getLogger(RegistryService.class);
     private static final int MAX_TAGS_PAGE = 1000;
-    /** The event that a write is, so that a server that asked the leader knows what to wait for. */
+    /** The header with the event id of a write, which a forwarding server waits for. */
     private static final String EVENT = "Vt-Event-Id";
 
     private static final Duration SEEN_WITHIN = Duration.ofSeconds(5);
-    /** From a leader's answer to ours, and back to who asked the leader. */
+    /** The headers that are copied from the leader's response to the client. */
     private static final List<String> FROM_LEADER =
             List.of("location", "docker-content-digest", "content-type", "oci-subject", "vt-event-id", "retry-after");
 
@@ -95,14 +95,14 @@ public final class RegistryService implements HttpService {
         } catch (RegistryException e) {
             refuse(request, response, e);
         } catch (ProblemException e) {
-            // The catalogue cannot be read or written now.
+            // The catalog is temporarily unavailable.
             refuse(
                     request,
                     response,
                     new RegistryException(Code.UNAVAILABLE, e.problem().detail()));
         } catch (DataReader.InsufficientDataAvailableException e) {
-            // What came of an upload is kept; the client asks how much.
-            throw new CloseConnectionException("the client went away", e);
+            // The bytes received so far are retained, and the client can query the offset to resume.
+            throw new CloseConnectionException("the client disconnected", e);
         } catch (IOException e) {
             log.warn("registry request failed path={}", request.path().path(), e);
             if (!response.isSent()) {
@@ -135,7 +135,7 @@ public final class RegistryService implements HttpService {
                     case "DELETE" -> {
                         require(access, repository, Action.DELETE);
                         if (catalog.blob(repository, digest, false).isPresent()) {
-                            throw new RegistryException(Code.UNSUPPORTED, "a manifest names the blob; delete that");
+                            throw new RegistryException(Code.UNSUPPORTED, "a manifest references the blob; delete the manifest instead");
                         }
                         store.deleteUpload(repository, digest);
                         response.status(202).send();
@@ -178,9 +178,9 @@ public final class RegistryService implements HttpService {
         BlobRef blob = visible.find(repository, digest, access.pullsDeleted())
                 .orElseThrow(() -> new RegistryException(Code.BLOB_UNKNOWN, "blob unknown to repository"));
         boolean head = request.prologue().method().equals(Method.HEAD);
-        // Content that is nowhere must be pushed again, and no client does that with a blob that is said to be there.
+        // Report lost content as unknown, so that clients push it again.
         if (store.file(digest).isEmpty() && !(head ? peers.have(blob) : peers.fetch(List.of(blob)))) {
-            throw new RegistryException(Code.BLOB_UNKNOWN, "no server that can be reached has the blob");
+            throw new RegistryException(Code.BLOB_UNKNOWN, "no reachable server has the blob");
         }
         long size = blob.size();
         response.header("Docker-Content-Digest", digest.toString())
@@ -278,7 +278,7 @@ public final class RegistryService implements HttpService {
                 .send();
     }
 
-    /** A tag, or a manifest with all tags that point at it. */
+    /** Deletes a tag, or a manifest and all tags that point to it. */
     private void deleteManifest(
             String repository,
             String reference,
@@ -297,7 +297,10 @@ public final class RegistryService implements HttpService {
         response.status(202).header(EVENT, Long.toString(event)).send();
     }
 
-    /** False: this server decides. Whoever is answered sees here what was written there. */
+    /**
+     * Forwards the request to the leader and waits until its write is visible here. Returns false if this server is the
+     * leader.
+     */
     private boolean answeredByLeader(ServerRequest request, ServerResponse response, byte[] body) {
         Map<String, String> headers = new HashMap<>();
         request.headers().forEach(header -> headers.put(header.name().toLowerCase(Locale.ROOT), header.values()));
@@ -331,7 +334,7 @@ public final class RegistryService implements HttpService {
         String last = query.first("last").orElse("");
         int limit = Math.min(
                 MAX_TAGS_PAGE, query.first("n").map(RegistryService::pageSize).orElse(MAX_TAGS_PAGE));
-        // One more than is shown tells whether there are more.
+        // Fetch one extra tag to detect whether there is a next page.
         List<String> rest = catalog.tags(repository, last, limit + 1)
                 .orElseThrow(() -> new RegistryException(Code.NAME_UNKNOWN, "repository unknown"));
         List<String> page = rest.subList(0, Math.min(limit, rest.size()));
@@ -385,7 +388,7 @@ public final class RegistryService implements HttpService {
         }
     }
 
-    /** A repository that may not be read looks like one that is not there. */
+    /** A repository that the caller may not read is reported as unknown. */
     private static void requirePull(RegistryAccess access, String repository) {
         if (!access.allows(repository, Action.PULL)) {
             throw new RegistryException(Code.NAME_UNKNOWN, "repository unknown");
@@ -426,7 +429,7 @@ public final class RegistryService implements HttpService {
         response.status(refusal.status()).header("Content-Type", "application/json");
         byte[] body = Json.bytes(answer);
         if (request.prologue().method().equals(Method.HEAD)) {
-            // Its body would be taken for the next answer (RFC 9110 §9.3.2).
+            // A client would read a body as the start of the next response (RFC 9110 §9.3.2).
             response.contentLength(body.length);
             response.send();
         } else {

@@ -25,23 +25,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The bytes of blobs and manifests on this server's disk. Safe for use by many threads.
+ * Stores the content of blobs and manifests on this server's disk. Thread-safe.
  *
  * <pre>
- * blobs/ab/abcd…                     content, named by its SHA-256; last modified: when somebody last asked that it stay
- * incoming/abcd…                     what has come so far from another server; goes on after a restart
- * repositories/NAME/_blobs/abcd…     empty: the blob was uploaded to, or mounted into, this repository here
- * uploads/UUID                       unfinished, forgotten at restart
+ * blobs/ab/abcd…                     content, named by its SHA-256; the mtime is the time of the last hold
+ * incoming/abcd…                     a partial transfer from another server; resumed after a restart
+ * repositories/NAME/_blobs/abcd…     empty marker: the blob was uploaded to or mounted into this repository here
+ * uploads/UUID                       an unfinished upload; deleted at restart
  * </pre>
  *
- * <p>Path components of repository names never begin with an underscore, so {@code _blobs} cannot clash.
+ * <p>Path components of repository names never start with an underscore, so {@code _blobs} cannot clash.
  */
 public final class RegistryStore {
     private final Path root;
     private final RegistryLimits limits;
     private final Clock clock;
     private final Map<String, BlobUpload> uploads = new ConcurrentHashMap<>();
-    /** Held while it is decided whether a file goes: nobody may ask meanwhile that it stay. */
+    /** Prevents a {@link #hold} between the age check of a file and its deletion. */
     private final ReentrantLock deleting = new ReentrantLock();
 
     public RegistryStore(Path root, RegistryLimits limits, Clock clock) throws IOException {
@@ -75,9 +75,9 @@ public final class RegistryStore {
     }
 
     /**
-     * Asks that the file stay for the time that unnamed content is kept, from now.
+     * Restarts the retention period during which the blob is kept even if nothing references it.
      *
-     * @return whether it is here
+     * @return whether this server has the blob
      */
     public boolean hold(OciDigest digest) throws IOException {
         deleting.lock();
@@ -91,17 +91,21 @@ public final class RegistryStore {
         }
     }
 
-    /** Where content is gathered that comes from another server. One thread at a time has it; the caller sees to that. */
+    /**
+     * Returns the file for a transfer from another server. The caller must ensure that only one thread uses it at a
+     * time.
+     */
     public Path incoming(OciDigest digest) {
         return root.resolve("incoming").resolve(digest.hex());
     }
 
-    /** Takes {@link #incoming} in, whose digest the caller has verified. Durable when it returns. */
+    /**
+     * Moves the {@link #incoming} file, whose digest the caller has verified, into the store. Durable when it returns.
+     */
     public void adopt(OciDigest digest) throws IOException {
         publishBlob(incoming(digest), digest);
     }
 
-    /** The largest blob that is taken, in bytes. */
     public long maxBlobBytes() {
         return limits.maxBlobBytes();
     }
@@ -114,10 +118,10 @@ public final class RegistryStore {
     }
 
     /**
-     * Deletes what nobody names and nobody has asked for since, and forgets uploads of before.
+     * Deletes unreferenced blobs, partial transfers and upload markers that were last modified before a given time.
      *
-     * @param named stays, however old
-     * @return how many files went
+     * @param named the referenced blobs, which are kept regardless of age
+     * @return the number of blobs and partial transfers deleted
      */
     public int collect(Set<OciDigest> named, Instant before) throws IOException {
         int gone = 0;
@@ -147,7 +151,7 @@ public final class RegistryStore {
         }
     }
 
-    /** Those that are still there when it is their turn: pushes go on meanwhile, and move theirs. */
+    /** Lists the files below a directory, skipping those that concurrent pushes move away. */
     private static List<Path> files(Path directory) throws IOException {
         List<Path> out = new ArrayList<>();
         Files.walkFileTree(directory, new SimpleFileVisitor<>() {
@@ -194,8 +198,8 @@ public final class RegistryStore {
     /**
      * Appends to an upload.
      *
-     * @param offset where the client believes it is, −1 if it does not say
-     * @return the size afterwards
+     * @param offset the offset that the client expects, or −1 if it sent none
+     * @return the new size
      */
     long append(String repository, String id, long offset, InputStream body) throws IOException {
         BlobUpload upload = upload(repository, id);
@@ -223,7 +227,7 @@ public final class RegistryStore {
             upload.append(body);
             uploads.remove(id);
             if (!upload.finish().equals(expected)) {
-                throw new RegistryException(Code.DIGEST_INVALID, "content does not have the digest " + expected);
+                throw new RegistryException(Code.DIGEST_INVALID, "content does not match the digest " + expected);
             }
             publishBlob(upload.file(), expected);
             link(repository, expected);
@@ -253,7 +257,7 @@ public final class RegistryStore {
         }
     }
 
-    /** Makes a blob that is here visible in a repository. */
+    /** Makes a stored blob visible in a repository. */
     void link(String repository, OciDigest digest) throws IOException {
         Path link = blobLink(repository, digest);
         Files.createDirectories(link.resolveSibling("."));
@@ -286,7 +290,7 @@ public final class RegistryStore {
         }
         Path target = blobFile(digest);
         Files.createDirectories(target.resolveSibling("."));
-        // What was gathered over days is as new as what was uploaded at once.
+        // A transfer may have taken days, so start the retention period now.
         Files.setLastModifiedTime(finished, FileTime.from(clock.instant()));
         DurableFiles.publish(finished, target);
     }

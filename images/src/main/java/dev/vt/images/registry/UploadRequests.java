@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The requests of uploads, which stay at this server; the caller may push. Runs on the threads of requests. */
+/**
+ * Handles blob upload requests, which are not forwarded to the leader. The caller has checked the push permission. Runs
+ * on request threads.
+ */
 final class UploadRequests {
     private final RegistryStore store;
     private final VisibleBlobs visible;
@@ -33,7 +36,7 @@ final class UploadRequests {
         Optional<String> from = query.first("from").asOptional();
         if (mount.isPresent() && from.isPresent() && ImageReference.isPath(from.get())) {
             OciDigest digest = digest(mount.get());
-            // Without the right to read the source, the answer is the same as when it lacks the blob: an upload.
+            // Without permission to read the source, respond as if it lacked the blob, by starting an upload.
             if (access.allows(from.get(), Action.PULL) && mounted(repository, from.get(), digest)) {
                 created(repository, digest, response);
                 return;

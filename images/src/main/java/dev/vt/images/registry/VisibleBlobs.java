@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Which blobs a repository shows: what its manifests name, and what was uploaded to it at this server. Thread-safe. */
+/**
+ * Finds the blobs that are visible in a repository: those that its manifests reference, and those uploaded to it on
+ * this server. Thread-safe.
+ */
 record VisibleBlobs(RegistryStore store, RegistryCatalog catalog) {
-    /** @param deletedToo also what only deleted manifests name */
+    /** @param deletedToo whether to include blobs that only deleted manifests reference */
     Optional<BlobRef> find(String repository, OciDigest digest, boolean deletedToo) throws IOException {
         Optional<BlobRef> named = catalog.blob(repository, digest, deletedToo);
         if (named.isPresent()) {

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
 /**
- * Verified manifests, configurations and layers of a node, by digest. A file is here only after its digest was checked.
- * Safe for use by many threads; one download per digest and tenant, at most four at a time.
+ * A node's store of manifests, configurations and layers, by digest. A file is added only after its digest is verified.
+ * Thread-safe; it runs one download per digest and tenant, and at most four concurrently.
  */
 final class BlobStore {
     private static final int MAX_DOWNLOADS = 4;
@@ -67,7 +67,7 @@ final class BlobStore {
         });
     }
 
-    /** The manifest of an image, from here or from the registry. */
+    /** Returns the manifest of an image, from the cache or the registry. */
     ImageManifest manifest(RegistryClient.Repository from, OciDigest digest, Tenant tenant)
             throws IOException, InterruptedException {
         Path file = path(digest);
@@ -81,12 +81,12 @@ final class BlobStore {
         byte[] content = Files.readAllBytes(file);
         if (!OciDigest.of(content).equals(digest)) {
             delete(digest);
-            throw new ImageException(ImageFailure.NETWORK, "a cached manifest was damaged and is fetched anew");
+            throw new ImageException(ImageFailure.NETWORK, "a cached manifest was damaged and will be fetched again");
         }
         return parse(content);
     }
 
-    /** The manifest, if it is here; to find out which blobs an image needs. */
+    /** Returns the manifest if it is cached, to determine which blobs an image needs. */
     Optional<ImageManifest> manifestHere(OciDigest digest) throws IOException {
         Path file = path(digest);
         return Files.exists(file) ? Optional.of(parse(Files.readAllBytes(file))) : Optional.empty();
@@ -136,7 +136,7 @@ final class BlobStore {
             Files.setPosixFilePermissions(finished, PosixFilePermissions.fromString("rw-r--r--"));
             DurableFiles.publish(finished, target);
         } catch (IOException e) {
-            throw new ImageException(ImageFailure.DISK_FULL, "a blob could not be kept", e);
+            throw new ImageException(ImageFailure.DISK_FULL, "a blob could not be stored", e);
         }
     }
 

@@ -23,7 +23,7 @@ final class CacheCollector {
         this.limits = limits;
     }
 
-    /** One thing to evict: files that go together, the telling one first. */
+    /** The files that are evicted together. The one that marks the item as complete is deleted first. */
     private record Item(List<Path> files, long bytes, long lastUsed) {}
 
     /**

@@ -21,7 +21,7 @@ final class CacheGrants {
     private static final Duration KEPT_WITHOUT_CONTENT = Duration.ofDays(1);
 
     /**
-     * Who pulls.
+     * The tenant on whose behalf an image is pulled.
      *
      * @param id an org id; empty for standalone VMs
      * @param authenticated whether it pulls with credentials

@@ -1,10 +1,10 @@
 package dev.vt.images.rootfs;
 
 /**
- * When the cache is cleaned, and how far (runtime.md §11).
+ * The eviction thresholds of the image cache.
  *
- * @param quotaBytes most the cache should hold; cleaned above nine tenths of it down to seven tenths
- * @param minFreeRatio cleaned also when less than this part of the disk is free, 0 to 1
+ * @param quotaBytes the size limit; eviction starts above 90% of it and stops at 70%
+ * @param minFreeRatio eviction also starts when less than this fraction of the disk is free, 0 to 1
  */
 public record CacheLimits(long quotaBytes, double minFreeRatio) {
     private static final long MAX_QUOTA = 100L << 30;

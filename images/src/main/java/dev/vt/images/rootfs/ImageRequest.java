@@ -9,16 +9,16 @@ import dev.vt.images.client.RegistryTrust;
 /**
  * An image that a node needs.
  *
- * @param repository {@code host[:port]/path}, where the digest is pulled from if the node does not have it
+ * @param repository {@code host[:port]/path} to pull from if the digest is not cached
  * @param digest {@code sha256:…} of the per-architecture manifest
- * @param os what the image must be built for
- * @param arch what the image must be built for
+ * @param os the required operating system
+ * @param arch the required architecture
  * @param route how to connect to the registry
  * @param tenant the org that needs the image; empty for a standalone VM
  */
 public record ImageRequest(
         String repository, String digest, String os, String arch, RegistryRoute route, String tenant) {
-    /** A request of no org, to any address, with the system's CAs. */
+    /** Creates a request without an org that allows any address and trusts the system's CAs. */
     public ImageRequest(String repository, String digest, String os, String arch, boolean plainHttp) {
         this(repository, digest, os, arch, RegistryRoute.unguarded(plainHttp, RegistryTrust.SYSTEM), "");
     }

@@ -46,17 +46,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cache of one node, in one directory that nobody else writes.
+ * A node's image cache, in a directory that it owns exclusively.
  *
  * <pre>
- * blobs/HEX                 manifests, configurations, layers: verified
+ * blobs/HEX                 verified manifests, configurations and layers
  * roots/KEY.squashfs        finished root file systems, mode 0444
- * roots/KEY.json            what is known about them, written last
+ * roots/KEY.json            their metadata, written last
  * access/                   which tenants may use content that was pulled with credentials
  * partial/                  downloads (kept to be resumed) and builds (removed at start)
  * </pre>
  *
- * <p>KEY is the SHA-256 of image digest, format and builder, so another builder version builds anew.
+ * <p>KEY is the SHA-256 of the image digest, format and builder, so a new builder version causes a rebuild.
  */
 public final class LocalImageCache implements ImageCache {
     private static final Logger log = LoggerFactory.getLogger(LocalImageCache.class);
@@ -78,7 +78,7 @@ public final class LocalImageCache implements ImageCache {
     private final Map<String, Set<String>> inUse = new ConcurrentHashMap<>();
     private final Set<String> verified = ConcurrentHashMap.newKeySet();
 
-    /** @param directory is made if absent; unfinished builds in it are removed */
+    /** @param directory created if missing; unfinished builds in it are removed */
     public LocalImageCache(
             Path directory,
             RegistryClient registries,
@@ -145,7 +145,11 @@ public final class LocalImageCache implements ImageCache {
         pins.remove(owner);
     }
 
-    /** Removes what nobody names, least recently used first, if the cache is too large. @return bytes removed */
+    /**
+     * Evicts unpinned content, least recently used first, if the cache is too large.
+     *
+     * @return bytes removed
+     */
     public long collect() throws IOException {
         Set<String> keys = new LinkedHashSet<>(builds.keys());
         Set<String> keptBlobs = new LinkedHashSet<>();
@@ -195,7 +199,7 @@ public final class LocalImageCache implements ImageCache {
             return Optional.empty();
         }
         if (!verified.contains(key) && !sha256(file).equals(metadata.sha256())) {
-            log.warn("cached root file system is damaged and built anew key={}", key);
+            log.warn("cached root file system is damaged and will be rebuilt key={}", key);
             remove(key);
             return Optional.empty();
         }
@@ -266,12 +270,12 @@ public final class LocalImageCache implements ImageCache {
         List<OciDigest> diffIds = new ArrayList<>();
         for (JsonNode diffId : configDocument.path("rootfs").path("diff_ids")) {
             if (!OciDigest.isValid(diffId.asText())) {
-                throw new ImageException(ImageFailure.UNSUPPORTED, "the image configuration has a bad diff_id");
+                throw new ImageException(ImageFailure.UNSUPPORTED, "the image configuration has an invalid diff_id");
             }
             diffIds.add(OciDigest.parse(diffId.asText()));
         }
         if (diffIds.size() != manifest.layers().size()) {
-            throw new ImageException(ImageFailure.UNSUPPORTED, "configuration and manifest differ in their layers");
+            throw new ImageException(ImageFailure.UNSUPPORTED, "the image configuration and manifest list different numbers of layers");
         }
         List<Future<Path>> files = new ArrayList<>();
         try (ExecutorService downloads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -6,12 +6,12 @@ import dev.vt.images.ImageConfig;
 import java.nio.file.Path;
 
 /**
- * What lies beside each root file system (RT29). Written last: a root without it is not finished.
+ * The metadata file of a root file system. It is written last, so a root without it is incomplete.
  *
- * @param digest of the image manifest
- * @param builder everything that decides the output besides the layers
- * @param layerBytes of the compressed layers
- * @param droppedDevices entries that were left out
+ * @param digest the digest of the image manifest
+ * @param builder everything other than the layers that determines the output
+ * @param layerBytes the size of the compressed layers
+ * @param droppedDevices the number of device nodes that were left out
  */
 @JsonNaming(SnakeCaseStrategy.class)
 record RootMetadata(

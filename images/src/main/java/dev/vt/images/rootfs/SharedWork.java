@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work that several callers want done once: all wait for one platform thread, which is interrupted when the last of them
- * has left. Work on a key that is asked for again while a cancelled run still unwinds begins after it has ended.
+ * Deduplicates concurrent work by key. All callers wait for one platform thread, which is interrupted when the last of
+ * them stops waiting. If a key is requested while its cancelled run is still unwinding, the new run starts after that
+ * one has ended.
  */
 final class SharedWork<K, V> {
     private final String name;
@@ -34,8 +35,8 @@ final class SharedWork<K, V> {
     }
 
     /**
-     * @param limit after which the work is given up for everybody
-     * @throws ImageException of the work, or {@code timeout}
+     * @param limit the timeout, after which the work is cancelled for all callers
+     * @throws ImageException the work's own failure, or {@code timeout}
      */
     V run(K key, Duration limit, Callable<V> work) throws InterruptedException {
         Run<V> run = join(key, work);
@@ -49,7 +50,7 @@ final class SharedWork<K, V> {
             leave(run);
         }
         if (run.timedOut) {
-            throw new ImageException(ImageFailure.TIMEOUT, "the image took too long");
+            throw new ImageException(ImageFailure.TIMEOUT, "pulling and building the image timed out");
         }
         Throwable failure = run.failure;
         if (failure instanceof ImageException e) {
@@ -62,7 +63,7 @@ final class SharedWork<K, V> {
         return result;
     }
 
-    /** What is being worked on. */
+    /** Returns the keys of the work in progress. */
     synchronized Set<K> keys() {
         return Set.copyOf(runs.keySet());
     }

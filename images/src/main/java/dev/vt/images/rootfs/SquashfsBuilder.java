@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs {@code tar2sqfs}, which reads the merged tar and writes a squashfs image: the same bytes for the same tar.
+ * Runs {@code tar2sqfs} to convert the merged tar to a squashfs image, deterministically.
  *
- * <p>The builder is handed one descriptor to read and one to write. As root it runs as nobody, without capabilities and in
- * an empty network namespace; always with bounded memory and time.
+ * <p>The builder gets one descriptor to read and one to write, and its memory and time are limited. If vt runs as root,
+ * the builder runs as the user {@code nobody}, without capabilities and in an empty network namespace.
  */
 public final class SquashfsBuilder {
     private static final Logger log = LoggerFactory.getLogger(SquashfsBuilder.class);
@@ -72,20 +72,20 @@ public final class SquashfsBuilder {
             Optional<String> version = probe(confinement);
             if (version.isPresent()) {
                 if (root && !confinement.equals(isolated)) {
-                    log.warn("root file system builder runs with a network namespace of the host");
+                    log.warn("root file system builder runs in the host's network namespace");
                 }
                 return new SquashfsBuilder(options, root, confinement, version.get());
             }
         }
         throw new ImageException(
-                ImageFailure.BUILDER, "tar2sqfs does not run; install the package squashfs-tools-ng (and util-linux)");
+                ImageFailure.BUILDER, "cannot run tar2sqfs; install the package squashfs-tools-ng (and util-linux)");
     }
 
     public String format() {
         return "squashfs";
     }
 
-    /** Everything that decides the output besides the input: part of the cache key. */
+    /** Returns the builder version and options that determine the output. Part of the cache key. */
     public String identity() {
         return version + " " + String.join(" ", formatOptions());
     }
@@ -93,7 +93,7 @@ public final class SquashfsBuilder {
     /**
      * Builds an image file.
      *
-     * @param output does not exist yet; its directory may be closed to the builder's user
+     * @param output must not exist; the builder's user needs no access to its directory
      * @throws ImageException {@code builder} or {@code disk_full}
      */
     public void build(MergedImage image, Path output) throws IOException, InterruptedException {
@@ -126,7 +126,7 @@ public final class SquashfsBuilder {
         command.addAll(
                 List.of("tar2sqfs", "--quiet", "--force", "--no-skip", "--num-jobs", String.valueOf(options.jobs())));
         command.addAll(formatOptions());
-        // Opened anew through the descriptor it inherits, so no path has to be open to the builder's user.
+        // The builder reopens its inherited descriptor, so its user needs no access to the path.
         command.add("/dev/stdout");
         ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(output.toFile());
         confine(builder);
@@ -153,7 +153,7 @@ public final class SquashfsBuilder {
         } catch (InterruptedIOException e) {
             throw new InterruptedException("build cancelled");
         } catch (IOException e) {
-            // A builder that ended early closed the pipe; its exit status says more than the pipe does.
+            // If the builder exited early and closed the pipe, its exit status is the better error.
             if (!process.waitFor(1, TimeUnit.SECONDS) || process.exitValue() == 0) {
                 throw e;
             }
@@ -165,13 +165,13 @@ public final class SquashfsBuilder {
         boolean full = errors.toLowerCase(Locale.ROOT).contains("no space left");
         return full
                 ? new ImageException(ImageFailure.DISK_FULL, "no space is left for the root file system")
-                : new ImageException(ImageFailure.BUILDER, "the image builder ended with status " + status);
+                : new ImageException(ImageFailure.BUILDER, "the image builder exited with status " + status);
     }
 
     private void killAtDeadline(Process process) {
         try {
             if (!process.waitFor(options.time().toSeconds(), TimeUnit.SECONDS)) {
-                log.warn("root file system builder took too long limit={}", options.time());
+                log.warn("root file system builder timed out limit={}", options.time());
                 process.destroyForcibly();
             }
         } catch (InterruptedException e) {
@@ -188,7 +188,7 @@ public final class SquashfsBuilder {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("builder's messages could not be read", e);
+            throw new UncheckedIOException("cannot read the builder's stderr", e);
         }
     }
 
@@ -227,11 +227,11 @@ public final class SquashfsBuilder {
         try {
             return Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
         } catch (IOException e) {
-            throw new UncheckedIOException("own user is unknown", e);
+            throw new UncheckedIOException("cannot determine the current user", e);
         }
     }
 
-    /** Writes to a pipe do not notice an interrupt by themselves. */
+    /** A stream that checks for interruption before each write, because pipe writes are not interruptible. */
     private static final class InterruptibleOutput extends FilterOutputStream {
         InterruptibleOutput(OutputStream out) {
             super(out);

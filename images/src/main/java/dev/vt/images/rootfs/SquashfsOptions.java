@@ -3,12 +3,12 @@ package dev.vt.images.rootfs;
 import java.time.Duration;
 
 /**
- * How root file systems are built. Compressor and block size are part of the cache key.
+ * Options for building root file systems. The compressor and block size are part of the cache key.
  *
  * @param compressor {@code lz4} (cheapest to read, also in emulated guests) or {@code zstd} (level 1; a fifth smaller)
  * @param jobs compressor threads; the output does not depend on it
- * @param memoryBytes address space the builder may use
- * @param time after which the builder is killed
+ * @param memoryBytes the builder's address space limit
+ * @param time the timeout after which the builder is killed
  */
 public record SquashfsOptions(String compressor, int jobs, long memoryBytes, Duration time) {
     public SquashfsOptions {

@@ -33,7 +33,7 @@ public record UserTable(List<User> users, List<Group> groups) {
     }
 
     /**
-     * Whom a workload runs as.
+     * The user and groups that a workload runs as.
      *
      * @param home from the passwd file, {@code /} if there is none
      * @param supplementaryGids sorted, without {@code gid}

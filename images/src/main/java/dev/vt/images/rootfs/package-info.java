@@ -1,6 +1,6 @@
 /**
- * From a digest to a file that a VM can boot from: one pull and one build per digest on a node, kept in a
- * content-addressed cache (runtime.md §11, RT28–RT29).
+ * Builds bootable root file systems from image digests. A node pulls and builds each digest once and stores the result
+ * in a content-addressed cache.
  */
 @NullMarked
 package dev.vt.images.rootfs;

@@ -10,20 +10,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * One end of the path. A frame is {@code type u8 | stream u32 | payload}, big-endian:
+ * One end of a tunnel, which multiplexes byte streams over a link. A frame is {@code type u8 | stream u32 | payload},
+ * big-endian:
  *
  * <pre>
- * 0x20 OPEN    port u16        by the client only, with a number it has not used
+ * 0x20 OPEN    port u16        sent only by the client, with an unused stream id
  * 0x21 DATA    1 to 32 KiB
- * 0x22 CREDIT  bytes u32       that were taken; each direction begins with {@link #WINDOW}
- * 0x23 FIN     –               no more DATA from here; the other direction goes on
- * 0x24 RESET   code, ASCII     both directions are over
+ * 0x22 CREDIT  bytes u32       bytes consumed; each direction starts with {@link #WINDOW}
+ * 0x23 FIN     –               no more DATA from the sender; the other direction stays open
+ * 0x24 RESET   code, ASCII     aborts both directions
  * </pre>
  *
- * Safe for any thread.
+ * <p>Thread-safe.
  */
 public final class Tunnel {
-    /** What may be on its way in one direction of a stream, in bytes. */
+    /** The maximum number of bytes in flight in one direction of a stream. */
     public static final int WINDOW = 256 * 1024;
 
     static final byte OPEN = 0x20;
@@ -35,47 +36,47 @@ public final class Tunnel {
     static final int SLICE = 32 * 1024;
     private static final int MAX_CODE = 64;
 
-    /** The path to the other end: takes frames in order, and blocks while it is full. Called by any thread. */
+    /** The transport to the peer. Sends frames in order and blocks while it is full. Called from any thread. */
     @FunctionalInterface
     public interface Link {
-        /** @throws IOException if the path is gone */
+        /** @throws IOException if the link is lost */
         void send(byte[] frame) throws IOException;
     }
 
     private final Link link;
     private final Consumer<TunnelStream> opened;
-    private final int places;
+    private final int maxStreams;
     private final Map<Integer, TunnelStream> streams = new ConcurrentHashMap<>();
     private final AtomicInteger lastId = new AtomicInteger();
     private volatile boolean lost;
 
-    private Tunnel(Link link, int places, Consumer<TunnelStream> opened) {
+    private Tunnel(Link link, int maxStreams, Consumer<TunnelStream> opened) {
         this.link = link;
-        this.places = places;
+        this.maxStreams = maxStreams;
         this.opened = opened;
     }
 
-    /** The end that opens streams. */
+    /** Creates the end that opens streams. */
     public static Tunnel client(Link link) {
         return new Tunnel(link, 0, stream -> {});
     }
 
     /**
-     * The end where streams arrive.
+     * Creates the end that accepts streams.
      *
-     * @param places for streams at once; one more is reset with {@code busy}
-     * @param opened told of each stream; returns at once
+     * @param maxStreams the limit on concurrent streams; further ones are reset with {@code busy}
+     * @param opened called for each new stream; must not block
      */
-    public static Tunnel server(Link link, int places, Consumer<TunnelStream> opened) {
-        return new Tunnel(link, places, opened);
+    public static Tunnel server(Link link, int maxStreams, Consumer<TunnelStream> opened) {
+        return new Tunnel(link, maxStreams, opened);
     }
 
-    /** Whether a frame is of a tunnel, by its first byte. */
+    /** Whether a frame with this first byte is a tunnel frame. */
     public static boolean carries(byte type) {
         return type >= OPEN && type <= RESET;
     }
 
-    /** @throws IOException if the path is gone */
+    /** @throws IOException if the link is lost */
     public TunnelStream open(int port) throws IOException {
         TunnelStream stream = new TunnelStream(this, lastId.incrementAndGet(), port);
         streams.put(stream.id(), stream);
@@ -86,19 +87,19 @@ public final class Tunnel {
         return stream;
     }
 
-    /** How many streams are open. */
+    /** Returns the number of open streams. */
     public int size() {
         return streams.size();
     }
 
     /**
-     * Takes a frame that came; never waits for a reader.
+     * Handles a received frame. Never waits for a reader.
      *
-     * @throws IllegalArgumentException if it is none: whoever sent it does not speak this protocol
+     * @throws IllegalArgumentException if the frame violates the protocol
      */
     public void receive(byte[] frame) {
         if (frame.length < HEADER) {
-            throw new IllegalArgumentException("a tunnel frame of " + frame.length + " bytes");
+            throw new IllegalArgumentException("tunnel frame is too short: " + frame.length + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(frame);
         byte type = in.get();
@@ -109,7 +110,7 @@ public final class Tunnel {
         }
         TunnelStream stream = streams.get(id);
         if (stream == null) {
-            // It was reset here, and the other end did not know yet.
+            // The stream was reset locally, and the peer has not yet received the reset.
             return;
         }
         switch (type) {
@@ -123,15 +124,15 @@ public final class Tunnel {
                 require(in.remaining() <= MAX_CODE, "code");
                 stream.fail(new String(frame, HEADER, in.remaining(), StandardCharsets.US_ASCII));
             }
-            default -> throw new IllegalArgumentException("a tunnel frame of type " + type);
+            default -> throw new IllegalArgumentException("unknown tunnel frame type " + type);
         }
     }
 
     private void accept(int id, ByteBuffer in) {
-        require(in.remaining() == 2 && places > 0, "stream");
+        require(in.remaining() == 2 && maxStreams > 0, "stream");
         TunnelStream stream = new TunnelStream(this, id, Short.toUnsignedInt(in.getShort()));
         require(streams.putIfAbsent(id, stream) == null, "number");
-        if (streams.size() > places) {
+        if (streams.size() > maxStreams) {
             stream.reset("busy");
         } else {
             opened.accept(stream);
@@ -140,11 +141,11 @@ public final class Tunnel {
 
     private static void require(boolean holds, String what) {
         if (!holds) {
-            throw new IllegalArgumentException("a tunnel frame with an invalid " + what);
+            throw new IllegalArgumentException("tunnel frame has an invalid " + what);
         }
     }
 
-    /** The path is gone, and every stream with it. */
+    /** Fails all streams after the link is lost. */
     public void lost() {
         lost = true;
         List.copyOf(streams.values()).forEach(stream -> stream.fail("lost"));

@@ -43,7 +43,7 @@ public final class TunnelStream implements Closeable {
         return id;
     }
 
-    /** That the stream goes to. */
+    /** Returns the destination port. */
     public int port() {
         return port;
     }
@@ -52,23 +52,23 @@ public final class TunnelStream implements Closeable {
         return input;
     }
 
-    /** Closing it says that nothing more comes from here. */
+    /** Returns the output stream. Closing it sends end-of-stream to the peer. */
     public OutputStream output() {
         return output;
     }
 
-    /** Why the other end, or the loss of the path, ended the stream before its time; null if nothing did. */
+    /** Returns the reason the stream was aborted by a reset or the loss of the link, or null if it was not. */
     public synchronized @Nullable String code() {
         return code;
     }
 
-    /** Ends both directions at once and says why, in at most 64 characters of ASCII; nothing if they have ended. */
+    /** Aborts both directions with a reason of at most 64 ASCII characters. Does nothing if both have already ended. */
     public void reset(String reason) {
         if (fail(reason)) {
             try {
                 tunnel.send(Tunnel.RESET, id, reason.getBytes(StandardCharsets.US_ASCII));
             } catch (IOException gone) {
-                // With the path the other end's half is gone too.
+                // The link is lost, so the peer's half of the stream has failed too.
                 return;
             }
         }
@@ -102,7 +102,7 @@ public final class TunnelStream implements Closeable {
                 return;
             }
         }
-        throw new IllegalArgumentException("more in a tunnel's stream than was asked for");
+        throw new IllegalArgumentException("tunnel stream received data beyond its credit");
     }
 
     synchronized void onCredit(int more) {
@@ -136,7 +136,7 @@ public final class TunnelStream implements Closeable {
     }
 
     private IOException broken() {
-        return new IOException("the connection was cut: " + code);
+        return new IOException("the connection was reset: " + code);
     }
 
     private final class Input extends InputStream {

@@ -16,7 +16,7 @@ public record Dotenv(SortedMap<String, String> values, List<Warning> warnings) {
         warnings = List.copyOf(warnings);
     }
 
-    /** @param line from 1 */
+    /** A warning about one line, numbered from 1. */
     public record Warning(int line, String message) {}
 
     /** @throws DotenvException at the first line that is invalid or ambiguous */

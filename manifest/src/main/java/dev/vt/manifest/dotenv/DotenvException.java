@@ -11,7 +11,7 @@ public final class DotenvException extends RuntimeException {
         this.fix = fix;
     }
 
-    /** From 1. */
+    /** Returns the 1-based line number. */
     public int line() {
         return line;
     }

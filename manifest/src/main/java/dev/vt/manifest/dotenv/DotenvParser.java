@@ -11,7 +11,9 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Splits decoded text into assignments; {@link DotenvValue} interprets their values. One thread, one use. */
+/**
+ * Splits decoded text into assignments; {@link DotenvValue} interprets their values. Single-use and not thread-safe.
+ */
 final class DotenvParser {
     /** Word processors and web pages add no-break spaces, which Compose trims too. */
     private static final String SPACE = "[ \\t\\x0B\\f\\u0085\\u00A0]";

@@ -23,7 +23,7 @@ record DotenvValue(String key, int line, Map<String, String> earlier, Consumer<D
     private static final Pattern WINDOWS_PATH = Pattern.compile("[A-Za-z]:\\\\(?!\\\\)");
     private static final String SINGLE_QUOTES = "put the value in single quotes to keep it as written";
 
-    /** @param spaced whether a space stood between the equals sign and the value */
+    /** @param spaced whether there was a space between the equals sign and the value */
     String unquoted(String raw, boolean spaced) {
         if (raw.startsWith("#") && spaced || raw.contains("\t#")) {
             throw refuse(

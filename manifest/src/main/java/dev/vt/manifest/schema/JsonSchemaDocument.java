@@ -35,7 +35,7 @@ public final class JsonSchemaDocument {
         try {
             return Json.MAPPER.writer(printer).writeValueAsString(schema) + "\n";
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a JSON tree that cannot be written", e);
+            throw new IllegalStateException("cannot serialize the JSON Schema", e);
         }
     }
 
@@ -139,7 +139,7 @@ public final class JsonSchemaDocument {
         return "^(?:" + pattern + ")$";
     }
 
-    /** In Java's patterns here a dot matches line breaks too; ECMA has no flag in a schema. */
+    /** Converts a pattern to ECMA syntax. The Java patterns use DOTALL, and JSON Schema has no pattern flags. */
     private static String ecma(String pattern) {
         return pattern.replace("/.*", "/[^\\u0000]*");
     }

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Schema v1 of {@code vt.toml} (manifest.md §1), in the order {@code fmt} writes it. Its defaults never change, and a key that is added has none, so that existing manifests keep their hashes. */
+/**
+ * Schema v1 of {@code vt.toml}, in the order that {@code fmt} writes. Defaults never change and new keys have none, so
+ * that existing manifests keep their hashes.
+ */
 public final class ManifestSchema {
     public static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
     public static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]{0,127}");
@@ -51,10 +54,10 @@ public final class ManifestSchema {
     private static final KnownKey APP = key(
             "app",
             table(
-                    key("name", text(1, 64), "Finds the app; is not its identity."),
-                    key("project", text(1, 64), "Finds the project of the app."),
-                    key("description", text(0, 256), "For people.")),
-            "Which app this file belongs to.");
+                    key("name", text(1, 64), "Name used to look up the app. The app is identified by its id, not by this name."),
+                    key("project", text(1, 64), "Name of the project that contains the app."),
+                    key("description", text(0, 256), "Free-form description of the app.")),
+            "The app that this manifest belongs to.");
 
     private static final KnownKey IMAGE = key(
                     "image",
@@ -67,18 +70,18 @@ public final class ManifestSchema {
                                             IMAGE_REF,
                                             "E_IMAGE_REF",
                                             "an OCI reference with a tag or a sha256 digest"),
-                                    "OCI reference; may be given on the command line instead."),
-                            key("pull_policy", choice("if_not_present", "always"), "When to ask the registry.")
+                                    "OCI image reference. May be given on the command line instead."),
+                            key("pull_policy", choice("if_not_present", "always"), "When to pull the image from the registry.")
                                     .or("if_not_present")),
-                    "What to run.")
+                    "The image to run.")
             .or(Map.of());
 
     private static final KnownKey VARS_KEY =
-            key("vars", VARS, "Environment variables; never secret values.").or(Map.of());
-    private static final KnownKey WORKDIR_KEY = key("workdir", WORKDIR, "Working directory; else the image's.");
-    private static final KnownKey USER_KEY = key("user", USER, "User of the command; else the image's.");
+            key("vars", VARS, "Environment variables. Must not contain secrets.").or(Map.of());
+    private static final KnownKey WORKDIR_KEY = key("workdir", WORKDIR, "Working directory. Defaults to that of the image.");
+    private static final KnownKey USER_KEY = key("user", USER, "User that runs the command. Defaults to that of the image.");
     private static final KnownKey PRESTART_KEY =
-            key("prestart", ARGV, "A command run in the guest before the process.");
+            key("prestart", ARGV, "Command to run in the guest before the process starts.");
 
     private static final KnownKey ENV = key(
                     "env",
@@ -87,55 +90,55 @@ public final class ManifestSchema {
                             WORKDIR_KEY,
                             USER_KEY,
                             PRESTART_KEY,
-                            key("prestart_timeout_seconds", SECONDS_600, "Limit of prestart.")
+                            key("prestart_timeout_seconds", SECONDS_600, "Time limit of the prestart command.")
                                     .or(30)),
-                    "What all processes share.")
+                    "Settings shared by all processes.")
             .or(Map.of());
 
     private static final KnownKey RESOURCES = key(
                     "resources",
                     table(
-                            key("memory", new SizeShape(64 * MIB), "Hard cap.").mandatory(),
-                            key("cpu", new MillisShape(new BigDecimal("0.05"), new BigDecimal(64)), "Soft share.")
+                            key("memory", new SizeShape(64 * MIB), "Hard memory limit.").mandatory(),
+                            key("cpu", new MillisShape(new BigDecimal("0.05"), new BigDecimal(64)), "Soft CPU share, in cores.")
                                     .or(1000),
-                            key("disk", new SizeShape(GIB), "Scratch disk.").or(4 * GIB)),
-                    "What one instance gets.")
+                            key("disk", new SizeShape(GIB), "Size of the scratch disk.").or(4 * GIB)),
+                    "Resources of each instance.")
             .mandatory();
 
     private static final KnownKey SCALING = key(
                     "scaling",
                     table(
-                            key("min", new WholeShape(0, 100), "Replicas until vt scale says otherwise.")
+                            key("min", new WholeShape(0, 100), "Minimum number of replicas, and the number that runs until vt scale changes it.")
                                     .or(1),
-                            key("max", new WholeShape(0, 1000), "Ceiling of vt scale; 100, or 1 with mounts."),
-                            unsupported("autoscale", "set scaling.min, and vt scale while it runs")),
-                    "How many instances.")
+                            key("max", new WholeShape(0, 1000), "Maximum number of replicas that vt scale may set. Defaults to 100, or 1 with mounts."),
+                            unsupported("autoscale", "set scaling.min, and use vt scale to change the number of replicas")),
+                    "Bounds on the number of replicas.")
             .or(Map.of());
 
     private static final KnownKey RESTART = key(
                     "restart",
                     table(
-                            key("policy", choice("always", "on-failure", "never"), "When the command ends.")
+                            key("policy", choice("always", "on-failure", "never"), "When to restart the command after it exits.")
                                     .or("always"),
-                            key("max_retries", new WholeShape(0, 100), "Only with on-failure; 3."),
-                            key("backoff_seconds", new WholeShape(0, 300), "Doubles, at most 300.")
+                            key("max_retries", new WholeShape(0, 100), "Maximum number of restarts. Applies only to on-failure. Defaults to 3."),
+                            key("backoff_seconds", new WholeShape(0, 300), "Initial delay before a restart. Doubles each time, up to 300 seconds.")
                                     .or(2)),
-                    "What happens when the command ends.")
+                    "Restart behaviour when the command exits.")
             .or(Map.of());
 
     private static final KnownKey PORTS = key(
                     "ports",
                     new ListShape(
                             table(
-                                    key("name", formed(1, 32, NAME.pattern(), "a name"), "Default p<internal>."),
-                                    key("internal", new WholeShape(1, 65_535), "Port in the guest.")
+                                    key("name", formed(1, 32, NAME.pattern(), "a name"), "Name of the port. Defaults to p<internal>."),
+                                    key("internal", new WholeShape(1, 65_535), "Port number in the guest.")
                                             .mandatory(),
                                     key(
                                                     "protocol",
                                                     new ChoiceShape(
                                                             List.of("tcp"),
-                                                            Map.of("udp", "only tcp is carried; remove the port")),
-                                                    "Transport.")
+                                                            Map.of("udp", "only tcp ports are available; remove the port")),
+                                                    "Transport protocol.")
                                             .or("tcp")),
                             0,
                             64),
@@ -147,47 +150,47 @@ public final class ManifestSchema {
             table(
                     key("port", new PortShape(), "Name or number of a declared port.")
                             .mandatory(),
-                    key("type", choice("tcp", "http"), "How to ask.").or("tcp"),
-                    key("path", formed(1, 1024, "/.*", "a path that starts with /"), "Of an http check."),
-                    key("interval_seconds", new WholeShape(1, 3600), "Between checks.")
+                    key("type", choice("tcp", "http"), "Protocol of the check.").or("tcp"),
+                    key("path", formed(1, 1024, "/.*", "a path that starts with /"), "Request path of an http check."),
+                    key("interval_seconds", new WholeShape(1, 3600), "Time between checks.")
                             .or(10),
-                    key("timeout_seconds", new WholeShape(1, 3600), "Of one check; at most the interval.")
+                    key("timeout_seconds", new WholeShape(1, 3600), "Time limit of one check. Must not exceed the interval.")
                             .or(2),
-                    key("grace_period_seconds", new WholeShape(0, 3600), "Failures before this do not count.")
+                    key("grace_period_seconds", new WholeShape(0, 3600), "Time after start-up during which failed checks are ignored.")
                             .or(10),
-                    key("success_threshold", new WholeShape(1, 100), "Successes until ready.")
+                    key("success_threshold", new WholeShape(1, 100), "Number of successful checks after which the instance is ready.")
                             .or(1),
-                    key("failure_threshold", new WholeShape(1, 100), "Failures until not ready.")
+                    key("failure_threshold", new WholeShape(1, 100), "Number of failed checks after which the instance is not ready.")
                             .or(3)),
-            "When an instance is ready; without it, when it has run 2 s and its ports accept connections.");
+            "Readiness check. Without one, an instance is ready when it has run for 2 s and its ports accept connections.");
 
     private static final KnownKey MOUNTS = key(
                     "mounts",
                     new ListShape(
                             table(
-                                    key("volume", formed(1, 32, NAME.pattern(), "a name"), "A volume of this file.")
+                                    key("volume", formed(1, 32, NAME.pattern(), "a name"), "Name of a volume declared in this manifest.")
                                             .mandatory(),
                                     key("path", text(1, 1024), "Absolute path in the guest.")
                                             .mandatory(),
-                                    key("read_only", new FlagShape(), "No writes.")
+                                    key("read_only", new FlagShape(), "Mount the volume read-only.")
                                             .or(false),
                                     unsupported("host", "declare a volume under [[volumes]] and mount that"),
                                     unsupported("host_path", "declare a volume under [[volumes]] and mount that"),
                                     unsupported("source", "declare a volume under [[volumes]] and mount that")),
                             0,
                             16),
-                    "Volumes of the process; it then has one replica.")
+                    "Volumes to mount. A process with mounts has at most one replica.")
             .or(List.of());
 
     private static final KnownKey SECRETS = key(
                     "secrets",
                     table(
-                            key("required", new FlagShape(), "No secrets, no start.")
+                            key("required", new FlagShape(), "Do not start the process unless the environment has secrets.")
                                     .or(false),
                             key("env", new FlagShape(), "Also pass each secret as an environment variable."),
                             key("files", new FlagShape(), "Also write each secret to /run/secrets/NAME."),
                             unsupported(
-                                    "path", "the secrets file is always /run/secrets/platform.env; link to it there")),
+                                    "path", "the secrets file is always /run/secrets/platform.env; create a symbolic link to it if another path is needed")),
                     "How the process receives secrets.")
             .or(Map.of());
 
@@ -197,9 +200,9 @@ public final class ManifestSchema {
                             key(
                                             "signal",
                                             choice("TERM", "INT", "QUIT", "HUP"),
-                                            "Asks the command to exit; if not set, the image's STOPSIGNAL is used when it has one.")
+                                            "Signal that stops the command. If not set, the image's STOPSIGNAL is used when it has one.")
                                     .or("TERM"),
-                            key("grace_seconds", new WholeShape(0, 300), "Until it is killed.")
+                            key("grace_seconds", new WholeShape(0, 300), "Time to wait after the signal before the command is killed.")
                                     .or(10)),
                     "How the command is stopped.")
             .or(Map.of());
@@ -215,32 +218,32 @@ public final class ManifestSchema {
                                                     table(
                                                             key("term", LABEL_TERM, "Label term.")
                                                                     .mandatory(),
-                                                            key("weight", new WholeShape(1, 100), "How much.")
+                                                            key("weight", new WholeShape(1, 100), "Weight of this preference.")
                                                                     .or(10)),
                                                     0,
                                                     32),
-                                            "Labels a node should have.")
+                                            "Labels of preferred nodes.")
                                     .or(List.of()),
-                            key("apart", new ListShape(PROCESS_NAME, 0, 16), "Rather not beside these processes.")
+                            key("apart", new ListShape(PROCESS_NAME, 0, 16), "Prefer nodes that do not run these processes.")
                                     .or(List.of()),
-                            key("together", new ListShape(PROCESS_NAME, 0, 16), "Rather beside these processes.")
+                            key("together", new ListShape(PROCESS_NAME, 0, 16), "Prefer nodes that run these processes.")
                                     .or(List.of()),
-                            key("spread_by", formed(1, 63, LABEL_KEY, "a label key"), "Label to spread over.")
+                            key("spread_by", formed(1, 63, LABEL_KEY, "a label key"), "Node label across whose values the replicas are spread.")
                                     .or("zone")),
-                    "Which nodes.")
+                    "Constraints and preferences for choosing nodes.")
             .or(Map.of());
 
     private static final TableShape ROLLOUT = table(
-            key("max_surge", new WholeShape(0, 10), "Instances above the wanted number.")
+            key("max_surge", new WholeShape(0, 10), "Maximum number of instances above the desired count during a rollout.")
                     .or(1),
-            key("max_unavailable", new WholeShape(0, 10), "Instances below it.").or(0),
-            key("startup_timeout_seconds", new WholeShape(5, 1800), "Until an instance must be ready.")
+            key("max_unavailable", new WholeShape(0, 10), "Maximum number of instances below the desired count during a rollout.").or(0),
+            key("startup_timeout_seconds", new WholeShape(5, 1800), "Time limit for a new instance to become ready.")
                     .or(120),
-            key("progress_timeout_seconds", new WholeShape(30, 7200), "Without progress the deploy fails.")
+            key("progress_timeout_seconds", new WholeShape(30, 7200), "The deploy fails if it makes no progress for this long.")
                     .or(600),
-            key("min_ready_seconds", new WholeShape(0, 600), "Ready that long counts.")
+            key("min_ready_seconds", new WholeShape(0, 600), "Time that a new instance must stay ready before it counts as available.")
                     .or(0),
-            key("auto_rollback", new FlagShape(), "A failed deploy starts a rollback.")
+            key("auto_rollback", new FlagShape(), "Roll back automatically when a deploy fails.")
                     .or(false));
     private static final KnownKey DEPLOY = key(
                     "deploy",
@@ -249,21 +252,21 @@ public final class ManifestSchema {
                             key(
                                     "release_command",
                                     new ListShape(text(1, 65_536), 0, 256),
-                                    "Runs once in the new release before the rollout, which it must pass; replaces the image's CMD."),
+                                    "Command that runs once in the new release and must succeed before the rollout starts. Replaces the image's CMD."),
                             key(
                                     "release_process",
                                     PROCESS_NAME,
-                                    "Process whose settings release_command uses; by default web, or the first."),
-                            key("release_timeout_seconds", TASK_SECONDS, "Time limit of release_command; 600.")),
-                    "How a deploy proceeds.")
+                                    "Process whose settings release_command uses. Defaults to web, or else the first process by name."),
+                            key("release_timeout_seconds", TASK_SECONDS, "Time limit of release_command. Defaults to 600.")),
+                    "Rollout settings and the release command.")
             .or(Map.of());
     private static final KnownKey PROCESS_DEPLOY =
-            key("deploy", ROLLOUT, "As [deploy], and wins over it.").partial();
+            key("deploy", ROLLOUT, "Rollout settings of this process. They override those in [deploy].").partial();
 
     private static final KnownKey SCHEDULE =
             key("schedule", text(1, 256), "Cron expression, in UTC; the process then runs as a task at these times.");
     private static final KnownKey SCHEDULE_TIMEOUT =
-            key("schedule_timeout_seconds", TASK_SECONDS, "Time limit of one scheduled run; 3600.");
+            key("schedule_timeout_seconds", TASK_SECONDS, "Time limit of one scheduled run. Defaults to 3600.");
 
     private static final KnownKey PROCESSES = key(
                     "processes",
@@ -271,7 +274,7 @@ public final class ManifestSchema {
                             "process",
                             NAME,
                             table(
-                                    key("command", ARGV, "argv; else the image's entrypoint and cmd."),
+                                    key("command", ARGV, "Command and its arguments. Defaults to the image's ENTRYPOINT and CMD."),
                                     key(
                                             "args",
                                             ARGUMENTS,
@@ -282,7 +285,7 @@ public final class ManifestSchema {
                                     USER_KEY,
                                     VARS_KEY,
                                     PRESTART_KEY,
-                                    key("prestart_timeout_seconds", SECONDS_600, "Limit of prestart; else as in env."),
+                                    key("prestart_timeout_seconds", SECONDS_600, "Time limit of the prestart command. Defaults to the value in [env]."),
                                     RESOURCES,
                                     SCALING,
                                     RESTART,
@@ -293,22 +296,22 @@ public final class ManifestSchema {
                                     STOP,
                                     PLACEMENT,
                                     PROCESS_DEPLOY,
-                                    unsupported("build", "build the image elsewhere and name it in image.ref")),
+                                    unsupported("build", "build the image separately and set image.ref")),
                             1,
                             16),
                     "One table per process type.")
             .mandatory("E_NO_PROCESS");
 
     private static final KnownKey VOLUME_SIZE =
-            key("size", new SizeShape(GIB), "Grows only.").mandatory();
+            key("size", new SizeShape(GIB), "Size of the volume. It can only be increased.").mandatory();
     private static final KnownKey BACKUP_ENABLED =
-            key("backup_enabled", new FlagShape(), "Backed up.").or(true);
+            key("backup_enabled", new FlagShape(), "Whether the volume is backed up.").or(true);
 
     private static final KnownKey VOLUMES = key(
                     "volumes",
                     new ListShape(
                             table(
-                                    key("name", formed(1, 32, NAME.pattern(), "a name"), "Unique in this file.")
+                                    key("name", formed(1, 32, NAME.pattern(), "a name"), "Name of the volume, unique in this manifest.")
                                             .mandatory(),
                                     VOLUME_SIZE,
                                     key(
@@ -333,14 +336,14 @@ public final class ManifestSchema {
             "routes",
             new ListShape(
                     table(
-                            key("hostname", text(1, 1024), "DNS name; needed unless tcp_raw."),
+                            key("hostname", text(1, 1024), "DNS name. Required unless kind is tcp_raw."),
                             key(
                                     "path_prefix",
                                     formed(1, 256, "(?:/[A-Za-z0-9._~@:+-]+)*/?", "a path such as /api"),
-                                    "Only of an http route: serves this path and those below it."),
-                            key("listen_port", new WholeShape(1, 65_535), "Port of the edge.")
+                                    "For http routes only: matches this path and the paths below it."),
+                            key("listen_port", new WholeShape(1, 65_535), "Port that the edge listens on.")
                                     .or(443),
-                            key("process", PROCESS_NAME, "Target.").mandatory(),
+                            key("process", PROCESS_NAME, "Process that receives the traffic.").mandatory(),
                             key("port", new PortShape(), "Name or number of a port the process declares.")
                                     .mandatory(),
                             key(
@@ -350,17 +353,17 @@ public final class ManifestSchema {
                                                     Map.of("http_terminate", "use kind = \"http\"")),
                                             "How connections are matched.")
                                     .or("tls_passthrough"),
-                            key("proxy_protocol", choice("off", "v2"), "PROXY header to the process.")
+                            key("proxy_protocol", choice("off", "v2"), "PROXY protocol header to send to the process.")
                                     .or("off"),
-                            key("backend_expects_proxy_protocol", new FlagShape(), "Said again for v2.")
+                            key("backend_expects_proxy_protocol", new FlagShape(), "Confirms that the process expects the PROXY header. Required with proxy_protocol v2.")
                                     .or(false),
-                            key("ipv4", choice("off", "also", "required"), "On the environment's IPv4 address.")
+                            key("ipv4", choice("off", "also", "required"), "Whether the route is served on the environment's IPv4 address.")
                                     .or("off"),
-                            key("allow_no_sni", new FlagShape(), "Take clients without a server name.")
+                            key("allow_no_sni", new FlagShape(), "Accept TLS clients that send no server name (SNI).")
                                     .or(false)),
                     0,
                     64),
-            "Without the key routes are left alone; with it the deploy makes them equal to the list.");
+            "Routes of the app. If present, a deploy changes the routes to match this list; if absent, it does not change them.");
 
     private static final KnownKey ENVIRONMENTS = key(
                     "environments",
@@ -373,11 +376,11 @@ public final class ManifestSchema {
                                                     "env",
                                                     new TableShape(
                                                             List.of(VARS_KEY.partial()), namesExcept(ENV, "vars")),
-                                                    "Variables of all processes."),
+                                                    "Overrides of the variables shared by all processes."),
                                             key(
                                                     "processes",
                                                     new MapShape("process", NAME, processOverrides(), 0, 16),
-                                                    "Processes of this file."),
+                                                    "Overrides of processes, by name."),
                                             DEPLOY.partial(),
                                             key(
                                                     "volumes",
@@ -391,12 +394,12 @@ public final class ManifestSchema {
                                                                     List.of("name", "filesystem")),
                                                             0,
                                                             16),
-                                                    "Volumes of this file, by name."),
+                                                    "Overrides of volumes, by name."),
                                             ROUTES),
                                     List.of("schema_version", "app", "image", "environments")),
                             0,
                             32),
-                    "What differs in an environment.")
+                    "Overrides for each environment, by name.")
             .or(Map.of());
 
     /** The whole document. */
@@ -404,7 +407,7 @@ public final class ManifestSchema {
             key(
                             "schema_version",
                             new TextShape(0, 64, Pattern.compile("v1"), "E_SCHEMA_VERSION", "\"v1\""),
-                            "Always v1.")
+                            "Version of the manifest schema. Must be v1.")
                     .mandatory("E_SCHEMA_VERSION"),
             APP,
             IMAGE,
@@ -414,7 +417,7 @@ public final class ManifestSchema {
             VOLUMES,
             ROUTES,
             ENVIRONMENTS,
-            unsupported("build", "build the image elsewhere and name it in image.ref"));
+            unsupported("build", "build the image separately and set image.ref"));
 
     private ManifestSchema() {}
 
@@ -440,7 +443,7 @@ public final class ManifestSchema {
     }
 
     private static KnownKey unsupported(String name, String instead) {
-        return new KnownKey(name, text(0, 0), null, null, instead, "Not in this version.");
+        return new KnownKey(name, text(0, 0), null, null, instead, "Not supported in this version.");
     }
 
     private static TableShape table(KnownKey... keys) {

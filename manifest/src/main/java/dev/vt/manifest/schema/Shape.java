@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What a value may look like. */
+/** The type and constraints of a manifest value. */
 public sealed interface Shape {
     /**
      * A table with known keys.
      *
-     * @param keys in the order {@code fmt} writes them
-     * @param refused keys that exist in the same table elsewhere but not here ({@code E_OVERRIDE}, manifest.md §3)
+     * @param keys in the order that {@code fmt} writes them
+     * @param refused keys of the base table that an environment cannot override; reported as {@code E_OVERRIDE}
      */
     record TableShape(List<KnownKey> keys, List<String> refused) implements Shape {
         public TableShape {
@@ -28,12 +28,13 @@ public sealed interface Shape {
     }
 
     /**
-     * A table whose keys a person names.
+     * A table with user-defined keys.
      *
-     * @param what a key is, for messages
-     * @param name form of a key
-     * @param min number of entries; fewer are {@code E_NO_PROCESS}, the only map that needs any
-     * @param max number of entries
+     * @param what what a key names, for messages
+     * @param name the pattern that keys must match
+     * @param min the minimum number of entries; fewer are reported as {@code E_NO_PROCESS}, because only
+     *     {@code processes} has a minimum
+     * @param max the maximum number of entries
      */
     record MapShape(String what, Pattern name, Shape value, int min, int max) implements Shape {}
 
@@ -42,14 +43,16 @@ public sealed interface Shape {
     /**
      * A string.
      *
-     * @param form null: any
+     * @param form the pattern to match, or null for any string
      * @param formCode reported if {@code form} does not match
      * @param expectation completes "must be …"
      */
     record TextShape(int minLength, int maxLength, @Nullable Pattern form, String formCode, String expectation)
             implements Shape {}
 
-    /** One of some strings. {@code unsupported}: values known but not in this version, with what to do instead. */
+    /**
+     * One of a fixed set of strings. {@code unsupported} maps known but unsupported values to a suggested alternative.
+     */
     record ChoiceShape(List<String> values, Map<String, String> unsupported) implements Shape {
         public ChoiceShape {
             values = List.copyOf(values);
@@ -59,25 +62,26 @@ public sealed interface Shape {
 
     record WholeShape(long min, long max) implements Shape {}
 
-    /** A number with at most three decimals, kept in thousandths under {@code <key>_millis}. */
+    /** A number with at most three decimal places, stored in thousandths under {@code <key>_millis}. */
     record MillisShape(BigDecimal min, BigDecimal max) implements Shape {}
 
     record FlagShape() implements Shape {}
 
-    /** {@code <int>Mi} or {@code <int>Gi}, kept in bytes under {@code <key>_bytes}. */
+    /** A size, {@code <int>Mi} or {@code <int>Gi}, stored in bytes under {@code <key>_bytes}. */
     record SizeShape(long minBytes) implements Shape {
         public static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,8})Mi|([1-9][0-9]{0,5})Gi");
     }
 
-    /** A port by number, or by the name a process declares it under; kept as a number. */
+    /** A reference to a declared port by name or number, stored as a number. */
     record PortShape() implements Shape {}
 
     /**
      * A key of a table.
      *
-     * @param absentCode reported where the key is missing; null: it may be
-     * @param defaultValue in JSON form (sizes in bytes); null: none. {@code Map.of()} for a table: fill in its defaults
-     * @param unsupported not null: known, but not in this version; what to do instead
+     * @param absentCode reported if the key is missing; null if the key is optional
+     * @param defaultValue in JSON form (sizes in bytes), or null; {@code Map.of()} for a table fills in the defaults of
+     *     its keys
+     * @param unsupported the suggested alternative if the key is known but not supported, otherwise null
      */
     record KnownKey(
             String name,
@@ -98,7 +102,7 @@ public sealed interface Shape {
             return new KnownKey(name, shape, absentCode, value, unsupported, meaning);
         }
 
-        /** The same key where only some of a document is given: nothing is required, nothing filled in. */
+        /** Returns this key for use in an override, where nothing is required and no defaults are filled in. */
         KnownKey partial() {
             return new KnownKey(name, partial(shape), null, null, unsupported, meaning);
         }
@@ -110,7 +114,7 @@ public sealed interface Shape {
                     : shape;
         }
 
-        /** Its name in normalized JSON, which carries the unit. */
+        /** Returns the name in normalized JSON, which includes the unit. */
         public String jsonName() {
             return switch (shape) {
                 case SizeShape size -> name + "_bytes";

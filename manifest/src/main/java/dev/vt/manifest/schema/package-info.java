@@ -1,9 +1,8 @@
 /**
- * What may stand in a {@code vt.toml}: one declarative description ({@link dev.vt.manifest.schema.ManifestSchema}) from which
- * validation, suggestions, defaults, the JSON Schema and the order of {@code fmt} all follow.
+ * The schema of {@code vt.toml}. One declarative description, {@link dev.vt.manifest.schema.ManifestSchema}, drives
+ * validation, suggestions, defaults, the JSON Schema and the key order of {@code fmt}.
  *
- * <p>Rules that join two keys (a port that must be declared, a hostname twice) are not shapes; they live in
- * {@code dev.vt.manifest}.
+ * <p>Rules that involve several keys, such as undeclared ports or duplicate hostnames, are in {@code dev.vt.manifest}.
  */
 @NullMarked
 package dev.vt.manifest.schema;

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The variables of an environment's secret bundle, by key. {@code parse(canonical(m)) = m}, and the canonical form of an accepted
- * file is a fixed point (SE2).
+ * The secrets of an environment, by key. {@code parse(canonical(m)) = m}, and the canonical form of an accepted file is
+ * a fixed point.
  */
 public final class SecretBundle implements AutoCloseable {
     public static final String HEADER = "# VT_SECRETS_V1";
@@ -30,12 +30,12 @@ public final class SecretBundle implements AutoCloseable {
 
     static final byte[] BASE64 = "base64:".getBytes(StandardCharsets.US_ASCII);
 
-    /** What reading a file or taking a set of values gave. */
+    /** The result of building a bundle from a file or a set of values. */
     public sealed interface Result {
-        /** The caller closes the bundle. */
+        /** A valid bundle, which the caller must close. */
         record Accepted(SecretBundle bundle) implements Result {}
 
-        /** All that is wrong, in the order of the file. */
+        /** All validation errors, in file order. */
         record Rejected(List<SecretFinding> findings) implements Result {
             public Rejected {
                 findings = List.copyOf(findings);
@@ -53,14 +53,14 @@ public final class SecretBundle implements AutoCloseable {
         return new SecretBundle(new TreeMap<>());
     }
 
-    /** Reads the file of format v1. Never throws on any input. */
+    /** Parses a file in format v1. Never throws. */
     public static Result parse(byte[] file) {
         SecretFileParser parser = new SecretFileParser(file);
         SortedMap<String, SecretBytes> values = parser.parse();
         return checked(values, parser.findings());
     }
 
-    /** Takes the values over; they are wiped with the bundle, or at once if they are rejected. */
+    /** Takes ownership of the values. They are wiped when the bundle is closed, or immediately if they are rejected. */
     public static Result of(Map<String, SecretBytes> values) {
         List<SecretFinding> findings = new ArrayList<>();
         new TreeMap<>(values).forEach((key, value) -> {
@@ -93,17 +93,17 @@ public final class SecretBundle implements AutoCloseable {
         return new Result.Rejected(findings);
     }
 
-    /** By key, in byte order. The values are wiped with this bundle. */
+    /** Returns the values by key, in byte order. They are wiped when this bundle is closed. */
     public SortedMap<String, SecretBytes> values() {
         return Collections.unmodifiableSortedMap(values);
     }
 
-    /** Names, sorted. */
+    /** Returns the keys, sorted. */
     public List<String> keys() {
         return List.copyOf(values.keySet());
     }
 
-    /** The delivered file (SE1). The caller closes it. */
+    /** Returns the canonical file, as delivered to workloads. The caller closes it. */
     public SecretBytes canonical() {
         WipingOutput out = new WipingOutput();
         out.writeBytes((HEADER + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -124,7 +124,10 @@ public final class SecretBundle implements AutoCloseable {
         return out.take();
     }
 
-    /** SHA-256 of the canonical form in hexadecimal; for use offline only: short values can be guessed from it (SE3). */
+    /**
+     * Returns the SHA-256 of the canonical form in hexadecimal. For offline use only, because short values can be
+     * guessed from it.
+     */
     public String contentSha256() {
         try (SecretBytes canonical = canonical()) {
             return Digests.sha256Hex(canonical.reveal());
@@ -148,7 +151,7 @@ public final class SecretBundle implements AutoCloseable {
         return "SecretBundle[" + values.size() + " keys]";
     }
 
-    /** A growing buffer that leaves no copy behind when it is taken; growth itself may, as any heap. */
+    /** A buffer that is wiped when its content is taken. Growing it may still leave copies on the heap. */
     private static final class WipingOutput extends ByteArrayOutputStream {
         WipingOutput() {
             super(MAX_PLAIN_BYTES);

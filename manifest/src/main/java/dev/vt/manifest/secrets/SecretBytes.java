@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that must not be seen: not printable, not serializable, wiped by {@link #close}. Whoever makes one closes it. Not
+ * Secret bytes that are not printable or serializable and are wiped by {@link #close}. The creator must close them. Not
  * thread-safe.
  */
 public final class SecretBytes implements AutoCloseable {
@@ -16,7 +16,7 @@ public final class SecretBytes implements AutoCloseable {
         this.bytes = bytes;
     }
 
-    /** Takes the array over: it is wiped with this. */
+    /** Takes ownership of the array, which is wiped on close. */
     public static SecretBytes owning(byte[] bytes) {
         return new SecretBytes(bytes);
     }
@@ -29,7 +29,7 @@ public final class SecretBytes implements AutoCloseable {
         return bytes.length;
     }
 
-    /** The bytes themselves, valid until {@link #close}; not to be kept or changed. */
+    /** Returns the underlying array, valid until {@link #close}. Callers must not retain or modify it. */
     public byte[] reveal() {
         if (wiped) {
             throw new IllegalStateException("secret used after it was wiped");
@@ -43,13 +43,13 @@ public final class SecretBytes implements AutoCloseable {
         wiped = true;
     }
 
-    /** In constant time for equal sizes. */
+    /** Compares in constant time for equal sizes. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof SecretBytes secret && MessageDigest.isEqual(bytes, secret.bytes);
     }
 
-    /** Of the size alone, so that no trace of the content is in a hash. */
+    /** Depends only on the size, so that it reveals nothing about the content. */
     @Override
     public int hashCode() {
         return bytes.length;

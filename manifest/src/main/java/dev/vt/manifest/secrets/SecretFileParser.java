@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The grammar of secrets.md §1, on bytes. Collects everything that is wrong. One thread, one use. */
+/** Parses the bytes of a secrets file and collects all errors. Single-use and not thread-safe. */
 final class SecretFileParser {
     /** Comments may make a file larger than its canonical form, but not without limit. */
     private static final int MAX_FILE_BYTES = 1 << 20;
@@ -153,7 +153,7 @@ final class SecretFileParser {
             add(Code.BASE64, line, key);
             return null;
         }
-        // The decoder is lenient about padding and unused bits; writing it again is not.
+        // The decoder is lenient about padding and unused bits, so encode again and compare.
         byte[] again = Base64.getEncoder().encode(value);
         boolean exact = Arrays.equals(text, again);
         Arrays.fill(text, (byte) 0);
@@ -196,7 +196,7 @@ final class SecretFileParser {
                 && Arrays.equals(text, start, start + prefix.length, prefix, 0, prefix.length);
     }
 
-    /** U+0000 to 1F but TAB, and U+007F to 9F, in valid UTF-8. */
+    /** Whether valid UTF-8 contains U+0000 to U+001F other than TAB, or U+007F to U+009F. */
     static boolean hasControl(byte[] text, int start, int end) {
         for (int i = start; i < end; i++) {
             int c = text[i] & 0xff;

@@ -4,14 +4,14 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a secrets file was rejected.
+ * An error in a secrets file.
  *
- * @param line from 1; 0 for the set as a whole
- * @param key if the line has a valid one; never anything else of the line
+ * @param line 1-based; 0 for an error of the whole bundle
+ * @param key the line's key, if it is valid; no other part of the line is ever included
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record SecretFinding(Code code, int line, @Nullable String key) {
-    /** The names, in lower case, are the contract (secrets.md §1). */
+    /** The error codes. Their lower-case names are part of the API. */
     public enum Code {
         NOT_UTF8,
         BOM,
@@ -30,19 +30,19 @@ public record SecretFinding(Code code, int line, @Nullable String key) {
         }
     }
 
-    /** A sentence for people, without the place. */
+    /** Returns the message for users, without the location. */
     public String message() {
         return switch (code) {
             case NOT_UTF8 -> "is not UTF-8";
             case BOM -> "starts with a byte order mark";
             case HEADER -> "must start with the line \"" + SecretBundle.HEADER + "\"";
-            case UNSUPPORTED_VERSION -> "has a newer format than this program knows";
-            case LINE_ENDING -> "has a carriage return that ends no line";
+            case UNSUPPORTED_VERSION -> "uses a newer format than this version of vt supports";
+            case LINE_ENDING -> "has a carriage return that is not part of a line ending";
             case KEY -> "must be KEY=VALUE; " + SecretBundle.KEY_RULE;
-            case DUPLICATE_KEY -> "has the key a second time";
+            case DUPLICATE_KEY -> "has a duplicate key";
             case CONTROL_CHAR -> "has a control character; write the value as base64:";
             case BASE64 -> "is not canonical base64 (RFC 4648 §4)";
-            case TOO_LARGE -> "is too large (plain 8 KiB, decoded 64 KiB, all 256 KiB)";
+            case TOO_LARGE -> "is too large (limits: 8 KiB per plain value, 64 KiB per decoded value, 256 KiB in total)";
             case TOO_MANY_KEYS -> "has more than 256 keys";
         };
     }

@@ -21,12 +21,12 @@ import org.tomlj.TomlParseResult;
 import org.tomlj.TomlPosition;
 import org.tomlj.TomlTable;
 
-/** What reading some bytes as TOML gave: a tree, or all syntax errors. */
+/** The result of parsing TOML: a tree, or the syntax errors. */
 public sealed interface TomlDocument {
-    /** @param text the decoded source */
+    /** A parsed document and its decoded source text. */
     record Parsed(TomlNode.Table root, String text) implements TomlDocument {}
 
-    /** @param errors at least one, at most {@link #MAX_ERRORS}, in the order of the text */
+    /** The syntax errors in file order: at least one and at most {@link #MAX_ERRORS}. */
     record Broken(List<SyntaxError> errors) implements TomlDocument {
         public Broken {
             errors = List.copyOf(errors);
@@ -61,14 +61,14 @@ public sealed interface TomlDocument {
         try {
             result = Toml.parse(text);
         } catch (TomlParseError e) {
-            // What the parser finds wrong inside a quoted name of a table is thrown, not listed.
+            // tomlj throws errors inside a quoted table name instead of listing them.
             return new Broken(
                     List.of(new SyntaxError(line(e.position()), column(e.position()), message(e.getMessage()))));
         } catch (StackOverflowError e) {
-            // Text that is not TOML can make the parser's error recovery nest where the scan saw a string.
+            // On invalid input, the parser's error recovery can recurse into text that the scanner treated as a string.
             return new Broken(List.of(new SyntaxError(1, 1, "nested too deeply")));
         } catch (RuntimeException | AssertionError e) {
-            // The parser asserts what its grammar does not promise, for example the length of an escape in a quoted
+            // tomlj asserts conditions that its grammar does not guarantee, such as the length of an escape in a quoted
             // name.
             return new Broken(List.of(new SyntaxError(1, 1, "not TOML: a name or a string is malformed")));
         }
@@ -136,7 +136,7 @@ public sealed interface TomlDocument {
         return new SyntaxError(line, column, what);
     }
 
-    /** tomlj ends no sentence and starts each with a capital, which is how the other messages are not written. */
+    /** Lower-cases the first letter of a tomlj message to match the other messages. */
     private static String message(@Nullable String tomlj) {
         return tomlj == null || tomlj.isEmpty()
                 ? "not TOML"

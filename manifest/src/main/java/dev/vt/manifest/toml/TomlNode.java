@@ -6,16 +6,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A value of a document and where its key (or, in an array, the value itself) stands. */
+/** A TOML value with the location of its key, or of the value itself in an array. */
 public sealed interface TomlNode {
     Place at();
 
     /**
-     * Where a value was written.
+     * The location of a value in the source.
      *
-     * @param path {@code processes.web.ports[0].internal}; empty for the document
-     * @param line from 1
-     * @param column from 1, in characters
+     * @param path for example {@code processes.web.ports[0].internal}; empty for the document
+     * @param line 1-based
+     * @param column 1-based, in characters
      */
     record Place(String path, int line, int column) {
         /** The path of a key below this one; keys that are not bare are quoted. */
@@ -24,7 +24,7 @@ public sealed interface TomlNode {
         }
     }
 
-    /** Entries in the order they were first written. */
+    /** A table, with its entries in source order. */
     record Table(Place at, Map<String, TomlNode> entries) implements TomlNode {
         public Table {
             entries = Collections.unmodifiableMap(new LinkedHashMap<>(entries));
@@ -45,10 +45,10 @@ public sealed interface TomlNode {
 
     record Flag(Place at, boolean value) implements TomlNode {}
 
-    /** A date, a time, an infinity or not-a-number: nothing a manifest can use. {@code text} is how it is written. */
+    /** A value that no manifest key accepts: a date, time, infinity or NaN. {@code text} is its TOML form. */
     record Other(Place at, String text) implements TomlNode {}
 
-    /** What a person would call the kind of this value. */
+    /** Returns the name of this value's type, for messages. */
     default String kind() {
         return switch (this) {
             case Table table -> "a table";

@@ -1,6 +1,6 @@
 package dev.vt.manifest.toml;
 
-/** How the place of a value is written: dotted keys, array elements as {@code [0]}. */
+/** Formats the path of a value: dotted keys, with array elements as {@code [0]}. */
 final class TomlPaths {
     private TomlPaths() {}
 

@@ -7,12 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a document into statements (a table header, or a key with its value) and the comments around them. Accepts any text
- * without failing: whether it is TOML is the parser's business, and what the scan of invalid text says is without meaning.
+ * Splits a document into statements (table headers and key-value pairs) and their comments. It accepts any text:
+ * validation is left to the parser, and the result for invalid TOML is undefined.
  */
 final class TomlScanner {
     /**
-     * @param leading comment lines right before the statement, or inside its value, each with its {@code #}
+     * The comments of one statement.
+     *
+     * @param leading comment lines directly before the statement or inside its value, each with its {@code #}
      * @param trailing comment at the end of the statement's last line
      */
     record Comments(List<String> leading, @Nullable String trailing) {
@@ -24,7 +26,9 @@ final class TomlScanner {
     }
 
     /**
-     * @param comments by the path of the statement, as {@link TomlNode.Place#path} writes it
+     * The result of a scan.
+     *
+     * @param comments by the path of the statement, in the form of {@link TomlNode.Place#path}
      * @param tail comment lines after the last statement
      * @param tooDeep set if brackets nest deeper than {@link TomlDocument#MAX_NESTING}
      */
@@ -193,7 +197,7 @@ final class TomlScanner {
         return segments;
     }
 
-    /** Skips one string, of one line or of several. */
+    /** Skips a single-line or multi-line string. */
     private void string(char quote) {
         String three = String.valueOf(quote).repeat(3);
         boolean multiline = text.startsWith(three, position);
@@ -240,7 +244,7 @@ final class TomlScanner {
         lineStart = position;
     }
 
-    /** The next character, or NUL, which no branch takes for anything, at the end of the text. */
+    /** Returns the next character, or NUL at the end of the text. No caller matches NUL. */
     private char peek() {
         return position < text.length() ? text.charAt(position) : '\0';
     }

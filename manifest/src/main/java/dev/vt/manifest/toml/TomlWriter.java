@@ -16,9 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Writes a tree as TOML in one style: a header per table, values before tables, arrays on one line if they fit. Comments come
- * from the text the tree was read from: those on their own line stand before the key they stood before, those at the end of a
- * line stay there. One thread.
+ * Writes a tree as TOML in a fixed style: one header per table, values before tables, and arrays on one line if they
+ * fit. Comments are copied from the source text and stay attached to their keys. Not thread-safe.
  */
 public final class TomlWriter {
     private static final int WIDTH = 100;
@@ -31,7 +30,7 @@ public final class TomlWriter {
         this.comments = new HashMap<>(comments);
     }
 
-    /** @param source what {@code root} was read from, in whatever order */
+    /** @param source the text that {@code root} was parsed from; its keys may be in a different order */
     public static String write(Table root, String source) {
         TomlScanner.Scan scan = TomlScanner.scan(source);
         TomlWriter writer = new TomlWriter(scan.comments());
@@ -113,7 +112,7 @@ public final class TomlWriter {
         out.append('\n');
     }
 
-    /** Tables of one section stand together without blank lines: {@code [processes.web]} and all below it. */
+    /** Returns the section of a table, such as {@code [processes.web]}. No blank lines are written within a section. */
     private static String sectionOf(List<String> keys, String path) {
         return keys.size() < 2 ? path : TomlPaths.child(TomlPaths.child("", keys.get(0)), keys.get(1));
     }
@@ -172,7 +171,10 @@ public final class TomlWriter {
         };
     }
 
-    /** Line breaks stay line breaks; a quote is escaped where three could meet. */
+    /**
+     * Writes a multi-line string. Line breaks are kept, and quotes are escaped where they could form a closing
+     * delimiter.
+     */
     private static String multiline(String value) {
         StringBuilder text = new StringBuilder("\"\"\"\n");
         for (int i = 0; i < value.length(); i++) {

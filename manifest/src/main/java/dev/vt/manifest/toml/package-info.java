@@ -1,9 +1,9 @@
 /**
- * TOML 1.0 documents with the place of every value, and what it takes to write them back: a scanner that keeps comments and a
- * writer. Knows nothing of manifests.
+ * Parses TOML 1.0 with the location of every value, and writes it back with its comments. Independent of the manifest
+ * schema.
  *
- * <p>tomlj reads; its tables are copied into an immutable {@link dev.vt.manifest.toml.TomlNode} tree, so that two documents can
- * be merged and each value still says where a person wrote it.
+ * <p>tomlj does the parsing. Its tables are copied into an immutable {@link dev.vt.manifest.toml.TomlNode} tree, so
+ * that each value keeps its source location when two documents are merged.
  */
 @NullMarked
 package dev.vt.manifest.toml;

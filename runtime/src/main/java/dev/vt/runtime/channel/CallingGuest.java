@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The host's end where the guest does the calling (runtime.md §8, vsock): a Unix socket that the VMM connects to. Only the guest's newest
- * call counts, so one that calls without end holds one descriptor. A virtual thread of its own accepts; any thread may call.
+ * Accepts a guest's vsock control connections on the Unix socket that the VMM forwards them to. Only the newest
+ * connection is kept, so a guest that connects repeatedly uses one descriptor. A virtual thread accepts; thread-safe.
  */
 public final class CallingGuest implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(CallingGuest.class);
@@ -38,9 +38,9 @@ public final class CallingGuest implements Closeable {
     }
 
     /**
-     * Takes calls from now on.
+     * Starts listening.
      *
-     * @param socket at most 107 bytes; what an earlier process left there is replaced
+     * @param socket a path of at most 107 bytes; an existing socket file is replaced
      */
     public static CallingGuest listen(Path socket) throws IOException {
         Files.deleteIfExists(socket);
@@ -56,7 +56,9 @@ public final class CallingGuest implements Closeable {
         return guest;
     }
 
-    /** The stream to the guest; reading and writing wait for its call. Ends the stream that was given out before. */
+    /**
+     * Returns a new stream to the guest and closes the previous one. Reads and writes block until the guest connects.
+     */
     public ByteChannelPair transport() {
         Line fresh = new Line();
         Line before;
@@ -79,7 +81,7 @@ public final class CallingGuest implements Closeable {
         return fresh;
     }
 
-    /** No stream works any more, nor does a new one. */
+    /** Stops listening and closes the current stream. Later streams are already closed. */
     @Override
     public void close() {
         Line open;
@@ -95,7 +97,7 @@ public final class CallingGuest implements Closeable {
         try {
             server.close();
         } catch (IOException e) {
-            log.debug("closing a socket for calls failed", e);
+            log.debug("closing the guest listener failed", e);
         }
     }
 
@@ -105,7 +107,7 @@ public final class CallingGuest implements Closeable {
                 take(server.accept());
             }
         } catch (IOException e) {
-            log.debug("no more calls are taken", e);
+            log.debug("guest listener stopped accepting connections", e);
         }
     }
 
@@ -118,7 +120,10 @@ public final class CallingGuest implements Closeable {
         }
     }
 
-    /** A guest says nothing before SYNC; the end of its call can be read. */
+    /**
+     * Whether the connection is open and idle. A guest sends nothing before SYNC, so any read result means that it is
+     * unusable.
+     */
     private static boolean isQuiet(SocketChannel call) {
         try {
             call.configureBlocking(false);
@@ -137,17 +142,17 @@ public final class CallingGuest implements Closeable {
         try {
             call.close();
         } catch (IOException e) {
-            log.debug("hanging up failed", e);
+            log.debug("closing a guest connection failed", e);
         }
     }
 
-    /** One stream, with or without its connection yet. */
+    /** A stream to the guest that may still be waiting for its connection. */
     private static final class Line implements ByteChannelPair {
         private final CompletableFuture<UnixChannel> connection = new CompletableFuture<>();
         private final InputStream input = new Input();
         private final OutputStream output = new Output();
 
-        /** Whether this stream had none and takes it. */
+        /** Attaches the connection. Returns false if this stream already has one or is closed. */
         boolean answer(SocketChannel call) {
             return connection.complete(new UnixChannel(call));
         }
@@ -156,10 +161,10 @@ public final class CallingGuest implements Closeable {
             try {
                 return connection.get();
             } catch (CancellationException | ExecutionException e) {
-                throw new IOException("the stream was closed before the guest called", e);
+                throw new IOException("the stream was closed before the guest connected", e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("interrupted while waiting for the guest's call", e);
+                throw new IOException("interrupted while waiting for the guest to connect", e);
             }
         }
 

@@ -2,23 +2,23 @@ package dev.vt.runtime.channel;
 
 import org.jspecify.annotations.Nullable;
 
-/** The control channel, or one stream of it, could not do what was asked. */
+/** Thrown when an operation on the control channel or one of its streams fails. */
 public final class ChannelException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What went wrong. */
+    /** The category of the failure. */
     public enum Kind {
-        /** No HELLO within the deadline, or from another instance or boot. */
+        /** No HELLO arrived before the deadline, or it named another instance or boot. */
         HANDSHAKE,
         /** No common protocol version. */
         INIT_PROTOCOL,
         /** Init refused the config. */
         CONFIG_INVALID,
-        /** The guest broke the protocol. */
+        /** The guest violated the protocol. */
         VIOLATION,
         /** The transport ended or failed, or three pings stayed unanswered. */
         LOST,
-        /** The other side refused or reset this stream; {@link #detail} says why. */
+        /** The peer refused or reset this stream; {@link #detail} has the reason. */
         STREAM_RESET,
         /** {@link GuestChannel#close} was called. */
         CLOSED

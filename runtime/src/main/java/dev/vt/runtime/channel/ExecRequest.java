@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A command to run beside the workload, as its user, in its directory and with its variables (EX9).
+ * A command to run in the guest with the workload's user, working directory and environment variables.
  *
  * @param argv 1 to 64 elements
- * @param tty a terminal of {@code cols} × {@code rows}, or three pipes
+ * @param tty whether to allocate a terminal of {@code cols} × {@code rows} instead of three pipes
  * @param env added to the workload's variables
- * @param stdin false: standard input is empty
+ * @param stdin if false, standard input is empty
  */
 @JsonNaming(SnakeCaseStrategy.class)
 public record ExecRequest(List<String> argv, boolean tty, int cols, int rows, Map<String, String> env, boolean stdin) {

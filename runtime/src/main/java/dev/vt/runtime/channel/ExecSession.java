@@ -3,8 +3,8 @@ package dev.vt.runtime.channel;
 import java.util.Optional;
 
 /**
- * One exec session in a guest. Frames have the form of exec-and-logs.md §2: byte 0 is the type. One thread may send while another
- * receives. Nothing is dropped: who does not receive slows the process down.
+ * An exec session in a guest. Byte 0 of each frame is its type. One thread may send while another receives. Output is
+ * never dropped: a slow receiver blocks the process.
  */
 public interface ExecSession extends AutoCloseable {
     /**
@@ -26,7 +26,7 @@ public interface ExecSession extends AutoCloseable {
      */
     void send(byte[] frame) throws InterruptedException;
 
-    /** Ends the session: the whole process group gets HUP at once, TERM at 5 s, KILL at 30 s (EX11). */
+    /** Ends the session. The whole process group gets HUP immediately, TERM after 5 s and KILL after 30 s. */
     @Override
     void close();
 }

@@ -1,7 +1,7 @@
 package dev.vt.runtime.channel;
 
 /**
- * One unit of the control channel.
+ * A frame of the control channel.
  *
  * @param type see the constants
  * @param stream 0 for control, even if the host opened it, odd if the guest did

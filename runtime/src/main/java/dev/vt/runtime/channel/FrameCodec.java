@@ -3,20 +3,23 @@ package dev.vt.runtime.channel;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** Frames to bytes; {@link FrameDecoder} is the way back. Layout: runtime.md §8, big-endian. */
+/**
+ * Encodes frames; {@link FrameDecoder} decodes them. The big-endian layout is {@code magic u16 | version u8 | type u8 |
+ * stream u32 | length u32 | crc32c u32 | payload}.
+ */
 public final class FrameCodec {
     static final int MAGIC = 0x5654;
     static final int VERSION = 1;
     static final int HEADER = 16;
     public static final int MAX_PAYLOAD = 65536;
-    /** Zeros before SYNC and HELLO: they end any frame that was cut short, whatever length it claimed. */
+    /** The number of zeros sent before SYNC and HELLO, enough to terminate a truncated frame of any length. */
     public static final int PADDING = HEADER + MAX_PAYLOAD;
 
-    /** Credit of a new stream, and the most there may be, per direction. */
+    /** The initial and maximum credit of a stream, per direction. */
     public static final int CREDIT = 65536;
-    /** The most DATA one stream sends in its turn. */
+    /** The maximum DATA payload that one stream sends per turn. */
     public static final int SLICE = 16384;
-    /** Streams at once. */
+    /** The maximum number of concurrent streams. */
     static final int STREAMS = 64;
 
     private FrameCodec() {}
@@ -36,7 +39,7 @@ public final class FrameCodec {
         return bytes.array();
     }
 
-    /** Of the first twelve header bytes and the payload. */
+    /** Returns the checksum of the first twelve header bytes and the payload. */
     static int crc(byte[] header, int at, byte[] payload, int from, int length) {
         CRC32C crc = new CRC32C();
         crc.update(header, at, 12);

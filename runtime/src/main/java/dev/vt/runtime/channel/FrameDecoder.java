@@ -5,8 +5,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds frames in bytes that may hold anything. Bytes that begin no valid frame are passed over one by one (RT24); runs of zeros are
- * padding, everything else so passed over is garbage. Keeps less than two frames' worth of bytes. Owned by one thread.
+ * Decodes frames from untrusted bytes. Bytes that do not start a valid frame are skipped one at a time: zeros count as
+ * padding, and all others as garbage. Buffers less than two maximum frames. Not thread-safe.
  */
 public final class FrameDecoder {
     private static final int MOST = 2 * FrameCodec.PADDING;
@@ -18,14 +18,17 @@ public final class FrameDecoder {
     private int end;
     private int garbage;
 
-    /** How many bytes {@link #feed} takes now; at least one frame's worth after {@link #next} returned null. */
+    /**
+     * Returns how many bytes {@link #feed} accepts now. After {@link #next} returns null, this is at least one maximum
+     * frame.
+     */
     public int room() {
         return MOST - (end - start);
     }
 
     public void feed(byte[] from, int at, int length) {
         if (length > room()) {
-            throw new IllegalArgumentException("feed of " + length + " bytes with room for " + room());
+            throw new IllegalArgumentException("cannot feed " + length + " bytes; the free space is " + room());
         }
         if (bytes.length - end < length) {
             int have = end - start;
@@ -41,7 +44,7 @@ public final class FrameDecoder {
         end += length;
     }
 
-    /** The next frame, or null if it takes more bytes. */
+    /** Returns the next frame, or null if more bytes are needed. */
     public @Nullable Frame next() {
         while (start < end) {
             int have = end - start;
@@ -74,7 +77,7 @@ public final class FrameDecoder {
         return null;
     }
 
-    /** How many bytes of garbage were passed over since the last call. */
+    /** Returns the number of garbage bytes skipped since the last call. */
     int takeGarbage() {
         int was = garbage;
         garbage = 0;

@@ -7,14 +7,15 @@ import dev.vt.runtime.SavedGuest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who a guest must say it is, and what it must speak.
+ * Checks the identity and protocol version in a guest's HELLO, and builds the WELCOME reply.
  *
- * @param restoredFrom whose names HELLO may bear too, until the restored guest has its own; null otherwise
+ * @param restoredFrom the saved identity that HELLO may also report until the restored guest has its own; otherwise
+ *     null
  */
 record Greeting(String instanceId, String bootId, @Nullable SavedGuest restoredFrom) {
     private static final int PROTOCOL = GuestChannel.PROTOCOL;
 
-    /** From now on only its own names are taken. */
+    /** Returns a copy that accepts only the guest's own identity. */
     Greeting named() {
         return new Greeting(instanceId, bootId, null);
     }
@@ -43,8 +44,8 @@ record Greeting(String instanceId, String bootId, @Nullable SavedGuest restoredF
             throw new ChannelException(
                     ChannelException.Kind.INIT_PROTOCOL,
                     "init_protocol",
-                    "init " + greeted.initVersion() + " speaks protocol " + greeted.protocolMin() + " to "
-                            + greeted.protocolMax() + ", this agent " + PROTOCOL);
+                    "init " + greeted.initVersion() + " supports protocol " + greeted.protocolMin() + " to "
+                            + greeted.protocolMax() + ", but this agent uses " + PROTOCOL);
         }
         return greeted;
     }

@@ -6,22 +6,25 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The control channel of one VM. Made and closed by the VM's owner; every method may be called from any thread. Two virtual threads
- * of its own read and write (see the package description).
+ * The control channel of one VM, opened and closed by the VM's owner. Thread-safe. It reads and writes on its own
+ * virtual threads; see the package description.
  */
 public interface GuestChannel extends AutoCloseable {
-    /** The version that this side speaks (RT22). */
+    /** The protocol version of the host side. */
     int PROTOCOL = 1;
 
-    /** Names the disk on which a VM keeps what it writes over its image: a copy of one has the UUID of the first. */
+    /**
+     * The placeholder UUID of the persistent disk that holds a VM's writes over its image. Its real UUID is not used,
+     * because a copy of such a disk has the UUID of the original.
+     */
     String KEPT_DISK = "00000000-0000-0000-0000-000000000000";
 
     /**
      * Sends SYNC and waits for the guest's HELLO. On failure the transport is closed.
      *
-     * @param instanceId and {@code bootId}: what HELLO must name
-     * @param epoch of this host process, for the guest's log; rises with each agent start
-     * @param deadline for the handshake (RT21)
+     * @param instanceId with {@code bootId}, the identity that HELLO must report
+     * @param epoch identifies this host process in the guest's log; increases with each agent start
+     * @param deadline the timeout of the handshake
      * @throws ChannelException {@code HANDSHAKE}, {@code INIT_PROTOCOL} or {@code LOST}
      */
     static GuestChannel open(
@@ -36,11 +39,11 @@ public interface GuestChannel extends AutoCloseable {
     }
 
     /**
-     * As {@link #open}, to a guest that was restored and runs: gives it fresh entropy, the time and its identity, in this order, before
-     * anything else (RT36).
+     * Like {@link #open}, for a restored and running guest. It first sends fresh entropy, the time and the new
+     * identity, in this order, so that copies of one snapshot share none of them.
      *
-     * @param deadline for the handshake, and again for the identity
-     * @throws ChannelException also {@code HANDSHAKE} if the guest does not take the identity
+     * @param deadline the timeout of the handshake, and separately of the identity message
+     * @throws ChannelException also {@code HANDSHAKE} if the guest rejects the identity
      */
     static GuestChannel openRestored(
             ByteChannelPair transport,
@@ -57,7 +60,7 @@ public interface GuestChannel extends AutoCloseable {
     GuestHello hello();
 
     /**
-     * Sends the config and waits until init has validated it whole.
+     * Sends the config and waits until init has validated all of it.
      *
      * @throws ChannelException {@code CONFIG_INVALID} with init's message, or {@code LOST}
      */
@@ -77,47 +80,48 @@ public interface GuestChannel extends AutoCloseable {
     void clock(Instant now);
 
     /**
-     * Asks init to hold a volume's file system still: what was written is on its disk, and nothing more is written. Ends by {@link #thaw}, or
-     * by init itself after {@code thawAfter}.
+     * Asks init to flush and freeze a volume's file system. It stays frozen until {@link #thaw}, or until init thaws it
+     * after {@code thawAfter}.
      *
      * @param fsUuid of a volume in the config, or {@link #KEPT_DISK}
      * @param thawAfter at most 5 s
-     * @param timeout for the answer; after it the file system may still freeze, so thaw it
-     * @return whether it is frozen; false if init could not
-     * @throws ChannelException {@code LOST} without an answer
+     * @param timeout for the reply; the file system may still freeze after a timeout, so thaw it
+     * @return whether init froze it
+     * @throws ChannelException {@code LOST} if there is no reply
      */
     boolean freeze(String fsUuid, Duration thawAfter, Duration timeout) throws InterruptedException;
 
-    /** Ends a {@link #freeze}, or one that may yet happen. */
+    /** Ends a {@link #freeze}, including one that is still pending. */
     void thaw(String fsUuid);
 
     /**
-     * Stops the workload and every exec where they are, for a snapshot with memory: what goes on from it then has an identity and entropy of
-     * its own before the workload runs (RT36). Ends by {@link #release}, by a new identity, or by init itself.
+     * Suspends the workload and every exec session for a snapshot with memory, so that a guest restored from it gets
+     * its own identity and entropy before the workload resumes. The hold ends with {@link #release}, with a new
+     * identity, or after {@code releaseAfter}.
      *
-     * @param releaseAfter at most 10 min, and long enough for a restored guest to be greeted
-     * @return false if init could not; then nothing is held
+     * @param releaseAfter at most 10 min, and long enough for the handshake with a restored guest
+     * @return false if init could not suspend them; nothing is then held
      */
     boolean hold(Duration releaseAfter, Duration timeout) throws InterruptedException;
 
-    /** Ends a {@link #hold}; fine if there is none. */
+    /** Ends a {@link #hold}, if there is one. */
     void release();
 
-    /** Mixes at least 32 random bytes into the guest's kernel (RT36). */
+    /** Mixes at least 32 random bytes into the guest kernel's entropy pool. */
     void reseed(byte[] entropy);
 
     /**
-     * Lets a restored guest that has no identity yet go through a start that leaves nothing behind (ADR 165).
+     * Makes a restored guest without an identity run a trial start that leaves no state behind (ADR 165).
      *
-     * @return false if it could not, or does not know how; it starts as well then, only slower
+     * @return false if it failed or is unsupported; the real start still works, but is slower
      */
     boolean rehearse(Duration timeout) throws InterruptedException;
 
     /**
-     * Starts a command in the guest.
+     * Starts a command in the guest. A program that cannot be run is not an error here: the session exits with code 126
+     * or 127.
      *
-     * @throws ChannelException {@code STREAM_RESET} with detail {@code busy} or {@code not_running}. A program that cannot
-     *     be run is no refusal: the session ends with code 126 or 127
+     * @throws ChannelException {@code STREAM_RESET} with detail {@code busy} or {@code not_running}
      */
     ExecSession openExec(ExecRequest request, Duration timeout) throws InterruptedException;
 
@@ -129,19 +133,19 @@ public interface GuestChannel extends AutoCloseable {
     ByteChannelPair openForward(int port, Duration timeout) throws InterruptedException;
 
     /**
-     * Asks how a TCP port is bound, without connecting to it.
+     * Queries which addresses a TCP port is bound to, without connecting to it.
      *
-     * @throws ChannelException {@code LOST} without an answer
+     * @throws ChannelException {@code LOST} if there is no reply
      */
     ListenerScope listener(int port, Duration timeout) throws InterruptedException;
 
-    /** What init wrote to its own log so far, JSON lines of at most 1 MiB; names and codes, never values. */
+    /** Returns init's own log as at most 1 MiB of JSON lines. It contains names and codes, never values. */
     byte[] initLog(Duration timeout) throws InterruptedException;
 
-    /** Whether the channel works now; false also for the moment of a resync. */
+    /** Whether the channel is usable now. Also false during a resync. */
     boolean isOpen();
 
-    /** Lets go of the guest without stopping anything in it. {@link GuestEvents#lost} is still called. */
+    /** Disconnects without stopping anything in the guest. {@link GuestEvents#lost} is still called. */
     @Override
     void close();
 }

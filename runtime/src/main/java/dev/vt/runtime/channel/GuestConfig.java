@@ -11,25 +11,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything a guest's init needs to boot one workload (runtime.md §7). Init validates it whole and refuses unknown keys
- * ({@code config_invalid}); it never holds a secret. At most 1 MiB as JSON.
+ * The configuration that a guest's init needs to boot one workload. Init validates all of it and rejects unknown keys
+ * ({@code config_invalid}). It never contains a secret, and is at most 1 MiB as JSON.
  *
  * @param version always {@link #VERSION}
  * @param instanceId must equal {@code vt.id} of the kernel command line
  * @param hostname at most 63 characters of {@code a-z 0-9 -}
  * @param process the workload
- * @param prestart commands that run to their end before the workload, in order, as its user; at most 2
- * @param network absent: loopback only
- * @param secrets whether init must fetch {@code /run/secrets/platform.env} before it goes on
+ * @param prestart at most 2 commands that run to completion before the workload, in order, as its user
+ * @param network null for loopback only
+ * @param secrets whether init must fetch {@code /run/secrets/platform.env} before it continues
  * @param scratch where writes to the root file system go
- * @param scratchBytes with {@code KEPT}, what its file system has room for: a restored guest does not know how large the disk is
+ * @param scratchBytes with {@code KEPT}, the size for its file system, because a restored guest does not know the size
+ *     of the disk
  * @param volumes attached disks, at most 8
  * @param stopSignal sent to the workload on stop: {@code TERM INT HUP QUIT USR1 USR2} or {@code KILL}
- * @param stopGraceMs between that signal and the kill, unless the stop message says otherwise; 0 to 3 600 000
- * @param secretsEnv the secrets are also environment variables; an older init refuses this
- * @param secretsFiles the secrets are also one file each; an older init refuses this
- * @param imageStopSignal 1 to 64; replaces {@code stopSignal} and goes to the main process only; an older init ignores this
- * @param task true: init drops no output, and waits until the host has it and the exit code; an older init ignores this
+ * @param stopGraceMs the time between that signal and the kill, unless the stop message overrides it; 0 to 3 600 000
+ * @param secretsEnv also pass the secrets as environment variables; an older init rejects this
+ * @param secretsFiles also write one file per secret; an older init rejects this
+ * @param imageStopSignal 1 to 64; replaces {@code stopSignal} and goes to the main process only; an older init ignores
+ *     this
+ * @param task if true, init drops no output and waits until the host has received it and the exit code; an older init
+ *     ignores this
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -55,7 +58,6 @@ public record GuestConfig(
 
         @JsonProperty("x_image_stop_signal") @Nullable Integer imageStopSignal,
         @JsonProperty("x_task") @Nullable Boolean task) {
-    /** The only version there is. */
     public static final int VERSION = 1;
 
     public GuestConfig {
@@ -97,10 +99,10 @@ public record GuestConfig(
     }
 
     /**
-     * What to run. Names are resolved by the host: init knows numbers only.
+     * The workload process. The host resolves user and group names; init uses only numeric ids.
      *
-     * @param argv at least one; a first element without a slash is looked up in {@code PATH} of {@code vars}
-     * @param workdir absolute; made if it does not exist
+     * @param argv at least one element; a first element without a slash is looked up in {@code PATH} of {@code vars}
+     * @param workdir absolute; created if missing
      * @param vars the whole environment; nothing is inherited
      * @param uid 0 to 2³²−2
      * @param gid primary group
@@ -116,7 +118,11 @@ public record GuestConfig(
         }
     }
 
-    /** @param timeoutS 1 to 3600; then the command is killed and the boot fails with {@code prestart_failed} */
+    /**
+     * A command that runs before the workload.
+     *
+     * @param timeoutS 1 to 3600; on timeout the command is killed and the boot fails with {@code prestart_failed}
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Prestart(List<String> argv, int timeoutS) {
         public Prestart {
@@ -125,14 +131,14 @@ public record GuestConfig(
     }
 
     /**
-     * {@code eth0} (network.md §7).
+     * The configuration of {@code eth0}.
      *
      * @param address IPv6, without prefix length; assigned as /128
      * @param gateway IPv6, link-local
      * @param mtu 1280 to 9000
      * @param dns IPv6 resolvers, at most 3
      * @param search domains for {@code /etc/resolv.conf}, at most 6
-     * @param joined further interfaces, at most 3; an init from before there were any refuses them
+     * @param joined additional interfaces, at most 3; an older init rejects them
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Network(
@@ -155,23 +161,23 @@ public record GuestConfig(
     }
 
     /**
-     * An interface beside {@code eth0}, without a gateway.
+     * An additional interface, without a gateway.
      *
-     * @param mac by which init finds it
+     * @param mac identifies the interface to init
      * @param mtu 1280 to 9000
      * @param ipv6 with prefix length
-     * @param ipv4 with prefix length; absent: none
+     * @param ipv4 with prefix length, or null
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Joined(
             String mac, int mtu, String ipv6, @Nullable String ipv4) {}
 
-    /** Where writes to the root file system go: {@code vdb} as ext4, or memory. */
+    /** The backing store for writes to the root file system: {@code vdb} as ext4, or memory. */
     public enum Scratch {
         @JsonProperty("disk")
         DISK,
-        /** {@code vdb} as ext4, with what earlier boots wrote to it. */
+        /** {@code vdb} as ext4, retaining the writes of earlier boots. */
         @JsonProperty("kept")
         KEPT,
         @JsonProperty("memory")
@@ -179,9 +185,9 @@ public record GuestConfig(
     }
 
     /**
-     * One attached disk; {@code vdc} is the first. Init checks the UUID, not the order (RT19).
+     * An attached volume; the first is {@code vdc}. Init identifies it by UUID, not by device order.
      *
-     * @param path absolute mount point; never at, under or above {@code /proc /sys /dev /run/secrets /run/vt} (RT20)
+     * @param path absolute mount point; never at, under or above {@code /proc /sys /dev /run/secrets /run/vt}
      * @param fsUuid of the ext4 superblock, lower case with dashes
      */
     @JsonNaming(SnakeCaseStrategy.class)

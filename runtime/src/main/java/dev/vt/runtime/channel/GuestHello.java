@@ -1,15 +1,15 @@
 package dev.vt.runtime.channel;
 
 /**
- * How init introduces itself after each SYNC.
+ * The HELLO message that init sends after each SYNC.
  *
- * @param protocolMin lowest frame protocol it speaks
- * @param protocolMax highest
- * @param initVersion for people
+ * @param protocolMin the lowest supported protocol version
+ * @param protocolMax the highest supported protocol version
+ * @param initVersion for display
  * @param instanceId {@code vt.id} of its kernel command line
  * @param bootId {@code vt.boot} of its kernel command line
- * @param configured whether it already accepted a config this boot: then none may be sent again
- * @param template whether it waits for an identity: it is a template, or was restored from one
+ * @param configured whether it has already accepted a config in this boot, in which case none may be sent again
+ * @param template whether it is waiting for an identity, because it is a template or was restored from one
  * @param uptimeMs since the guest's kernel started
  */
 public record GuestHello(

@@ -1,14 +1,14 @@
 package dev.vt.runtime.channel;
 
 /**
- * What init measures every 15 s.
+ * The metrics that init reports every 15 s.
  *
- * @param memoryTotalBytes as the guest's kernel sees it
+ * @param memoryTotalBytes as seen by the guest's kernel
  * @param memoryAvailableBytes {@code MemAvailable}
  * @param cpuMillis busy CPU time since boot
- * @param processes in the guest
- * @param logEmitted records made since boot
- * @param logDropped of these, pushed out of the ring before the host took them
+ * @param processes the number of processes in the guest
+ * @param logEmitted the number of log records since boot
+ * @param logDropped how many of them were dropped from the ring buffer before the host read them
  */
 public record GuestMetrics(
         long uptimeMs,

@@ -3,7 +3,10 @@ package dev.vt.runtime.channel;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where a guest is. Init repeats the newest one after each handshake, so a new agent learns what it missed. */
+/**
+ * The lifecycle status of a guest. Init repeats the latest one after each handshake, so that a restarted agent receives
+ * it.
+ */
 public sealed interface GuestStatus {
     /** The config is valid and being applied. */
     record ConfigApplied() implements GuestStatus {}
@@ -20,11 +23,11 @@ public sealed interface GuestStatus {
     }
 
     /**
-     * The workload ended; the guest powers off within a second.
+     * The workload exited; the guest powers off within a second.
      *
      * @param code exit code 0 to 255, or 128 + signal
-     * @param signal number, if a signal ended it
-     * @param oom whether the kernel's out-of-memory killer took a process of it
+     * @param signal the signal number, if a signal killed it
+     * @param oom whether the kernel's out-of-memory killer killed one of its processes
      * @param detail {@code exec_failed} with code 126 or 127 if the program could not be run; otherwise empty
      */
     record Exited(int code, Optional<Integer> signal, boolean oom, String detail) implements GuestStatus {}
@@ -32,8 +35,8 @@ public sealed interface GuestStatus {
     /**
      * The boot failed; the guest powers off within a second.
      *
-     * @param reason and {@code detail}: codes of runtime.md §4
-     * @param message at most 512 bytes, for people; written by the guest, so not to be trusted
+     * @param reason with {@code detail}, the failure codes reported in the instance's status
+     * @param message at most 512 bytes, for display; written by the guest, so untrusted
      */
     record Failed(String reason, String detail, String message) implements GuestStatus {}
 }

@@ -8,7 +8,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves the streams that the guest opens, each on a virtual thread of its own. The list of them is guarded by the link's lock. */
+/**
+ * Serves the streams that the guest opens, each on its own virtual thread. The thread list is guarded by the link's
+ * lock.
+ */
 final class GuestStreams {
     private static final Logger log = LoggerFactory.getLogger(GuestStreams.class);
 
@@ -23,7 +26,7 @@ final class GuestStreams {
         this.events = events;
     }
 
-    /** Called with the lock. */
+    /** Called with the lock held. */
     void onOpen(HostStream stream, String kind) {
         threads.removeIf(thread -> !thread.isAlive());
         String name = "guest-channel-" + instanceId + "-" + kind;
@@ -44,7 +47,7 @@ final class GuestStreams {
     }
 
     private void serve(String name, Service service) {
-        // A log stream of before a resync may still be handed over: records stay in order, so the new one waits.
+        // A log stream from before a resync may still be delivering records. Wait for it, to keep them in order.
         List<Thread> earlier =
                 threads.stream().filter(t -> t.getName().equals(name)).toList();
         threads.add(Thread.ofVirtual().name(name).start(() -> {
@@ -79,21 +82,21 @@ final class GuestStreams {
             }
             stream.end();
             while (stream.receive().isPresent()) {
-                // the guest has nothing to say here but its end
+                // discard input until the guest closes the stream
             }
         } finally {
             Arrays.fill(file, (byte) 0);
         }
     }
 
-    /** Waits until all that was received has been handed over. */
+    /** Waits until everything that was received has been delivered. */
     void drain(Duration each) throws InterruptedException {
         for (Thread thread : running()) {
             thread.join(each);
         }
     }
 
-    /** As {@link #drain}, of log lines only; may be called by the one who takes them. */
+    /** Like {@link #drain}, for log streams only. Safe to call from the log handler. */
     void drainLogs(Duration each) throws InterruptedException {
         for (Thread thread : running()) {
             if (thread.getName().endsWith("-log") && !thread.equals(Thread.currentThread())) {

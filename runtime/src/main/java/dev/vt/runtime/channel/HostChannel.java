@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one implementation of {@link GuestChannel}: what messages and streams of a {@link Link} mean. A virtual thread of its own, the
- * teller, calls {@link GuestEvents#status}; each stream that the guest opened has one in {@link GuestStreams}.
+ * Implements {@link GuestChannel} with the messages and streams of a {@link Link}. One virtual thread, the dispatcher,
+ * calls {@link GuestEvents#status}; each stream that the guest opens has a thread in {@link GuestStreams}.
  */
 final class HostChannel implements GuestChannel {
     private static final Logger log = LoggerFactory.getLogger(HostChannel.class);
@@ -29,7 +29,7 @@ final class HostChannel implements GuestChannel {
     private final GuestStreams guestStreams;
     private final String instanceId;
     private final GuestEvents events;
-    /** Whether the opener has the channel, and so is told of its end as an event. */
+    /** Whether opening has succeeded, after which the end of the channel is reported as an event. */
     private volatile boolean handedOver;
 
     private HostChannel(Link link, String instanceId, GuestEvents events) {
@@ -99,7 +99,7 @@ final class HostChannel implements GuestChannel {
         }
     }
 
-    /** In this order (RT36); init takes no identity before entropy, and no config before an identity. */
+    /** The order matters: init accepts no identity before entropy, and no config before an identity. */
     private void identify(RestoredIdentity identity, Duration timeout) throws InterruptedException {
         reseedAnew();
         clock(Instant.now());
@@ -118,7 +118,7 @@ final class HostChannel implements GuestChannel {
             throw new ChannelException(
                     ChannelException.Kind.HANDSHAKE,
                     "handshake",
-                    "the restored guest took no identity: "
+                    "the restored guest rejected its identity: "
                             + Messages.printable(answer.path("detail").asText()));
         }
         link.named();
@@ -145,7 +145,7 @@ final class HostChannel implements GuestChannel {
         }
     }
 
-    /** After everything that was received has been handed over. */
+    /** Reports the loss of the channel after everything that was received has been delivered. */
     private void tellLost(Thread reader, Thread teller) {
         try {
             reader.join();
@@ -159,7 +159,7 @@ final class HostChannel implements GuestChannel {
             throw new IllegalStateException("the reader ended without a cause");
         }
         if (!handedOver) {
-            return; // whoever opens it gets the exception
+            return; // the caller of open gets the exception
         }
         try {
             events.lost(cause);
@@ -298,7 +298,7 @@ final class HostChannel implements GuestChannel {
     @Override
     public void close() {
         link.fail(new ChannelException(ChannelException.Kind.CLOSED, "closed", "closed by its owner"));
-        // What was received is stored before this returns: the owner may take the store away.
+        // Store the received log records before returning, because the owner may then close the store.
         try {
             guestStreams.drainLogs(DRAIN);
         } catch (InterruptedException e) {

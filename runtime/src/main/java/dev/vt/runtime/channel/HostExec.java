@@ -3,7 +3,7 @@ package dev.vt.runtime.channel;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** An exec session over one stream: each DATA is one packet, with its type in front. */
+/** An exec session over one stream. Each DATA frame is one packet, whose first byte is its type. */
 final class HostExec implements ExecSession {
     private static final int STDIN = 0x01;
     private static final int STDOUT = 0x02;
@@ -37,7 +37,7 @@ final class HostExec implements ExecSession {
             default -> {
                 stream.reset("packet_invalid");
                 throw new ChannelException(
-                        ChannelException.Kind.VIOLATION, "packet_invalid", "the guest sent no valid exec packet");
+                        ChannelException.Kind.VIOLATION, "packet_invalid", "the guest sent an invalid exec packet");
             }
         }
         return Optional.of(packet);

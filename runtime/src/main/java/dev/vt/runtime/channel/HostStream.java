@@ -10,8 +10,8 @@ import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream, seen from the host. All state is guarded by the lock of {@link Link}; one thread may send while another receives.
- * A sender has at most one slice waiting, a receiver at most its credit.
+ * The host's end of one stream. All state is guarded by the lock of {@link Link}; one thread may send while another
+ * receives. At most one slice is buffered for sending, and at most the credit for receiving.
  */
 final class HostStream {
     private static final int CREDIT_STEP = FrameCodec.CREDIT / 4;
@@ -20,7 +20,7 @@ final class HostStream {
     private final Link link;
     private final Condition changed;
     private final Queue<byte[]> received = new ArrayDeque<>();
-    /** Wiped once written. */
+    /** Whether sent data is wiped after it is written. */
     boolean sensitive;
 
     private boolean accepted;
@@ -40,12 +40,13 @@ final class HostStream {
         this.changed = changed;
     }
 
-    // ---- for whoever uses the stream; takes the lock
+    // ---- called by the stream's user; these take the lock
 
     /**
-     * The ACCEPT document, also of a stream that has failed since: {@link #receive} has what came before that.
+     * Returns the ACCEPT document, even if the stream has failed since, so that {@link #receive} can return the data
+     * that arrived first.
      *
-     * @throws ChannelException if the other side refuses, or does not answer in time
+     * @throws ChannelException if the guest refuses or does not answer in time
      */
     JsonNode awaitAccepted(long timeoutNanos) throws InterruptedException {
         link.lock.lock();
@@ -68,7 +69,10 @@ final class HostStream {
         }
     }
 
-    /** Hands over at most {@link FrameCodec#SLICE} bytes; blocks while an earlier slice waits for its turn or for credit. */
+    /**
+     * Queues at most {@link FrameCodec#SLICE} bytes. Blocks while an earlier slice is waiting for its turn or for
+     * credit.
+     */
     void send(byte[] slice) throws InterruptedException {
         link.lock.lock();
         try {
@@ -87,7 +91,7 @@ final class HostStream {
         }
     }
 
-    /** No more bytes from us, after what waits. */
+    /** Closes the sending direction after any queued data. */
     void end() {
         link.lock.lock();
         try {
@@ -99,7 +103,10 @@ final class HostStream {
         }
     }
 
-    /** The next DATA payload; empty when the other side has ended. Gives its credit back. */
+    /**
+     * Returns the next DATA payload, or empty at the end of the stream. The caller returns the credit with
+     * {@link #grant}.
+     */
     Optional<byte[]> receive() throws InterruptedException {
         link.lock.lock();
         try {
@@ -119,12 +126,12 @@ final class HostStream {
         }
     }
 
-    /** Lets the guest send as many more bytes. */
+    /** Grants the guest credit for this many more bytes. */
     void grant(int bytes) {
         grant(bytes, false);
     }
 
-    /** @param immediately do not collect small amounts */
+    /** @param immediately whether to send the credit now instead of batching small amounts */
     void grant(int bytes, boolean immediately) {
         link.lock.lock();
         try {
@@ -143,20 +150,20 @@ final class HostStream {
         }
     }
 
-    /** Ends both directions at once; fine if they have ended. */
+    /** Aborts both directions, unless they have already ended. */
     void reset(String code) {
         link.lock.lock();
         try {
             if (failure == null && !(endSent && endReceived)) {
                 link.resetStream(this, code);
-                fail(new ChannelException(ChannelException.Kind.STREAM_RESET, code, "the stream was closed here"));
+                fail(new ChannelException(ChannelException.Kind.STREAM_RESET, code, "the stream was closed by the host"));
             }
         } finally {
             link.lock.unlock();
         }
     }
 
-    // ---- for the channel's threads, which hold the lock
+    // ---- called by the channel's threads with the lock held
 
     void onAccept(JsonNode document) {
         accepted = true;
@@ -164,7 +171,7 @@ final class HostStream {
         changed.signalAll();
     }
 
-    /** Whether the guest kept to its credit. */
+    /** Queues received data. Returns false if the guest violated flow control. */
     boolean onData(byte[] payload) {
         if (!accepted || endReceived || payload.length == 0 || payload.length > receiveCredit) {
             return false;
@@ -197,7 +204,7 @@ final class HostStream {
         return failure != null || (endSent && endReceived);
     }
 
-    /** What the writer should send in this stream's turn; null if nothing can be sent now. */
+    /** Returns the frame to send in this stream's turn, or null if nothing can be sent now. */
     @Nullable
     Frame nextFrame() {
         if (!accepted || failure != null || endSent) {

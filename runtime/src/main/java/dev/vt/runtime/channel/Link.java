@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frames, the greeting, messages and streams between this host and a guest; what they mean is up to {@link HostChannel}. Virtual
- * threads of its own: the reader decodes and never waits for anybody but the transport; the writer sends control frames first, then one
- * slice per stream in turn; the keeper pings. All mutable state is guarded by {@link #lock}.
+ * The transport layer of the control channel: frames, handshake, messages and streams. {@link HostChannel} interprets
+ * them. It runs three virtual threads: the reader decodes frames and blocks only on the transport; the writer sends
+ * control frames first, then one slice per stream in turn; the third sends pings. All mutable state is guarded by
+ * {@link #lock}.
  */
 final class Link {
     private static final Logger log = LoggerFactory.getLogger(Link.class);
@@ -36,7 +37,7 @@ final class Link {
     private static final Duration SYNC_RETRY = Duration.ofSeconds(5);
     private static final Duration LAST_WORDS = Duration.ofSeconds(3);
     private static final int PINGS_MISSED = 3;
-    /** Bytes before a HELLO; a frame that was cut leaves less than 64 KiB. */
+    /** The limit on garbage before a HELLO. A truncated frame leaves less than 64 KiB. */
     private static final int MAX_GARBAGE = 1 << 20;
 
     private enum State {
@@ -45,14 +46,14 @@ final class Link {
         CLOSED
     }
 
-    /** Takes the streams that the guest opens; called with the lock. */
+    /** Accepts the streams that the guest opens. Called with the lock held. */
     interface Openings {
         void onOpen(HostStream stream, String kind);
     }
 
     final ReentrantLock lock = new ReentrantLock();
     private final Condition writable = lock.newCondition();
-    /** Of whatever the lock guards. */
+    /** Signalled when any state guarded by the lock changes. */
     final Condition changed = lock.newCondition();
 
     private final ByteChannelPair transport;
@@ -85,7 +86,7 @@ final class Link {
         this.pingPeriod = pingPeriod;
     }
 
-    /** Greets the guest, and begins to read; returns the reader, which ends with the link. */
+    /** Sends SYNC and starts the threads. Returns the reader, which exits when the link ends. */
     Thread start(Openings openings) {
         lock.lock();
         try {
@@ -99,7 +100,7 @@ final class Link {
         return Thread.ofVirtual().name(name + "-reader").start(() -> read(openings));
     }
 
-    /** @throws ChannelException if there is none in time */
+    /** @throws ChannelException if no HELLO arrives in time */
     void awaitFirstHello(Duration deadline) throws InterruptedException {
         lock.lock();
         try {
@@ -115,7 +116,7 @@ final class Link {
                 left -= step - after;
                 untilRetry -= step - after;
                 if (untilRetry <= 0) {
-                    // The guest may have lost the first one; if it only is not up yet, it will answer both.
+                    // The guest may have lost the first SYNC. If it is still booting, it will answer both.
                     if (control.isEmpty()) {
                         sendSync();
                     }
@@ -128,7 +129,7 @@ final class Link {
         }
     }
 
-    /** The restored guest has its own names now. */
+    /** Records that the restored guest has accepted its own identity. */
     void named() {
         lock.lock();
         try {
@@ -143,7 +144,7 @@ final class Link {
         try {
             GuestHello newest = hello;
             if (newest == null) {
-                throw new IllegalStateException("not greeted yet");
+                throw new IllegalStateException("no HELLO has been received yet");
             }
             return newest;
         } finally {
@@ -160,7 +161,7 @@ final class Link {
         }
     }
 
-    /** @throws ChannelException why it has ended, if it has */
+    /** @throws ChannelException the cause, if the link has ended */
     void requireAlive() {
         ChannelException ended = failure();
         if (ended != null) {
@@ -168,12 +169,11 @@ final class Link {
         }
     }
 
-    /** Messages to the guest and from it. */
     MessageExchange messages() {
         return messages;
     }
 
-    /** Why it has ended; null while it has not. */
+    /** Returns why the link ended, or null if it has not. */
     @Nullable
     ChannelException failure() {
         lock.lock();
@@ -186,12 +186,12 @@ final class Link {
 
     // ---- output
 
-    /** Queues a control frame; called with the lock. */
+    /** Queues a control frame. Called with the lock held. */
     void control(Frame frame) {
         if (control.size() >= CONTROL_FRAMES) {
-            // Only a guest that makes us answer faster than it reads can do this.
+            // The guest is triggering replies faster than it reads them.
             fail(new ChannelException(
-                    ChannelException.Kind.VIOLATION, "control_flood", "too many control frames wait"));
+                    ChannelException.Kind.VIOLATION, "control_flood", "too many control frames are queued"));
             return;
         }
         control.add(FrameCodec.encode(frame));
@@ -237,7 +237,7 @@ final class Link {
         }
     }
 
-    /** A guest that is gone takes nothing more, but its last lines may be unread yet; after them the reader ends the link. */
+    /** After a write error, gives the reader time to read the guest's remaining output and end the link. */
     private void awaitEndOfInput() {
         lock.lock();
         try {
@@ -316,8 +316,10 @@ final class Link {
     }
 
     /**
-     * @param length of what was passed over, in bytes. Each may have cost the checksum of a whole frame, so a guest that only sends such
-     *     would keep a processor of the host busy.
+     * Handles skipped bytes. Each may have cost the checksum of a whole frame, so an unlimited amount would let a guest
+     * occupy a host CPU.
+     *
+     * @param length the number of bytes skipped
      */
     private void onGarbage(int length) {
         if (length == 0) {
@@ -348,14 +350,14 @@ final class Link {
     }
 
     static ChannelException violation(String detail) {
-        return new ChannelException(ChannelException.Kind.VIOLATION, detail, "the guest broke the protocol: " + detail);
+        return new ChannelException(ChannelException.Kind.VIOLATION, detail, "the guest violated the protocol: " + detail);
     }
 
     static JsonNode document(byte[] payload) {
         try {
             return Json.parse(payload);
         } catch (IllegalArgumentException e) {
-            throw new ChannelException(ChannelException.Kind.VIOLATION, "json", "a frame holds no JSON", e);
+            throw new ChannelException(ChannelException.Kind.VIOLATION, "json", "a frame contains invalid JSON", e);
         }
     }
 
@@ -366,7 +368,7 @@ final class Link {
                 if (frame.type() == Frame.HELLO) {
                     onHello(document(frame.payload()));
                 }
-                return; // whatever else comes before HELLO is from before SYNC
+                return; // any other frame before HELLO was sent before SYNC
             }
             if (state == State.CLOSED) {
                 return;
@@ -412,7 +414,7 @@ final class Link {
         changed.signalAll();
     }
 
-    /** Frames were lost in at least one direction: both sides drop their streams and greet again. */
+    /** Recovers from lost frames: both sides drop their streams and repeat the handshake. */
     private void resync(String why) {
         lock.lock();
         try {
@@ -429,7 +431,7 @@ final class Link {
             }
             log.warn("guest channel resync instance={} why={}", greeting.instanceId(), why);
             dropStreams(new ChannelException(
-                    ChannelException.Kind.STREAM_RESET, "resync", "the channel had to begin anew"));
+                    ChannelException.Kind.STREAM_RESET, "resync", "the channel was resynchronized"));
             sendSync();
             changed.signalAll();
         } finally {
@@ -470,7 +472,7 @@ final class Link {
         }
     }
 
-    /** Tells the guest that a stream is over; called with the lock. */
+    /** Sends RESET for a stream. Called with the lock held. */
     void resetStream(HostStream stream, String code) {
         if (streams.remove(stream.id) != null && state == State.OPEN) {
             control(new Frame(Frame.RESET, stream.id, Json.bytes(Map.of("code", code))));
@@ -518,14 +520,14 @@ final class Link {
         }
     }
 
-    // ---- for the owner
+    // ---- called by the owner
 
-    /** Waits out a resync; called with the lock. */
+    /** Waits until a resync has completed. Called with the lock held. */
     long awaitOpen(long leftNanos) throws InterruptedException {
         long left = leftNanos;
         while (state == State.GREETING) {
             if (left <= 0) {
-                throw new ChannelException(ChannelException.Kind.LOST, "resync", "the guest does not greet again");
+                throw new ChannelException(ChannelException.Kind.LOST, "resync", "the guest did not complete the resync handshake");
             }
             left = changed.awaitNanos(left);
         }
@@ -533,7 +535,7 @@ final class Link {
         return left;
     }
 
-    /** Opens a stream that the guest accepts. */
+    /** Opens a stream and waits until the guest accepts it. */
     HostStream openStream(ObjectNode params, Duration timeout) throws InterruptedException {
         long until = System.nanoTime() + timeout.toNanos();
         HostStream stream;
@@ -554,7 +556,7 @@ final class Link {
         return stream;
     }
 
-    // ---- the keeper and the end
+    // ---- keepalive and shutdown
 
     private void keepAlive() {
         lock.lock();
@@ -567,7 +569,7 @@ final class Link {
                     continue;
                 }
                 if (unansweredPings >= PINGS_MISSED) {
-                    fail(new ChannelException(ChannelException.Kind.LOST, "ping", "the guest answers no pings"));
+                    fail(new ChannelException(ChannelException.Kind.LOST, "ping", "the guest does not respond to pings"));
                     return;
                 }
                 unansweredPings++;

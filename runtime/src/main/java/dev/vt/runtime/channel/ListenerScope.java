@@ -1,6 +1,6 @@
 package dev.vt.runtime.channel;
 
-/** Which addresses a guest listens on for one TCP port. */
+/** The kind of addresses that a guest listens on for one TCP port. */
 public enum ListenerScope {
     NONE,
     /** At least one address other than loopback. */
@@ -9,7 +9,7 @@ public enum ListenerScope {
     IPV4_LOOPBACK,
     /** Only ::1. */
     IPV6_LOOPBACK,
-    /** The guest does not answer this question: its init is older, or it has none. */
+    /** The guest does not support the query: its init is older, or it has none. */
     UNKNOWN;
 
     static ListenerScope of(String detail) {

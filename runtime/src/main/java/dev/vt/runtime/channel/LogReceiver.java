@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes log records from the guest's log stream and hands them on; run by a thread of its own. */
+/** Decodes the guest's log stream and delivers its records. Runs on its own thread. */
 final class LogReceiver {
     private static final int HEADER = 12;
     private static final int LINE = 16384;
@@ -49,7 +49,7 @@ final class LogReceiver {
             if (seq <= lastSeq || source < 1 || source > 3 || flags >> 2 != 0 || length > LINE) {
                 stream.reset("record_invalid");
                 throw new ChannelException(
-                        ChannelException.Kind.VIOLATION, "record_invalid", "the guest sent no valid log record");
+                        ChannelException.Kind.VIOLATION, "record_invalid", "the guest sent an invalid log record");
             }
             if (bytes.remaining() < HEADER + length) {
                 break;

@@ -1,12 +1,12 @@
 package dev.vt.runtime.channel;
 
 /**
- * One line a workload wrote (exec-and-logs.md §6).
+ * A line of a workload's output.
  *
- * @param seq per boot from 1, without holes as emitted: a hole means the guest's ring dropped what is missing
- * @param line at most 16 KiB, without its line feed; any bytes
- * @param truncated the line was longer: the next record of this stream continues it
- * @param partial no line feed came within a second: the next record of this stream may continue it
+ * @param seq consecutive from 1 in each boot; a gap means that the guest's ring buffer dropped records
+ * @param line at most 16 KiB of arbitrary bytes, without the line feed
+ * @param truncated the line was longer, and the next record of this stream continues it
+ * @param partial no line feed arrived within a second, and the next record of this stream may continue it
  */
 public record LogRecord(long seq, Stream stream, byte[] line, boolean truncated, boolean partial) {
     public enum Stream {

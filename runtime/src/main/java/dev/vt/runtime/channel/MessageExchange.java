@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON messages of a {@link Link}: the host's with their answers, and what the guest tells. Guarded by the link's lock. */
+/**
+ * Exchanges the JSON messages of a {@link Link}: the host's requests and their replies, and the guest's notifications.
+ * Guarded by the link's lock.
+ */
 final class MessageExchange {
     static final int MESSAGE_BYTES = 1 << 20;
     private static final int STATUS_QUEUE = 256;
@@ -30,19 +33,19 @@ final class MessageExchange {
         this.link = link;
     }
 
-    // ---- for the reader, which holds the lock
+    // ---- called by the reader with the lock held
 
-    /** The guest greets: half a message of before is none. */
+    /** Discards a partial message from before the handshake. */
     void begin() {
         message.reset();
     }
 
-    /** No more answers will come. Those that have come are kept: who asked may not have run since. */
+    /** Stops expecting replies. Those already received are kept, because their callers may not have read them yet. */
     void drop() {
         awaitedAcks.clear();
     }
 
-    /** A frame of full length says that another follows. */
+    /** Handles one frame of a message. A frame of maximum length means that another follows. */
     void onPart(byte[] payload) {
         if (message.size() + payload.length > MESSAGE_BYTES) {
             throw Link.violation("message_too_large");
@@ -73,9 +76,9 @@ final class MessageExchange {
         }
     }
 
-    // ---- for the owner; takes the lock
+    // ---- called by the owner; these take the lock
 
-    /** What the guest says next, oldest first; null once the link has ended and all is handed over. */
+    /** Waits for the guest's next notification. Returns null once the link has ended and all are delivered. */
     @Nullable
     JsonNode nextTold() throws InterruptedException {
         link.lock.lock();
@@ -114,7 +117,7 @@ final class MessageExchange {
         } while (part == FrameCodec.MAX_PAYLOAD);
     }
 
-    /** Sends a message and waits for its answer. */
+    /** Sends a message and waits for its reply. */
     JsonNode ask(ObjectNode document, Duration timeout) throws InterruptedException {
         link.lock.lock();
         try {
@@ -146,13 +149,13 @@ final class MessageExchange {
         }
     }
 
-    /** Sends without waiting for an answer. */
+    /** Sends a message without waiting for a reply. */
     void say(ObjectNode document) {
         link.lock.lock();
         try {
             link.requireAlive();
             if (!link.isOpen()) {
-                throw new ChannelException(ChannelException.Kind.LOST, "resync", "the channel is greeting again");
+                throw new ChannelException(ChannelException.Kind.LOST, "resync", "the channel is resynchronizing");
             }
             send(document.put("id", nextMessageId++));
         } finally {

@@ -5,14 +5,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a guest says on stream 0, checked field by field: nothing in it is trusted. */
+/** Parses and validates the guest's untrusted messages on stream 0. */
 final class Messages {
     private static final int TEXT = 512;
     private static final int MARKS = 32;
 
     private Messages() {}
 
-    /** @throws ChannelException if it is no status */
+    /** @throws ChannelException if the message is not a valid status */
     static GuestStatus status(JsonNode document) {
         return switch (document.path("state").asText()) {
             case "config_applied" -> new GuestStatus.ConfigApplied();
@@ -87,6 +87,6 @@ final class Messages {
 
     private static ChannelException invalid(String what) {
         return new ChannelException(
-                ChannelException.Kind.VIOLATION, "message_invalid", "the guest sent no valid " + what);
+                ChannelException.Kind.VIOLATION, "message_invalid", "the guest sent an invalid message: " + what);
     }
 }

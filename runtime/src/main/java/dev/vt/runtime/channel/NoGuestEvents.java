@@ -3,10 +3,10 @@ package dev.vt.runtime.channel;
 import java.util.List;
 
 /**
- * For a guest that is asked for one thing only: what it says is dropped, and no log record is acknowledged, so that whoever
- * opens the next channel misses none.
+ * Ignores a guest's events, for a channel opened for a single request. It acknowledges no log records, so the next
+ * channel receives all of them.
  *
- * @param reason why there are no secrets
+ * @param reason the detail reported if the guest requests secrets
  */
 public record NoGuestEvents(String reason) implements GuestEvents {
     @Override

@@ -1,6 +1,6 @@
 package dev.vt.runtime.channel;
 
-/** The host cannot give the guest its secrets now; the detail is a code of secrets.md §5. */
+/** Thrown when the host cannot provide a guest's secrets. The detail is the code reported in the instance's status. */
 public final class SecretsUnavailableException extends Exception {
     private static final long serialVersionUID = 1L;
 

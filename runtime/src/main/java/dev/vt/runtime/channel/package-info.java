@@ -1,17 +1,18 @@
 /**
- * The host's side of the control channel to a guest's init (runtime.md §8; docs/adr/0003-framing.md).
+ * The host side of the control channel to a guest's init (docs/adr/0003-framing.md).
  *
  * <pre>
  *  agent actor ──► HostChannel ──► Link ──► writer (control first, then streams in turn)        ──► bytes
  *       ▲              │             │
- *  GuestEvents ◄── teller, GuestStreams ◄── reader (FrameDecoder, MessageExchange, HostStream)     ◄── bytes
+ *  GuestEvents ◄── dispatcher, GuestStreams ◄── reader (FrameDecoder, MessageExchange, HostStream) ◄── bytes
  * </pre>
  *
- * A channel begins with SYNC → HELLO → WELCOME. Then the host sends one {@link dev.vt.runtime.channel.GuestConfig} if the guest
- * has none yet, and both sides open streams: the guest {@code log} and {@code secrets}, the host {@code exec}, {@code forward}
- * and {@code file}. Every stream has a credit of 64 KiB per direction.
+ * <p>A channel starts with SYNC → HELLO → WELCOME. The host then sends one {@link dev.vt.runtime.channel.GuestConfig}
+ * if the guest has none yet, and both sides open streams: the guest opens {@code log} and {@code secrets}, the host
+ * {@code exec}, {@code forward} and {@code file}. Every stream has a credit of 64 KiB per direction.
  *
- * <p><b>Architecture Invariant:</b> everything a guest sends is hostile. It can close its channel, and nothing more (RT25).
+ * <p><b>Architecture Invariant:</b> everything that a guest sends is untrusted. The worst it can do is close its own
+ * channel.
  */
 @NullMarked
 package dev.vt.runtime.channel;

@@ -4,15 +4,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where and how containers run.
+ * The configuration of the container driver.
  *
- * @param stateDir survives a host reboot; one directory per container with what adoption needs
- * @param runDir one directory per container: its bundle, control socket and process file; open to others to pass through
- * @param bundle the kernel bundle, which has the container's init too
- * @param allowed whether tenants may run behind this isolation (RT14)
- * @param firstUid each container gets the lowest free 65536 users from here on; nobody else may use the range
- * @param cgroupParent directory below each cgroup hierarchy that holds the containers' groups
- * @param runtimes OCI runtimes, the preferred first, looked up in {@code PATH}; the first that passes the self-test is used
+ * @param stateDir survives a host reboot; one directory per container with the state needed for adoption
+ * @param runDir one directory per container with its bundle, control socket and process file; traversable by other
+ *     users
+ * @param bundle the kernel bundle, which also contains the container's init
+ * @param allowed whether the operator allows tenants to run with this weak isolation
+ * @param firstUid each container gets the lowest free block of 65536 uids from here on; the range must not be used
+ *     otherwise
+ * @param cgroupParent the directory in each cgroup hierarchy that holds the containers' cgroups
+ * @param runtimes OCI runtimes in order of preference, looked up in {@code PATH}; the first that passes the self-test
+ *     is used
  */
 public record ContainerConfig(
         Path stateDir,
@@ -24,7 +27,7 @@ public record ContainerConfig(
         List<String> runtimes) {
     static final int USERS = 65536;
     static final int RANGES = 4000;
-    /** Up to 2³¹ nobody has users: "UIDs, GIDs, … on systemd systems" (systemd.io/UIDS-GIDS). */
+    /** The uids from here to 2³¹ are unassigned: "UIDs, GIDs, … on systemd systems" (systemd.io/UIDS-GIDS). */
     private static final int UNUSED_UIDS = 0x70000000;
 
     public ContainerConfig {

@@ -37,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Containers that outlive this process. Any thread may call, one call per container at a time. See the package description for the life
- * of one.
+ * Runs workloads in OCI containers that outlive this process. Thread-safe, with one call per container at a time. The
+ * package description shows the lifecycle.
  */
 public final class ContainerDriver implements VmDriver {
     /** Root image and scratch. */
@@ -59,7 +59,7 @@ public final class ContainerDriver implements VmDriver {
     private final UidRange uids;
     private final VmFiles files;
 
-    /** Of a kernel bundle: the container's init, and the program that makes its root. */
+    /** The programs of a kernel bundle that containers need: the init, and the launcher that sets up the root. */
     private record Programs(Path init, Path launcher) {
         static Programs of(Path bundle) {
             return new Programs(KernelBundle.file(bundle, "vt-init"), KernelBundle.file(bundle, "vt-container"));
@@ -78,7 +78,7 @@ public final class ContainerDriver implements VmDriver {
         try {
             this.files = new VmFiles(config.stateDir(), config.runDir(), "rwx--x--x", config.bundle());
         } catch (IOException e) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be made", e);
+            throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be created", e);
         }
     }
 
@@ -101,7 +101,7 @@ public final class ContainerDriver implements VmDriver {
         return NetworkDevice.VETH;
     }
 
-    /** A veth has no owner; this says only that there is one. */
+    /** A veth has no owner; a present value only indicates that the driver uses a network device. */
     @Override
     public OptionalInt tapOwner(String vmId) {
         return OptionalInt.of(0);
@@ -118,10 +118,10 @@ public final class ContainerDriver implements VmDriver {
             if (known.spec().equals(spec)) {
                 return;
             }
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists with another spec", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
         if (spec.disks().size() > MAX_DISKS || spec.nics().size() > 1) {
-            throw new VmDriverException(Kind.UNSUPPORTED, "device", "a container has no volumes", null);
+            throw new VmDriverException(Kind.UNSUPPORTED, "device", "containers do not support volumes", null);
         }
         try {
             launch(spec, runtime);
@@ -140,7 +140,7 @@ public final class ContainerDriver implements VmDriver {
     private void launch(VmSpec spec, OciRuntime runtime) throws IOException, InterruptedException {
         Programs of = programs.computeIfAbsent(spec.kernel(), Programs::of);
         int firstUid = uids.take(spec.id())
-                .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "api", "no free users", null));
+                .orElseThrow(() -> new VmDriverException(Kind.TRANSIENT, "api", "no free uid range", null));
         SavedVm saved = new SavedVm(spec, firstUid);
         Path run = files.run(spec.id());
         FileTrees.delete(run);
@@ -157,17 +157,17 @@ public final class ContainerDriver implements VmDriver {
         launcher.getOutputStream().close();
         try {
             if (!launcher.waitFor(CREATE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException("it took more than " + CREATE_TIMEOUT.toSeconds() + " s");
+                throw new IOException("timed out after " + CREATE_TIMEOUT.toSeconds() + " s");
             }
         } finally {
             launcher.destroyForcibly();
         }
         if (launcher.exitValue() == LOCKED) {
             remove(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "disk_busy", "another VM has the scratch disk", null);
+            throw new VmDriverException(Kind.TRANSIENT, "disk_busy", "the scratch disk is in use by another VM", null);
         }
         if (launcher.exitValue() != 0) {
-            throw new IOException("vt-container ended with " + launcher.exitValue());
+            throw new IOException("vt-container exited with status " + launcher.exitValue());
         }
         cgroups.shareDisks(spec.id(), spec.cpuWeight());
         vms.put(spec.id(), new ContainerVm(saved, files.process(spec.id()), Phase.CREATED));
@@ -221,7 +221,7 @@ public final class ContainerDriver implements VmDriver {
 
     @Override
     public void discard(BaseSnapshot snapshot) {
-        // There is none.
+        // Containers have no snapshots.
     }
 
     @Override
@@ -246,14 +246,17 @@ public final class ContainerDriver implements VmDriver {
         }
         try {
             if (!vm.awaitExit(KILL_TIMEOUT)) {
-                throw new VmDriverException(Kind.TRANSIENT, "api", "the container did not end", null);
+                throw new VmDriverException(Kind.TRANSIENT, "api", "the container did not exit", null);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Under control groups of version 1 what is frozen dies when it thaws, and does nothing before; under version 2 it is dead already. */
+    /**
+     * With cgroup v1, a killed frozen process exits only when it is thawed, and runs no code before. With v2 it has
+     * already exited.
+     */
     private void thaw(String vmId) {
         try {
             runtimeOf(vmId).resume(vmId);
@@ -284,7 +287,7 @@ public final class ContainerDriver implements VmDriver {
         return vm.watched(UnixChannel.connect(files.run(vmId).resolve("control.sock")));
     }
 
-    /** What the runtime and init had to say; a workload's output is in its log. */
+    /** Returns the output of the runtime and init. The workload's output is in its log. */
     @Override
     public byte[] console(String vmId) {
         require(vmId);
@@ -341,12 +344,12 @@ public final class ContainerDriver implements VmDriver {
         vms.put(id, vm);
         log.info("container adopted vm={} boot={} phase={}", id, saved.spec().bootId(), vm.phase());
         if (process.isPresent() && vm.phase() == Phase.ABSENT) {
-            log.warn("container is unknown to its runtime, ending it vm={}", id);
+            log.warn("container is unknown to its runtime, killing it vm={}", id);
             vm.kill();
         }
     }
 
-    /** Absent if the runtime does not know it: whoever was making it died over it. */
+    /** Returns {@code ABSENT} if the runtime does not know the container, because its creation was interrupted. */
     private Phase savedPhase(String id) {
         try {
             return switch (runtimeOf(id).status(id)) {
@@ -356,7 +359,7 @@ public final class ContainerDriver implements VmDriver {
                 default -> Phase.ABSENT;
             };
         } catch (CommandException e) {
-            log.warn("runtime does not answer for a container vm={}", id, e);
+            log.warn("runtime cannot report the state of a container vm={}", id, e);
             return Phase.ABSENT;
         }
     }
@@ -377,7 +380,7 @@ public final class ContainerDriver implements VmDriver {
         vms.clear();
     }
 
-    /** The mounts went with the last process. */
+    /** There is nothing to unmount: the mount namespace ends with its last process. */
     private void remove(String id) {
         files.process(id).ifPresent(ProcessIdentity::kill);
         try {
@@ -389,18 +392,18 @@ public final class ContainerDriver implements VmDriver {
             cgroups.remove(id);
             files.delete(id);
         } catch (IOException | CommandException | HostException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "api", "a container's leftovers could not be removed", e);
+            throw new VmDriverException(Kind.TRANSIENT, "api", "the container could not be cleaned up", e);
         }
         vms.remove(id);
         uids.free(id);
     }
 
-    /** The one that made it, whatever the self-test prefers by now. */
+    /** Returns the runtime that created the container, which may not be the one that the self-test now prefers. */
     private OciRuntime runtimeOf(String id) {
         return runtimes.stream()
                 .filter(runtime -> runtime.knows(id))
                 .findFirst()
-                .orElseThrow(() -> new CommandException("no runtime knows " + id));
+                .orElseThrow(() -> new CommandException("no OCI runtime has container " + id));
     }
 
     private ContainerVm require(String vmId) {
@@ -414,7 +417,7 @@ public final class ContainerDriver implements VmDriver {
     private ContainerVm requirePhase(String vmId, Phase... allowed) {
         ContainerVm vm = require(vmId);
         if (!List.of(allowed).contains(vm.phase())) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "not possible for a VM that is " + vm.phase(), null);
+            throw new VmDriverException(Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
         }
         return vm;
     }
@@ -424,7 +427,7 @@ public final class ContainerDriver implements VmDriver {
             call.run();
             vm.enter(after);
         } catch (CommandException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "api", "the runtime did not " + what, e);
+            throw new VmDriverException(Kind.TRANSIENT, "api", "the OCI runtime failed to " + what, e);
         }
     }
 

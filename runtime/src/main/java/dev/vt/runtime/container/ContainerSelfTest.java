@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the OCI runtime that runs a real container here: with a root image, and a HELLO in time (RT13). Measured once per agent, since
- * it takes a fraction of a second; if none does, again after a while: it may be installed meanwhile, or the machine was too busy. Callers
- * wait for one measurement; any thread may ask.
+ * Finds an OCI runtime that can run a container with a root image whose init sends HELLO in time. The test takes a
+ * fraction of a second, so it runs once per agent start. A failure is retested later, because a runtime may have been
+ * installed or the host may have been too busy. Thread-safe; concurrent callers share one test.
  */
 final class ContainerSelfTest {
     static final String ID_PREFIX = "selftest-";
@@ -43,14 +43,18 @@ final class ContainerSelfTest {
         this.driver = driver;
     }
 
-    /** @param unusableReason empty if there is a runtime */
+    /**
+     * The outcome of the self-test.
+     *
+     * @param unusableReason empty if a runtime works
+     */
     private record Result(Optional<OciRuntime> runtime, String version, String unusableReason) {
         static Result unusable(String reason) {
             return new Result(Optional.empty(), "", reason);
         }
     }
 
-    /** @throws VmDriverException permanent, {@code device}, if none works, or none may */
+    /** @throws VmDriverException permanent, {@code device}, if no runtime works or containers are not allowed */
     OciRuntime runtime() {
         Result measured = result();
         return measured.runtime()
@@ -112,10 +116,10 @@ final class ContainerSelfTest {
             }
             reasons.add(version.get() + ": " + failure.get());
         }
-        return Result.unusable("no container runs: " + String.join("; ", reasons));
+        return Result.unusable("no container could be started: " + String.join("; ", reasons));
     }
 
-    /** @return why not; empty if init said HELLO */
+    /** @return the failure reason; empty if init sent HELLO */
     private Optional<String> run(OciRuntime runtime) {
         String id = ID_PREFIX + runtime.binary();
         String bootId = "boot-" + id;

@@ -17,8 +17,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * One container: its first process, whose end is the end of all others in there. The owner changes the phase; anybody may look. Nobody
- * is told when a process ends that is not a child, so it is looked for: seldom, and often once the channel has ended.
+ * One container, tracked by its first process, whose exit kills all the others. Only the owner changes the phase; any
+ * thread may read it. The process is not a child, so its exit is detected by polling, which speeds up once the channel
+ * has closed.
  */
 final class ContainerVm {
     private static final long SELDOM_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -32,7 +33,7 @@ final class ContainerVm {
     private Phase phase;
     private long lookOftenUntil = System.nanoTime();
 
-    /** @param process absent for one that is known to have ended */
+    /** @param process empty if it is known to have exited */
     ContainerVm(SavedVm saved, Optional<ProcessIdentity> process, Phase phase) {
         this.saved = saved;
         this.process = process;
@@ -91,7 +92,7 @@ final class ContainerVm {
         }
     }
 
-    /** The same channel; its end wakes those who wait for the container's. */
+    /** Wraps the channel so that its end wakes the threads that wait for the container to exit. */
     ByteChannelPair watched(ByteChannelPair channel) {
         return new Watched(channel, this::lookOften);
     }

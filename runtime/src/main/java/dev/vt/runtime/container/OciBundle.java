@@ -10,14 +10,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The {@code config.json} of a container (OCI runtime specification 1.0): every namespace, no new privileges, the system calls of
- * {@code seccomp.json}, and a control group of its own. Pure.
+ * Builds the {@code config.json} of a container (OCI runtime specification 1.0): all namespaces, no new privileges, the
+ * system calls of {@code seccomp.json}, and its own cgroup. Pure.
  *
- * <p>Of the system calls, those are left out that are about the machine, make namespaces, or have been ways out before ({@code io_uring},
- * {@code bpf}, {@code userfaultfd}); {@code sync} does nothing, since it would write out all of the host's disks.
+ * <p>The filter blocks system calls that affect the whole host, create namespaces or have a history of container
+ * escapes ({@code io_uring}, {@code bpf}, {@code userfaultfd}). {@code sync} does nothing, since it would flush all of
+ * the host's disks.
  */
 final class OciBundle {
-    /** Beyond the workload's own memory: init, and what the kernel keeps for the container (scheduler.md §2). */
+    /** Memory in addition to the workload's, for init and the kernel's structures for the container. */
     static final long OVERHEAD_BYTES = 16L << 20;
 
     private static final int MAX_PIDS = 512;
@@ -44,7 +45,7 @@ final class OciBundle {
             "CAP_SYS_CHROOT",
             "CAP_SYS_PTRACE");
 
-    /** Init's alone: it gives its own network device an address, and drops it before anything of the image runs. */
+    /** Only for init, which configures its network device and drops this before any code of the image runs. */
     private static final String FOR_INIT = "CAP_NET_ADMIN";
 
     private static final List<String> MASKED = List.of(
@@ -67,10 +68,10 @@ final class OciBundle {
     private OciBundle() {}
 
     /**
-     * What the host is like.
+     * The host properties that affect the configuration.
      *
-     * @param unifiedCgroups version 2 of them, whose weight is not version 1's shares
-     * @param swap whether there is any
+     * @param unifiedCgroups whether it uses cgroup v2, which has weights instead of v1's shares
+     * @param swap whether it has swap
      */
     record Host(boolean unifiedCgroups, boolean swap) {}
 
@@ -78,7 +79,7 @@ final class OciBundle {
     static ObjectNode config(VmSpec spec, int firstUid, String cgroup, Host host) {
         ObjectNode config = Json.object();
         config.put("ociVersion", "1.0.0");
-        // As GuestConfig has it; inside nobody may change it.
+        // The same as in GuestConfig; it cannot be changed from inside.
         config.put("hostname", spec.id().replace('_', '-').toLowerCase(Locale.ROOT));
         config.putObject("root").put("path", "rootfs").put("readonly", false);
         process(config.putObject("process"), spec);
@@ -120,7 +121,7 @@ final class OciBundle {
         }
     }
 
-    /** /run itself is the image's, as its programs expect it; secrets and init's log are never on a disk. */
+    /** /run itself comes from the image, as its programs expect. Secrets and init's log are on tmpfs. */
     private static void mounts(ArrayNode mounts, VmSpec spec) {
         mount(mounts, "/proc", "proc", "nosuid", "nodev", "noexec");
         mount(mounts, "/dev", "tmpfs", "nosuid", "noexec", "mode=755", "size=64k");
@@ -152,12 +153,12 @@ final class OciBundle {
         List.of(options).forEach(array::add);
     }
 
-    /** The table of runtime.md §13. */
+    /** Sets the cgroup limits. */
     private static void resources(ObjectNode resources, VmSpec spec, Host host) {
         long bytes = spec.memoryBytes() + OVERHEAD_BYTES;
         ObjectNode memory = resources.putObject("memory").put("limit", bytes);
         if (host.swap()) {
-            memory.put("swap", bytes); // both together, so none of it
+            memory.put("swap", bytes); // memory plus swap, so no swap
         }
         resources.putObject("pids").put("limit", MAX_PIDS);
         if (host.unifiedCgroups()) {

@@ -13,16 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The command line that {@code runc} and {@code crun} share. Every call throws {@link HostCommand.CommandException} if the runtime
- * refuses.
+ * Runs an OCI runtime through the command line that {@code runc} and {@code crun} share. Calls throw
+ * {@link HostCommand.CommandException} if the runtime fails.
  *
  * @param binary looked up in {@code PATH}
- * @param root where this runtime keeps what it knows of its containers
+ * @param root the runtime's state directory
  */
 record OciRuntime(String binary, Path root) {
     private static final Logger log = LoggerFactory.getLogger(OciRuntime.class);
 
-    /** Makes a container of the bundle in the current directory, which inherits descriptor 3; its process waits for {@link #start}. */
+    /**
+     * Returns the command that creates a container from the bundle in the current directory. Its process inherits
+     * descriptor 3 and waits for {@link #start}.
+     */
     List<String> createCommand(String id) {
         return command("create", "--bundle", ".", "--pid-file", "pid", "--preserve-fds", "1", id);
     }
@@ -43,12 +46,12 @@ record OciRuntime(String binary, Path root) {
         return Files.isDirectory(root.resolve(id));
     }
 
-    /** Kills what there is of it, and removes its control groups; those of one that was never finished are left. */
+    /** Kills the container and removes its cgroups. The cgroups of a partly created container are left behind. */
     void delete(String id) throws IOException {
         try {
             HostCommand.run(command("delete", "--force", id));
         } catch (HostCommand.CommandException e) {
-            // It was killed over the making of it, and does not know its own files any more.
+            // The runtime was killed while creating the container and cannot read its own state.
             log.warn("runtime could not delete a container runtime={} vm={}", binary, id, e);
             FileTrees.delete(root.resolve(id));
         }

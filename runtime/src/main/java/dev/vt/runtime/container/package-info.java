@@ -1,20 +1,22 @@
 /**
- * Containers as a {@link dev.vt.runtime.VmDriver}, for development and for machines without virtualisation. They share the host's
- * kernel: isolation is {@code namespaces (weak)}, and a node runs none unless its operator allows that (RT14).
+ * A {@link dev.vt.runtime.VmDriver} that runs containers, for development and for hosts without virtualisation.
+ * Containers share the host's kernel: isolation is {@code namespaces (weak)}, and a node runs them only if its operator
+ * allows it.
  *
  * <pre>
- * create: directories, range of users ─► vt-container ─► crun|runc create      start: crun|runc start
- *         {@code <state>/<id>/vm.json}      │ mounts of its own      └► {@code <run>/<id>/process}
+ * create: directories, uid range ──────► vt-container ─► crun|runc create      start: crun|runc start
+ *         {@code <state>/<id>/vm.json}      │ private mounts         └► {@code <run>/<id>/process}
  *                                └ image ro ◄ overlay ► scratch, control.sock
  * </pre>
  *
- * <p>Inside runs the same init as in a VM. It listens on {@code control.sock}, whose socket it inherited, so there is nobody between
- * the agent and a container, and an agent that comes back connects again (docs/adr/0068).
+ * <p>A container runs the same init as a VM. Init listens on the inherited {@code control.sock}, so no process sits
+ * between the agent and the container, and a restarted agent reconnects (docs/adr/0068).
  *
- * <p>What the host's kernel mounts was built by us: the root image, and an empty scratch disk (storage.md ST1). A volume may have been
- * written by a VM, so containers have none.
+ * <p>The host's kernel mounts only file systems that vt built: the root image and an empty scratch disk. A volume may
+ * have been written by a VM and is unsafe to mount on the host, so containers have none.
  *
- * <p><b>Architecture Invariant:</b> no path, socket or device of the host is inside, and nobody inside is a user of the host.
+ * <p><b>Architecture Invariant:</b> no host path, socket or device is visible in a container, and no container user is
+ * a host user.
  */
 @NullMarked
 package dev.vt.runtime.container;

@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An HTTP/1.1 response (RFC 9112) as far as Firecracker sends any: a status line, fields, and a body of a stated length. Everything else is
- * refused; the peer is a process that a guest may have taken over.
+ * An HTTP/1.1 response (RFC 9112) in the subset that Firecracker sends: a status line, header fields and a body with a
+ * Content-Length. Anything else is rejected, because a guest may have compromised the process.
  */
 record ApiAnswer(int status, byte[] body) {
     static final int MAX_HEAD = 8 << 10;
@@ -18,17 +18,17 @@ record ApiAnswer(int status, byte[] body) {
     private static final byte[] END_OF_HEAD = {'\r', '\n', '\r', '\n'};
 
     /**
-     * Reads an answer once all of it is there.
+     * Parses a response once it is complete.
      *
-     * @param length of {@code bytes} that were received so far
-     * @return empty if more must come
-     * @throws IOException if it will never be an answer within the limits
+     * @param length the number of bytes received so far
+     * @return empty if more bytes are needed
+     * @throws IOException if the response is malformed or exceeds the limits
      */
     static Optional<ApiAnswer> parse(byte[] bytes, int length) throws IOException {
         int end = endOfHead(bytes, Math.min(length, MAX_HEAD));
         if (end < 0) {
             if (length >= MAX_HEAD) {
-                throw new IOException("the head of an answer has no end");
+                throw new IOException("the response header is too long");
             }
             return Optional.empty();
         }
@@ -38,11 +38,11 @@ record ApiAnswer(int status, byte[] body) {
         for (int i = 1; i < lines.length; i++) {
             int colon = lines[i].indexOf(':');
             if (colon <= 0) {
-                throw new IOException("an answer has a line that is no field");
+                throw new IOException("the response has a malformed header line");
             }
             String name = lines[i].substring(0, colon).toLowerCase(Locale.ROOT);
             if (name.equals("transfer-encoding")) {
-                throw new IOException("an answer has a transfer encoding");
+                throw new IOException("the response has a transfer encoding");
             }
             if (name.equals("content-length")) {
                 size = size(lines[i].substring(colon + 1).strip());
@@ -65,14 +65,14 @@ record ApiAnswer(int status, byte[] body) {
 
     private static int status(String line) throws IOException {
         if (!line.matches("HTTP/1\\.[01] [1-5][0-9][0-9]( .*)?")) {
-            throw new IOException("an answer does not begin with a status");
+            throw new IOException("the response does not start with a status line");
         }
         return Integer.parseInt(line.substring(9, 12));
     }
 
     private static int size(String text) throws IOException {
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) > MAX_BODY) {
-            throw new IOException("the body of an answer is longer than " + MAX_BODY + " bytes");
+            throw new IOException("the response body is longer than " + MAX_BODY + " bytes");
         }
         return Integer.parseInt(text);
     }
@@ -81,7 +81,7 @@ record ApiAnswer(int status, byte[] body) {
         return status / 100 == 2;
     }
 
-    /** Why a request was refused, in Firecracker's words: printable, at most 512 characters. */
+    /** Returns Firecracker's error message, limited to 512 printable characters. */
     String fault() {
         String text;
         try {

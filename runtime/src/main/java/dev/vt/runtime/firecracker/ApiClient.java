@@ -14,7 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Firecracker's API socket: one connection per request, so none outlives a VMM or an agent. Any thread may call. */
+/**
+ * A client for Firecracker's API socket. It uses one connection per request, so none outlives a VMM or an agent.
+ * Thread-safe.
+ */
 final class ApiClient {
     private final Path socket;
 
@@ -23,9 +26,9 @@ final class ApiClient {
     }
 
     /**
-     * @return the answer's document; an empty one if it has none
-     * @throws ApiException if Firecracker says no
-     * @throws IOException if it is not there, breaks off, or does not answer in time
+     * @return the response document, or an empty object if there is no body
+     * @throws ApiException if Firecracker rejects the request
+     * @throws IOException if the connection fails or times out
      */
     JsonNode send(ApiRequest request, Duration timeout) throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -49,7 +52,7 @@ final class ApiClient {
         try {
             return answer.body().length == 0 ? Json.object() : Json.parse(answer.body());
         } catch (IllegalArgumentException e) {
-            throw new IOException("the answer to " + request + " is no JSON", e);
+            throw new IOException("the response to " + request + " is not JSON", e);
         }
     }
 
@@ -71,14 +74,14 @@ final class ApiClient {
         while (true) {
             await(selector, deadline, request);
             if (connection.read(bytes) < 0) {
-                throw new IOException("Firecracker hung up over " + request);
+                throw new IOException("Firecracker closed the connection during " + request);
             }
             Optional<ApiAnswer> answer = ApiAnswer.parse(bytes.array(), bytes.position());
             if (answer.isPresent()) {
                 return answer.get();
             }
             if (!bytes.hasRemaining()) {
-                throw new IOException("the answer to " + request + " is too long");
+                throw new IOException("the response to " + request + " is too long");
             }
         }
     }

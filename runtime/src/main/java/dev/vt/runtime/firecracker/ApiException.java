@@ -8,7 +8,7 @@ final class ApiException extends IOException {
 
     private final int status;
 
-    /** @param fault its own words, bounded and printable */
+    /** @param fault Firecracker's message, bounded and printable */
     ApiException(ApiRequest request, int status, String fault) {
         super("Firecracker refused " + request + " with " + status + ": " + fault);
         this.status = status;

@@ -38,8 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saved guests that wait for their first config, one per shape (runtime.md §15, docs/adr/0045): {@link VmSnapshot}s whose memory every VM maps
- * privately, so a restore reads only the pages it touches. One is made at a time; any thread may call.
+ * Stores one base snapshot of an unconfigured guest per shape (docs/adr/0045). Each is a {@link VmSnapshot} whose
+ * memory every VM maps privately, so a restore reads only the pages it touches. Thread-safe; snapshots are created one
+ * at a time.
  */
 final class BaseSnapshots {
     static final String ID_PREFIX = "template-";
@@ -57,7 +58,7 @@ final class BaseSnapshots {
     private final Path directory;
     private final FirecrackerDriver driver;
     private final ReentrantLock making = new ReentrantLock();
-    /** Whose memory has had its hash since this process began. */
+    /** The snapshots whose memory hash this process has verified. */
     private final Set<String> checked = ConcurrentHashMap.newKeySet();
 
     BaseSnapshots(Path directory, FirecrackerDriver driver) throws IOException {
@@ -85,7 +86,7 @@ final class BaseSnapshots {
                         .map(saved -> new BaseSnapshot(saved.machine(), saved.guestId(), saved.guestBootId()));
     }
 
-    /** What this VM can start from; empty if the snapshot is gone or of another shape. */
+    /** Returns the snapshot to restore this VM from, or empty if it was deleted or has a different shape. */
     Optional<VmSnapshot> saved(BaseSnapshot snapshot, VmSpec spec) {
         return snapshot.id().equals(driver.shape(spec)) ? read(snapshot.id()) : Optional.empty();
     }
@@ -98,7 +99,7 @@ final class BaseSnapshots {
         try {
             if (!checked.contains(id)) {
                 if (!hash(home).equals(Files.readString(home.resolve(HASH)))) {
-                    throw new IOException("the memory does not have the hash it was saved with");
+                    throw new IOException("the memory file does not match its saved hash");
                 }
                 checked.add(id);
             }
@@ -111,7 +112,7 @@ final class BaseSnapshots {
         }
     }
 
-    /** Machines that run from it keep what they have open. */
+    /** Deletes a snapshot. VMs restored from it keep their open files. */
     void discard(String id) {
         checked.remove(id);
         try {
@@ -139,9 +140,9 @@ final class BaseSnapshots {
             Files.move(unproven, directory.resolve(shape), StandardCopyOption.ATOMIC_MOVE);
             checked.add(shape);
             makeRoom();
-            log.info("base snapshot made snapshot={} ms={}", shape, (System.nanoTime() - begin) / 1_000_000);
+            log.info("base snapshot created snapshot={} ms={}", shape, (System.nanoTime() - begin) / 1_000_000);
         } catch (IOException | ChannelException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the base snapshot could not be made", e);
+            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the base snapshot could not be created", e);
         } finally {
             discard(shape + UNPROVEN);
             making.unlock();
@@ -162,9 +163,9 @@ final class BaseSnapshots {
                     FirecrackerSelfTest.HELLO,
                     new NoGuestEvents("no_workload"))) {
                 if (!channel.hello().template()) {
-                    throw new VmDriverException(Kind.UNSUPPORTED, "snapshot", "the bundle's init is none", null);
+                    throw new VmDriverException(Kind.UNSUPPORTED, "snapshot", "the kernel bundle's init does not support templates", null);
                 }
-                // The answer comes after init has dealt with WELCOME.
+                // The reply proves that init has processed WELCOME.
                 channel.initLog(SETTLE);
             }
             return driver.snapshot(id, VmSnapshot.Contents.FULL, target);
@@ -174,7 +175,7 @@ final class BaseSnapshots {
         }
     }
 
-    /** What never said HELLO after a restore is no snapshot. */
+    /** Verifies that a guest restored from the snapshot sends HELLO. */
     private void prove(VmSnapshot saved, VmSpec like) throws IOException, InterruptedException {
         String id = TRIAL_PREFIX + saved.machine();
         try {
@@ -194,7 +195,7 @@ final class BaseSnapshots {
         }
     }
 
-    /** The same machine with nothing behind its disks and its network. */
+    /** Returns a spec of the same shape with placeholder disks and an unconnected tap. */
     private VmSpec placeholder(String id, String bootId, VmSpec like) throws IOException {
         Path home = Files.createDirectories(placeholders(id));
         List<VmSpec.Disk> disks = new ArrayList<>();
@@ -213,7 +214,7 @@ final class BaseSnapshots {
                 id, bootId, like.kernel(), like.vcpus(), like.memoryBytes(), LOW_CPU_WEIGHT, disks, nics, Map.of());
     }
 
-    /** What a template was made with; also after an agent that died over it. */
+    /** Removes the placeholder tap and disks of a template, including those left by a crashed agent. */
     void remove(String id) {
         NetworkNamespace.OWN.removeDevice(tap(id));
         try {
@@ -239,7 +240,7 @@ final class BaseSnapshots {
         newestFirst.stream().skip(MOST).forEach(entry -> discard(String.valueOf(entry.getFileName())));
     }
 
-    /** Whole ones have a name without a dot; the others are what a death in the middle left. */
+    /** Lists the complete snapshots, whose names have no dot, or the leftovers of interrupted ones. */
     private List<Path> entries(boolean unfinished) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.filter(entry -> String.valueOf(entry.getFileName()).contains(".") == unfinished)

@@ -3,18 +3,19 @@ package dev.vt.runtime.firecracker;
 import java.nio.file.Path;
 
 /**
- * Where and how Firecracker runs.
+ * The configuration of the Firecracker driver.
  *
- * @param stateDir survives a host reboot; one directory per VM with what adoption needs
- * @param snapshotDir base snapshots (runtime.md §15)
- * @param runDir sockets, pipes and process files; one directory per VM; short, since a socket's path has at most 107 bytes
- * @param jailDir the jailer's {@code --chroot-base-dir}: on a file system that allows devices and programs
- * @param bundle the kernel bundle the self-test boots
+ * @param stateDir survives a host reboot; one directory per VM with the state needed for adoption
+ * @param snapshotDir base snapshots
+ * @param runDir sockets, pipes and process files, in one directory per VM; must be short, since a socket's path has at
+ *     most 107 bytes
+ * @param jailDir the jailer's {@code --chroot-base-dir}, on a file system that allows devices and executables
+ * @param bundle the kernel bundle that the self-test boots
  * @param binaries directory with {@code firecracker} and {@code jailer}
  * @param pins file that lists the versions that may run: see {@link PinnedBinaries}
- * @param kvm the device that must be there
- * @param firstUid VMs get the lowest free uid from here on, up to 1000 of them; nobody else may use the range
- * @param cgroupParent directory below each cgroup hierarchy that holds the VMs' groups
+ * @param kvm the KVM device, which must exist
+ * @param firstUid VMs get the lowest free uid from here on, up to 1000 of them; the range must not be used otherwise
+ * @param cgroupParent the directory in each cgroup hierarchy that holds the VMs' cgroups
  */
 public record FirecrackerConfig(
         Path stateDir,

@@ -35,11 +35,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Virtual machines as jailed Firecracker processes that outlive this one. Any thread may call, one call per VM at a time. See the package
- * description for the life of a VM.
+ * Runs VMs as jailed Firecracker processes that outlive this one. Thread-safe, with one call per VM at a time. The
+ * package description shows the lifecycle.
  */
 public final class FirecrackerDriver implements VmDriver {
-    /** One descriptor of the keeper's each. */
+    /** Each disk uses one of the keeper's descriptors. */
     static final int MAX_DISKS = 6;
 
     /** The guest's memory in a snapshot's directory. */
@@ -50,11 +50,11 @@ public final class FirecrackerDriver implements VmDriver {
     private static final Logger log = LoggerFactory.getLogger(FirecrackerDriver.class);
     private static final Duration API_UP = Duration.ofSeconds(20);
     private static final Duration CALL = Duration.ofSeconds(5);
-    /** Writes or maps all of a guest's memory. */
+    /** The timeout of calls that write or map all of a guest's memory. */
     private static final Duration SNAPSHOT = Duration.ofSeconds(60);
 
     private static final Duration DRAIN_PERIOD = Duration.ofMillis(250);
-    /** Says that every call that makes the machine was answered; without it an adopted VMM is ended. */
+    /** A marker file written after all configuration calls have succeeded. An adopted VMM without it is killed. */
     private static final String COMPLETE = "complete";
 
     private final FirecrackerConfig config;
@@ -74,7 +74,7 @@ public final class FirecrackerDriver implements VmDriver {
             this.files = processes.files();
             this.snapshots = new BaseSnapshots(config.snapshotDir(), this);
         } catch (IOException e) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be made", e);
+            throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be created", e);
         }
         Thread.ofPlatform().daemon().name("firecracker-output").start(this::drainOutput);
     }
@@ -103,7 +103,7 @@ public final class FirecrackerDriver implements VmDriver {
         create(spec, selfTest.binaries(), false);
     }
 
-    /** A machine whose guest is to be saved. */
+    /** Creates the VM from which a base snapshot is taken. */
     void createTemplate(VmSpec spec) {
         create(spec, selfTest.binaries(), true);
     }
@@ -128,7 +128,7 @@ public final class FirecrackerDriver implements VmDriver {
             if (known.spec().equals(spec)) {
                 return true;
             }
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists with another spec", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
         if (spec.disks().size() > MAX_DISKS
                 || spec.disks().size() + spec.nics().size() > MAX_DISKS + 1
@@ -158,7 +158,7 @@ public final class FirecrackerDriver implements VmDriver {
         return snapshots.hasProven();
     }
 
-    /** What a machine must have in common with one whose snapshot it goes on from. */
+    /** Returns an id of the properties that must match for a snapshot to be restored. */
     String shape(VmSpec spec) {
         return Machine.shape(
                 spec,
@@ -179,7 +179,7 @@ public final class FirecrackerDriver implements VmDriver {
     @Override
     public void restore(BaseSnapshot snapshot, VmSpec spec) {
         if (exists(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists", null);
         }
         VmSnapshot saved = snapshots
                 .saved(snapshot, spec)
@@ -189,19 +189,19 @@ public final class FirecrackerDriver implements VmDriver {
             load(saved, spec);
         } catch (VmDriverException e) {
             snapshots.discard(snapshot.id());
-            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the snapshot was not restored", e);
+            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the snapshot could not be restored", e);
         }
     }
 
     @Override
     public void restore(VmSnapshot snapshot, VmSpec spec) {
         if (exists(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists", null);
         }
         if (snapshot.contents() != VmSnapshot.Contents.FULL
                 || !snapshot.driver().equals(name())
                 || !snapshot.machine().equals(shape(spec))) {
-            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot is of another machine", null);
+            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot was taken on an incompatible machine", null);
         }
         load(snapshot, spec);
     }
@@ -217,7 +217,7 @@ public final class FirecrackerDriver implements VmDriver {
         }
     }
 
-    /** Starts a VMM and makes the machine in it; on failure the caller removes what there is. */
+    /** Starts a VMM and configures the VM. The caller cleans up on failure. */
     private void make(VmSpec spec, PinnedBinaries binaries, Jail.Source source, List<ApiRequest> calls) {
         String id = spec.id();
         try {
@@ -332,14 +332,17 @@ public final class FirecrackerDriver implements VmDriver {
         }
     }
 
-    /** Out of a directory in which the VMM can put anything, so it is looked at where that can no longer change it. */
+    /**
+     * Moves a file out of the directory that the VMM controls before checking it, so that the VMM cannot replace it
+     * afterwards.
+     */
     private static void takeOut(Path from, Path to) throws IOException {
         Files.move(from, to);
         if (!Files.isRegularFile(to, LinkOption.NOFOLLOW_LINKS)) {
-            throw new IOException("the VMM saved no file");
+            throw new IOException("the VMM did not save a regular file");
         }
         Files.setAttribute(to, "unix:uid", 0, LinkOption.NOFOLLOW_LINKS);
-        // Other VMs read it, by a mount; nobody else comes into its directory.
+        // Other VMs read it through a bind mount; its directory is not accessible to other users.
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("r--r--r--"));
     }
 
@@ -359,7 +362,7 @@ public final class FirecrackerDriver implements VmDriver {
             DiskCopy.grow(vm.spec().disks().get(disk).path(), bytes);
             vm.call(Machine.repoint(disk), CALL);
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk did not grow", e);
+            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk could not be resized", e);
         }
     }
 
@@ -421,18 +424,18 @@ public final class FirecrackerDriver implements VmDriver {
         FirecrackerVm vm = new FirecrackerVm(saved, files.run(id), processes.keeper(id));
         vms.put(id, vm);
         if (vm.phase() == Phase.STOPPED) {
-            log.info("vm is gone vm={} boot={}", id, saved.spec().bootId());
+            log.info("vm has exited vm={} boot={}", id, saved.spec().bootId());
             return;
         }
         try {
             if (!Files.exists(files.run(id).resolve(COMPLETE))) {
-                throw new IOException("the machine was not finished");
+                throw new IOException("the VM was not completely configured");
             }
             vm.attach();
             log.info("vm adopted vm={} boot={} phase={}", id, saved.spec().bootId(), vm.phase());
         } catch (IOException e) {
             log.warn(
-                    "vmm is not usable, ending it vm={} boot={}",
+                    "vmm is not usable, killing it vm={} boot={}",
                     id,
                     saved.spec().bootId(),
                     e);
@@ -455,7 +458,7 @@ public final class FirecrackerDriver implements VmDriver {
         processes.freeUid(id);
     }
 
-    /** All but the uid it has: a tap may belong to it. */
+    /** Removes everything except the uid reservation, because a tap may belong to that uid. */
     private void removeMachine(String id) {
         FirecrackerVm vm = vms.get(id);
         if (vm == null) {
@@ -473,7 +476,7 @@ public final class FirecrackerDriver implements VmDriver {
         vms.clear();
     }
 
-    /** What nobody reads fills its pipe, and then the newest bytes are lost, not the oldest. */
+    /** Drains the output pipes periodically. A full pipe would lose the newest bytes instead of the oldest. */
     private void drainOutput() {
         try {
             while (!closed.await(DRAIN_PERIOD.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -494,7 +497,7 @@ public final class FirecrackerDriver implements VmDriver {
 
     private static void requirePhase(FirecrackerVm vm, Phase... allowed) {
         if (!List.of(allowed).contains(vm.phase())) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "not possible for a VM that is " + vm.phase(), null);
+            throw new VmDriverException(Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
         }
     }
 

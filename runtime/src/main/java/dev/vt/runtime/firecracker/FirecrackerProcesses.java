@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What VMs are on the host: a keeper and a jailed Firecracker each, with their files, uid and control group. */
+/** Manages the host resources of VMs. Each has a keeper process, a jailed Firecracker, files, a uid and a cgroup. */
 final class FirecrackerProcesses {
     private static final int MAX_PIDS = 512;
     private static final int MAX_FILES = 1024;
@@ -60,14 +60,14 @@ final class FirecrackerProcesses {
         uids.free(vmId);
     }
 
-    /** What an earlier process saved, with the uid that it has. */
+    /** Loads a VM's saved state and reserves its uid again. */
     SavedVm load(String id) {
         SavedVm saved = files.load(id);
         uids.restore(id, saved.uid());
         return saved;
     }
 
-    /** The VM's keeper, if it lives. */
+    /** Returns the VM's keeper, if it is running. */
     Optional<ProcessIdentity> keeper(String id) {
         return files.process(id).filter(ProcessIdentity::isAlive);
     }
@@ -76,7 +76,7 @@ final class FirecrackerProcesses {
         return cgroups.outOfMemory(id);
     }
 
-    /** The launcher, which becomes the VM's keeper. */
+    /** Starts the launcher, which becomes the VM's keeper. */
     Process launch(SavedVm saved, PinnedBinaries binaries, Jail.Source source) throws IOException {
         VmSpec spec = saved.spec();
         Jail jail = new Jail(config.jailDir(), spec.id());
@@ -104,8 +104,7 @@ final class FirecrackerProcesses {
                 argv.add(disk.path().toString());
             }
         }
-        // No cgroup options: the keeper is in the VM's group already, whichever version that is, and what it starts
-        // stays there.
+        // No cgroup options: the keeper is already in the VM's cgroup, under v1 or v2, and its children inherit it.
         argv.addAll(List.of("--", binaries.jailer().toString(), "--id", jail.id()));
         argv.addAll(List.of("--exec-file", binaries.firecracker().toString(), "--uid", uid, "--gid", uid));
         argv.addAll(List.of("--chroot-base-dir", config.jailDir().toString()));
@@ -121,19 +120,19 @@ final class FirecrackerProcesses {
         return child;
     }
 
-    /** What the keeper said before the jailer ran, and what came after. */
+    /** Returns the launcher's output followed by the VMM's. */
     String output(String id) {
         return (files.output(id, "launch.log") + " " + VmmOutput.printable(VmmOutput.console(files.run(id)))).strip();
     }
 
-    /** Everything but the uid; the processes have ended. */
+    /** Removes everything except the uid reservation. The processes must have exited. */
     void remove(String id) {
         try {
             cgroups.remove(id);
             new Jail(config.jailDir(), id).remove();
             files.delete(id);
         } catch (IOException | HostException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "api", "a VM's leftovers could not be removed", e);
+            throw new VmDriverException(Kind.TRANSIENT, "api", "the VM could not be cleaned up", e);
         }
     }
 }

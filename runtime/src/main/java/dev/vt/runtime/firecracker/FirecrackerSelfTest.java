@@ -26,11 +26,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether Firecracker runs the bundle here (RT13): pinned programs, and a guest that says HELLO in time. Success is kept for
- * this host boot, version and bundle; a failure is measured again by the next agent. Any thread may ask, and waits for one measurement.
+ * Tests whether Firecracker can run the kernel bundle on this host: the binaries must be pinned, and a guest must send
+ * HELLO in time. Success is cached for this host boot, version and bundle; a failure is retested when the agent
+ * restarts. Thread-safe; concurrent callers share one test.
  */
 final class FirecrackerSelfTest {
-    /** Beyond guest memory: VMM, keeper, page tables, pipes (scheduler.md §2). */
+    /** Memory in addition to the guest's, for the VMM, keeper, page tables and pipes. */
     static final long OVERHEAD_BYTES = 64L << 20;
 
     static final String ID_PREFIX = "selftest-";
@@ -49,7 +50,11 @@ final class FirecrackerSelfTest {
         this.driver = driver;
     }
 
-    /** @param unusable one sentence; empty if it works */
+    /**
+     * The outcome of the self-test.
+     *
+     * @param unusable the failure reason; empty if the driver works
+     */
     private record Result(@Nullable PinnedBinaries binaries, String unusable) {}
 
     /** @throws VmDriverException permanent, {@code device}, if the driver cannot run here */
@@ -122,7 +127,7 @@ final class FirecrackerSelfTest {
             return new Result(null, String.valueOf(e.getMessage()));
         }
         if (!Files.exists(config.kvm())) {
-            return new Result(binaries, config.kvm() + " is not there: this machine offers no KVM");
+            return new Result(binaries, config.kvm() + " does not exist: KVM is not available on this machine");
         }
         try {
             String key = key(binaries);
@@ -135,12 +140,12 @@ final class FirecrackerSelfTest {
             }
             return new Result(binaries, failure);
         } catch (IOException e) {
-            log.warn("self-test result is not kept", e);
+            log.warn("self-test result not saved", e);
             return new Result(binaries, "the self-test could not run: " + e.getMessage());
         }
     }
 
-    /** @return why not; empty if the guest said HELLO */
+    /** @return the failure reason; empty if the guest sent HELLO */
     private String boot(PinnedBinaries binaries) {
         String id = ID_PREFIX + "kvm";
         String bootId = "boot-" + id;

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One Firecracker process with its keeper. Calls come from the VM's owner, one at a time; the end also from a virtual thread that notices it,
- * so the phase changes under this object's lock.
+ * One Firecracker process and its keeper. The VM's owner makes one call at a time, but a virtual thread also detects
+ * the exit, so the phase is guarded by this object's lock.
  */
 final class FirecrackerVm {
     static final String API_SOCKET = "v/api";
@@ -50,7 +50,7 @@ final class FirecrackerVm {
     private @Nullable CallingGuest guest;
     private @Nullable UnixChannel watch;
 
-    /** @param keeper absent for a VM whose process is known to have ended */
+    /** @param keeper empty if the VM's process is known to have exited */
     FirecrackerVm(SavedVm saved, Path runDir, Optional<ProcessIdentity> keeper) {
         this.saved = saved;
         this.runDir = runDir;
@@ -81,7 +81,7 @@ final class FirecrackerVm {
         return new VmState(spec().id(), phase(), spec().bootId(), spec().labels());
     }
 
-    /** Takes the phase from the VMM. */
+    /** Reads the phase from the VMM. */
     void observePhase() throws IOException {
         String state = api.send(ApiRequest.get("/"), API_TIMEOUT).path("state").asText();
         synchronized (this) {
@@ -95,9 +95,9 @@ final class FirecrackerVm {
         }
     }
 
-    /** Takes the phase from the VMM, listens for its guest, and notices its end from now on. */
+    /** Reads the phase from the VMM, listens for the guest's connections and starts watching for the VMM's exit. */
     void attach() throws IOException {
-        // Ours before a guest runs, or the VMM could put a link to another VM's in its place.
+        // Take ownership before a guest runs, or the VMM could replace the socket with a link to another VM's.
         Files.setAttribute(runDir.resolve(API_SOCKET), "unix:uid", 0, LinkOption.NOFOLLOW_LINKS);
         observePhase();
         VmmOutput said = new VmmOutput(runDir);
@@ -105,8 +105,8 @@ final class FirecrackerVm {
         UnixChannel line;
         try {
             calls = CallingGuest.listen(runDir.resolve(CALLS));
-            // The directory is the VMM's and ours alone, and sticky: it can connect here, and put nothing in this
-            // place.
+            // Only the VMM and the agent can access the directory. It is sticky, so the VMM can connect to this socket
+            // but not replace it.
             Files.setPosixFilePermissions(runDir.resolve(CALLS), PosixFilePermissions.fromString("rw-rw-rw-"));
             line = UnixChannel.connect(runDir.resolve(API_SOCKET));
         } catch (IOException e) {
@@ -121,14 +121,16 @@ final class FirecrackerVm {
         Thread.ofVirtual().name("vm-end " + spec().id()).start(() -> awaitHangUp(line));
     }
 
-    /** The API says nothing unasked, so whatever this connection reads is the end. */
+    /**
+     * Waits for the VMM to exit. The API sends nothing unsolicited, so a read returns only when the connection closes.
+     */
     private void awaitHangUp(UnixChannel line) {
         try {
             while (line.input().read() >= 0) {
-                log.debug("unasked answer vm={}", spec().id());
+                log.debug("unexpected api response vm={}", spec().id());
             }
         } catch (IOException e) {
-            log.debug("vmm hung up vm={}", spec().id(), e);
+            log.debug("vmm closed the api connection vm={}", spec().id(), e);
         }
         synchronized (this) {
             if (released || ending) {
@@ -148,7 +150,7 @@ final class FirecrackerVm {
         api.send(request, timeout);
     }
 
-    /** A call that brings the VM into another phase. */
+    /** Sends a request that changes the VM's phase. */
     void change(ApiRequest request, Phase after) throws IOException {
         api.send(request, API_TIMEOUT);
         synchronized (this) {
@@ -158,7 +160,10 @@ final class FirecrackerVm {
         }
     }
 
-    /** Whether each thread of the VMM runs under a seccomp filter; its default, which nobody should have switched off. */
+    /**
+     * Whether every thread of the VMM runs under a seccomp filter. This is Firecracker's default and must not be
+     * disabled.
+     */
     boolean isConfined() {
         if (vmm.isEmpty()) {
             return false;
@@ -219,7 +224,7 @@ final class FirecrackerVm {
         return exited.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Ends the process without the guest's help, and waits until it is gone. */
+    /** Kills the process and waits until it has exited. */
     void kill() {
         synchronized (this) {
             if (phase == Phase.STOPPED) {
@@ -232,7 +237,7 @@ final class FirecrackerVm {
         stopped("killed");
     }
 
-    /** Lets go of a VM that runs on. */
+    /** Detaches from the VM and leaves it running. */
     synchronized void release() {
         released = true;
         closeAll();

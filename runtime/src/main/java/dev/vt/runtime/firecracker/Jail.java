@@ -12,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * One VM's root directory, where the jailer looks for it, and what {@code launch.sh} mounts into it. The host sees empty files there; only
- * the VM's own mount namespace has the images.
+ * The chroot directory of one VM, at the path that the jailer expects, and the mounts that {@code launch.sh} makes in
+ * it. The host sees empty files there; the images are visible only in the VM's mount namespace.
  */
 final class Jail {
     static final String KERNEL = "/kernel";
@@ -22,7 +22,7 @@ final class Jail {
     static final String MEMORY = "/memory";
     static final String LOG = "/log";
     static final String METRICS = "/metrics";
-    /** What the VMM writes when it is told to save itself. */
+    /** The files that the VMM writes for a snapshot. */
     static final String SAVED_STATE = "saved-state";
 
     static final String SAVED_MEMORY = "saved-memory";
@@ -33,11 +33,11 @@ final class Jail {
     private final String id;
     private final Path home;
 
-    /** @throws VmDriverException permanent, {@code config_invalid}, if the jailer would not take the id */
+    /** @throws VmDriverException permanent, {@code config_invalid}, if the jailer would reject the id */
     Jail(Path jailDir, String vmId) {
         this.id = vmId.replace('_', '-');
         if (!id.matches("[A-Za-z0-9-]{1,64}")) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "no id for a jail: " + vmId, null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM id is not a valid jail id: " + vmId, null);
         }
         this.home = jailDir.resolve(PROGRAM).resolve(id);
     }
@@ -46,7 +46,7 @@ final class Jail {
         return "/disk" + index;
     }
 
-    /** As the jailer and Firecracker know it. */
+    /** Returns the id that the jailer and Firecracker use. */
     String id() {
         return id;
     }
@@ -55,7 +55,7 @@ final class Jail {
         return home.resolve("root");
     }
 
-    /** What the machine starts from: files that others start from too. */
+    /** The shared files that a VM boots or is restored from. */
     record Source(Map<String, Path> files) {
         static Source boot(Path kernel, Path initrd) {
             return new Source(Map.of(KERNEL, kernel, INITRD, initrd));
@@ -67,9 +67,9 @@ final class Jail {
     }
 
     /**
-     * Makes the directory.
+     * Creates the directory.
      *
-     * @param runDir of the VM: its pipes and sockets
+     * @param runDir the VM's directory of pipes and sockets
      * @return the mounts, in the form of fstab(5)
      */
     String make(VmSpec spec, Source source, Path runDir) throws IOException {
@@ -95,7 +95,7 @@ final class Jail {
         return Fstab.line(file, root().resolve(name.substring(1)), readOnly ? "bind,ro" : "bind");
     }
 
-    /** The VM's process must have ended. Fine if it is not there. */
+    /** Removes the directory if it exists. The VM's process must have exited. */
     void remove() throws IOException {
         FileTrees.delete(home);
     }

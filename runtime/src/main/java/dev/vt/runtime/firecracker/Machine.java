@@ -10,23 +10,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A VM as the calls that make it, in the order Firecracker takes them; pure. Paths are those of its jail, the same in each
- * ({@link Jail}).
+ * Builds the API requests that configure a VM, in the order that Firecracker requires. Pure. Paths are relative to the
+ * {@link Jail} and are the same for every VM.
  */
 final class Machine {
-    /** Where the guest's calls to port P come out: {@code ctl_P}. */
+    /** The vsock path. Guest connections to port P arrive at {@code ctl_P}. */
     static final String VSOCK = "/v/ctl";
 
     static final int GUEST_CID = 3;
 
-    /** Raised when other calls make another machine of the same spec. */
+    /** Increment this when a change to the requests produces a different machine from the same spec. */
     private static final int LAYOUT = 1;
 
     private static final int MIB_SHIFT = 20;
 
     private Machine() {}
 
-    /** A machine that will boot at {@link #start}. */
+    /** Returns the requests for a VM that boots at {@link #start}. */
     static List<ApiRequest> boot(VmSpec spec, String kernelLine) {
         List<ApiRequest> calls = new ArrayList<>(observed());
         calls.add(ApiRequest.put(
@@ -39,7 +39,7 @@ final class Machine {
                         .put("initrd_path", Jail.INITRD)
                         .put("boot_args", kernelLine)));
         for (int i = 0; i < spec.disks().size(); i++) {
-            // Without write-back the guest is offered no flush, and a volume's fsync would mean nothing.
+            // Without write-back the guest is not offered a flush command, and fsync on a volume would have no effect.
             calls.add(ApiRequest.put(
                     "/drives/" + driveId(i),
                     drive(i).put("is_root_device", false)
@@ -61,7 +61,7 @@ final class Machine {
         return List.copyOf(calls);
     }
 
-    /** A machine that goes on, at {@link #run}, where it was saved, with the disks and taps of this spec. */
+    /** Returns the requests that load a snapshot with this spec's disks and taps. The VM resumes at {@link #run}. */
     static List<ApiRequest> restore(VmSpec spec) {
         List<ApiRequest> calls = new ArrayList<>(observed());
         ObjectNode load = Json.object().put("snapshot_path", Jail.STATE).put("resume_vm", false);
@@ -79,7 +79,7 @@ final class Machine {
         return List.copyOf(calls);
     }
 
-    /** What Firecracker says about itself goes to pipes, which are full at some point and never block it. */
+    /** Sends Firecracker's log and metrics to pipes, which are bounded and never block it. */
     private static List<ApiRequest> observed() {
         return List.of(
                 ApiRequest.put(
@@ -95,7 +95,7 @@ final class Machine {
         return ApiRequest.patch("/vm", Json.object().put("state", on ? "Resumed" : "Paused"));
     }
 
-    /** Of a paused machine, into new files of the jail. */
+    /** Returns the request that saves a paused VM into new files in the jail. */
     static ApiRequest save() {
         return ApiRequest.put(
                 "/snapshot/create",
@@ -105,7 +105,7 @@ final class Machine {
                         .put("mem_file_path", "/" + Jail.SAVED_MEMORY));
     }
 
-    /** Opens a disk again: another file, or the same with another size. */
+    /** Returns the request that reopens a disk after its file or size has changed. */
     static ApiRequest repoint(int disk) {
         return ApiRequest.patch("/drives/" + driveId(disk), drive(disk));
     }
@@ -122,7 +122,7 @@ final class Machine {
         return "eth" + index;
     }
 
-    /** The guest kernel's command line (runtime.md §7): at most 1 KiB, nothing secret. */
+    /** Returns the guest kernel's command line, which is at most 1 KiB and contains no secrets. */
     static String kernelLine(VmSpec spec, KernelBundle bundle, boolean template) {
         return String.join(
                 " ",
@@ -134,9 +134,9 @@ final class Machine {
     }
 
     /**
-     * The same for machines of which one can go on where another was saved (runtime.md §15), and for no others.
+     * Returns an id that is equal for exactly those VMs that can restore each other's snapshots.
      *
-     * @param host what else must be the same: Firecracker's version, the processor, the kernel
+     * @param host the host properties that must also match: Firecracker's version, the processor and the kernel
      */
     static String shape(VmSpec spec, KernelBundle bundle, String host) {
         ObjectNode json = Json.object()

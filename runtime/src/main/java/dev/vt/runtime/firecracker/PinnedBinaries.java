@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Both programs as one line of the pins names them. A line is {@code VERSION SHA256-OF-FIRECRACKER SHA256-OF-JAILER}; {@code #} begins a
- * comment. What was hashed is what runs: private copies.
+ * The Firecracker and jailer binaries, verified against one line of the pins file. A line is {@code VERSION
+ * SHA256-OF-FIRECRACKER SHA256-OF-JAILER}; {@code #} starts a comment. Private copies are hashed and run, so the
+ * binaries cannot change after verification.
  *
  * @param version at least {@link #OLDEST}
  */
 record PinnedBinaries(String version, Path firecracker, Path jailer) {
-    /** The first with {@code network_overrides}, without which no snapshot finds its new tap. */
+    /** The first version with {@code network_overrides}, which a restored VM needs to use its new tap. */
     private static final String OLDEST = "1.12";
 
     private static final Pattern PIN =
@@ -29,14 +30,14 @@ record PinnedBinaries(String version, Path firecracker, Path jailer) {
 
     private record Pin(String version, boolean tooOld, String firecracker, String jailer) {}
 
-    /** @throws VmDriverException permanent, {@code jailer}: one sentence says what is missing or wrong */
+    /** @throws VmDriverException permanent, {@code jailer}, with a message that names the missing or invalid file */
     static PinnedBinaries open(FirecrackerConfig config) {
         Path firecracker = config.binaries().resolve("firecracker");
         Path jailer = config.binaries().resolve("jailer");
         try {
             for (Path program : List.of(firecracker, jailer)) {
                 if (!Files.isRegularFile(program)) {
-                    throw unusable(program + " is not there");
+                    throw unusable(program + " does not exist");
                 }
             }
             List<Pin> pins = pins(config.pins());
@@ -83,7 +84,7 @@ record PinnedBinaries(String version, Path firecracker, Path jailer) {
                         match.group(5)));
             }
         } catch (NoSuchFileException e) {
-            throw unusable(file + " is not there, so no version of Firecracker may run");
+            throw unusable(file + " does not exist, so no version of Firecracker may run");
         }
         return pins;
     }

@@ -2,7 +2,7 @@ package dev.vt.runtime.firecracker;
 
 import java.util.Arrays;
 
-/** The newest bytes of a stream without end. Not safe for several threads. */
+/** A ring buffer that retains the newest bytes of a stream. Not thread-safe. */
 final class Tail {
     private final byte[] ring;
     private long total;

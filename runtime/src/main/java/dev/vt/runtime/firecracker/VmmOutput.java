@@ -20,22 +20,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a VMM and its guest's console say: three named pipes, of which the newest bytes are kept. Firecracker writes to them without
- * waiting, so a flood costs the guest nothing and the host 64 KiB between two {@link #drain}s. The console is kept in two files of the run
- * directory, so that the next agent has it too. Any thread may call.
+ * Collects the console, log and metrics of a VMM from three named pipes and retains the newest bytes. Firecracker
+ * writes without blocking, so a flood does not stall the guest and costs the host at most 64 KiB per {@link #drain}.
+ * The console is stored in two files in the run directory, so that it survives an agent restart. Thread-safe.
  */
 final class VmmOutput implements Closeable {
     private static final int CONSOLE_BYTES = 256 << 10;
 
     private static final Logger log = LoggerFactory.getLogger(VmmOutput.class);
     private static final int LOG_BYTES = 8 << 10;
-    /** More than one line, which it writes each minute and at its end. */
+    /** Holds more than one line of metrics. Firecracker writes one each minute and on exit. */
     private static final int METRICS_BYTES = 64 << 10;
 
     private static final int PIPE_BYTES = 64 << 10;
     private static final String CONSOLE = "console.log";
     private static final String CONSOLE_BEFORE = "console.old";
-    /** What the keeper found in the pipe after the end. */
+    /** The file with the console output that the keeper drained after the VMM exited. */
     private static final String LAST_WORDS = "last";
 
     private static final int MAX_COUNTERS = 8;
@@ -54,12 +54,12 @@ final class VmmOutput implements Closeable {
         private final FileInputStream input;
 
         Source(Path path) throws IOException {
-            // Read and write: opening one end only would wait for the other.
+            // Open for reading and writing, because opening one end of a FIFO blocks until the other is opened.
             this.pipe = new RandomAccessFile(path.toFile(), "rw");
             this.input = new FileInputStream(pipe.getFD());
         }
 
-        /** @return how many bytes were there, at most as many as fit */
+        /** @return the number of bytes read, without blocking */
         int read(byte[] buffer) throws IOException {
             int waiting = Math.min(input.available(), buffer.length);
             return waiting > 0 ? input.read(buffer, 0, waiting) : 0;
@@ -71,7 +71,7 @@ final class VmmOutput implements Closeable {
         }
     }
 
-    /** @param runDir where {@code launch.sh} has made the pipes */
+    /** @param runDir the directory in which {@code launch.sh} created the pipes */
     VmmOutput(Path runDir) throws IOException {
         this.runDir = runDir;
         this.console = new Source(runDir.resolve("console"));
@@ -114,7 +114,7 @@ final class VmmOutput implements Closeable {
                 byte[] bytes = Files.readAllBytes(runDir.resolve(part));
                 tail.append(bytes, bytes.length);
             } catch (NoSuchFileException e) {
-                log.trace("nothing was said", e);
+                log.trace("console file does not exist", e);
             } catch (IOException e) {
                 log.warn("console is not readable part={}", part, e);
             }
@@ -127,7 +127,7 @@ final class VmmOutput implements Closeable {
         return printable(newestMessages.bytes());
     }
 
-    /** Names and values of counters of failures that are not zero, in the newest metrics. */
+    /** Returns the non-zero failure counters of the newest metrics, as names and values. */
     synchronized String failures() {
         String text = new String(newestMetrics.bytes(), StandardCharsets.UTF_8);
         List<String> found = new ArrayList<>();
@@ -137,8 +137,8 @@ final class VmmOutput implements Closeable {
                 count(Json.parse(lines.get(i)), "", found);
                 break;
             } catch (IllegalArgumentException e) {
-                // A line that is cut off at the beginning or the end: the one before it then.
-                log.trace("no whole line of metrics", e);
+                // The line is truncated, so try the previous one.
+                log.trace("incomplete line of metrics", e);
             }
         }
         return String.join(" ", found);

@@ -1,21 +1,22 @@
 /**
- * Firecracker under its jailer as a {@link dev.vt.runtime.VmDriver}: the production driver, for machines with KVM (runtime.md §5).
+ * A {@link dev.vt.runtime.VmDriver} that runs Firecracker under its jailer: the production driver, for hosts with KVM.
  *
  * <pre>
- * create: directories, uid, control group ─► launch.sh: locks, mounts ─► jailer ─► firecracker ─► one API call per device
- * start:  InstanceStart; the guest calls {@code <run>/<id>/v/ctl_5161}       restore: snapshot/load in place of the devices
- * guest resets itself ─► firecracker ends ─► its keeper ends ─► the locks are free
+ * create: directories, uid, cgroup ─► launch.sh: locks, mounts ─► jailer ─► firecracker ─► one API call per device
+ * start:  InstanceStart; the guest connects to {@code <run>/<id>/v/ctl_5161}       restore: snapshot/load instead of the devices
+ * guest resets ─► firecracker exits ─► its keeper exits ─► the locks are released
  * </pre>
  *
- * <p>{@code launch.sh} stays as the first process of the VM's pid namespace, the <b>keeper</b>: it holds the locks of the disks, because
- * the jailer closes every descriptor it inherits, and neither of the two outlives the other (docs/adr/0071).
+ * <p>{@code launch.sh} keeps running as the <b>keeper</b>, the first process of the VM's pid namespace. It holds the
+ * disk locks, because the jailer closes every inherited descriptor. Neither the keeper nor Firecracker outlives the
+ * other (docs/adr/0071).
  *
- * <p>In the jail every VM sees the same names: {@code /kernel /initrd /disk0… /state /memory}, bind mounts that exist only in its own mount
- * namespace and are read-only where others share them; {@code /v}, where its sockets are; {@code /log} and {@code /metrics}, named pipes. So a
- * snapshot finds its disks and its socket again wherever it is restored.
+ * <p>Every VM sees the same paths in its jail, so a snapshot finds its disks and its socket wherever it is restored.
+ * {@code /kernel /initrd /disk0… /state /memory} are bind mounts in the VM's own mount namespace, read-only if shared.
+ * {@code /v} holds its sockets, and {@code /log} and {@code /metrics} are named pipes.
  *
- * <p><b>Architecture Invariant:</b> once the VMM runs, the agent opens nothing in a directory where the VMM could have put something else
- * in its place: {@code /v} is sticky, the rest is root's. What the API, the log and the guest say is hostile input.
+ * <p><b>Architecture Invariant:</b> once the VMM runs, the agent opens no file that the VMM could have replaced:
+ * {@code /v} is sticky, and the rest belongs to root. Output from the API, the log and the guest is untrusted.
  */
 @NullMarked
 package dev.vt.runtime.firecracker;

@@ -15,21 +15,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One control group per VM, outside the agent's own, so that stopping the agent's service stops no VM (RT2) and memory is a
- * hard cap (runtime.md §13). Works on cgroup v2, v1 and the hybrid of both; a controller that is absent or not ours to write
- * is left out and reported by {@link #controllers()}.
+ * Manages one cgroup per VM. It is outside the agent's own cgroup, so that stopping the agent's service stops no VM,
+ * and it enforces the memory limit. Works with cgroup v2, v1 and hybrid hierarchies. A hierarchy that is missing or not
+ * writable is skipped; {@link #controllers()} lists those in use.
  *
- * <p>Stateless apart from the mount table read at construction; any thread may call.
+ * <p>Thread-safe; its only state is the mount table read at construction.
  */
 public final class Cgroups {
     private static final Logger log = LoggerFactory.getLogger(Cgroups.class);
     private static final List<String> V1 = List.of("memory", "cpu", "pids", "blkio", "systemd");
-    /** Of all VMs together, where the host's services have 100: four fifths of the processors when both want all (ADR 167). */
+    /**
+     * The CPU weight of all VMs together. The host's services have 100, so VMs get four fifths under contention (ADR
+     * 167).
+     */
     private static final int ALL_VMS_WEIGHT = 400;
 
     /** Hierarchy name ({@code v2}, or a v1 controller) to the directory that holds our groups. */
     private final Map<String, Path> parents;
-    /** The same directory in hierarchies that we set nothing in: an OCI runtime makes groups there, too. */
+    /**
+     * The parent directory in hierarchies that this class does not configure, where OCI runtimes also create cgroups.
+     */
     private final List<Path> others;
 
     private Cgroups(Map<String, Path> parents, List<Path> others) {
@@ -38,10 +43,10 @@ public final class Cgroups {
     }
 
     /**
-     * What a VM may use.
+     * The resource limits of a VM.
      *
-     * @param memoryBytes guest and VMM together
-     * @param weight share of CPU and disks, 1 to 10000; 100 is the default
+     * @param memoryBytes for the guest and the VMM together
+     * @param weight share of CPU and disk I/O, 1 to 10000; 100 is the default
      */
     public record Limits(long memoryBytes, int weight, int pids) {}
 
@@ -90,7 +95,7 @@ public final class Cgroups {
                 usable.put(name, directory);
             } catch (IOException e) {
                 log.warn(
-                        "control group hierarchy not usable hierarchy={} reason={}",
+                        "cgroup hierarchy not usable hierarchy={} reason={}",
                         name,
                         e.getClass().getSimpleName());
             }
@@ -103,7 +108,9 @@ public final class Cgroups {
         return parents.keySet().stream().sorted().toList();
     }
 
-    /** Makes the group of a VM; the caller writes the VMM's pid into each file returned, before it executes the VMM. */
+    /**
+     * Creates the cgroup of a VM. The caller writes the VMM's pid into each returned file before it executes the VMM.
+     */
     public List<Path> create(String vmId, Limits limits) {
         List<Path> procs = new ArrayList<>();
         try {
@@ -116,13 +123,13 @@ public final class Cgroups {
             }
             return procs;
         } catch (IOException e) {
-            throw new HostException("could not set up a control group", e);
+            throw new HostException("could not set up a cgroup", e);
         }
     }
 
     /**
-     * Gives a group that an OCI runtime has made its share of the disks, which OCI runtimes refuse to do where a kernel has no
-     * scheduler for it.
+     * Sets the I/O weight of a cgroup that an OCI runtime created. The runtimes fail instead if the kernel has no I/O
+     * scheduler that supports weights.
      *
      * @param weight 1 to 10000
      */
@@ -132,7 +139,7 @@ public final class Cgroups {
                 write(parent.getValue().resolve(vmId), diskShare(parent.getKey(), weight));
             }
         } catch (IOException e) {
-            throw new HostException("could not set a share of the disks", e);
+            throw new HostException("could not set the I/O weight of a cgroup", e);
         }
     }
 
@@ -153,7 +160,10 @@ public final class Cgroups {
         };
     }
 
-    /** The file depends on the disk's scheduler: iocost has the first, BFQ the others with at most 1000. */
+    /**
+     * The file depends on the I/O scheduler: iocost uses {@code io.weight}, and BFQ uses the others, with a maximum of
+     * 1000.
+     */
     static Map<String, String> diskShare(String hierarchy, int weight) {
         String bfq = Integer.toString(Math.min(weight, 1000));
         return switch (hierarchy) {
@@ -163,7 +173,7 @@ public final class Cgroups {
         };
     }
 
-    /** The files and values of one hierarchy, as in the table of runtime.md §13. */
+    /** Returns the control files and values for one hierarchy. */
     static Map<String, String> values(String hierarchy, Limits limits) {
         Map<String, String> values = new LinkedHashMap<>(cpuShare(hierarchy, limits.weight()));
         switch (hierarchy) {
@@ -179,13 +189,16 @@ public final class Cgroups {
             }
             case "pids" -> values.put("pids.max", Integer.toString(limits.pids()));
             default -> {
-                // The named systemd hierarchy has no limits; being in it is what keeps a service stop away.
+                // The named systemd hierarchy has no limits; membership only protects the VM from a stop of the agent's
+                // service.
             }
         }
         return values;
     }
 
-    /** Removes the group of a VM; its processes must have ended. The kernel needs a moment to let go of the last one. */
+    /**
+     * Removes the cgroup of a VM whose processes have exited. Retries briefly while the kernel releases the last one.
+     */
     public void remove(String vmId) {
         for (Path parent :
                 Stream.concat(parents.values().stream(), others.stream()).toList()) {
@@ -195,14 +208,14 @@ public final class Cgroups {
                     Files.deleteIfExists(group);
                     break;
                 } catch (DirectoryNotEmptyException e) {
-                    throw new HostException("a control group has children", e);
+                    throw new HostException("a cgroup has children", e);
                 } catch (FileSystemException e) {
                     if (attempt == 50) {
-                        throw new HostException("could not remove a control group", e);
+                        throw new HostException("could not remove a cgroup", e);
                     }
                     pause();
                 } catch (IOException e) {
-                    throw new HostException("could not remove a control group", e);
+                    throw new HostException("could not remove a cgroup", e);
                 }
             }
         }
@@ -228,7 +241,7 @@ public final class Cgroups {
         }
     }
 
-    /** CPU time of all processes of this VM so far, in microseconds; 0 if nobody counts it. */
+    /** Returns the total CPU time of this VM's processes in microseconds, or 0 without CPU accounting. */
     public long cpuMicros(String vmId) {
         Path unified = parents.get("v2");
         return unified != null
@@ -241,7 +254,7 @@ public final class Cgroups {
                         / 1000;
     }
 
-    /** Memory that this VM takes now, the kernel's part included; 0 if nobody counts it. */
+    /** Returns this VM's current memory use, including kernel memory, or 0 without memory accounting. */
     public long memoryBytes(String vmId) {
         Path unified = parents.get("v2");
         Path memory = parents.get("memory");
@@ -268,7 +281,7 @@ public final class Cgroups {
             try {
                 Files.writeString(control, "+" + controller);
             } catch (IOException e) {
-                log.warn("control group controller not available controller={}", controller);
+                log.warn("cgroup controller not available controller={}", controller);
             }
         }
     }

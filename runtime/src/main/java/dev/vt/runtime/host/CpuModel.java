@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What a guest that uses the host's CPU as it is must find again where it goes on (cluster.md L3). */
+/** Identifies the host's CPU model. A guest that uses the host CPU can resume only on the same model. */
 public final class CpuModel {
     private static final List<String> FIELDS = List.of("vendor_id", "cpu family", "model\t", "stepping", "flags");
 
     private CpuModel() {}
 
-    /** The same for CPUs with the same instructions; of the first CPU in {@code /proc/cpuinfo}. */
+    /** Returns an id of the first CPU in {@code /proc/cpuinfo}, equal for CPUs with the same model and features. */
     public static String id() {
         try {
             return id(Files.readAllLines(Path.of("/proc/cpuinfo")));

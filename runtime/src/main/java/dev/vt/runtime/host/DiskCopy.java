@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Copies a disk's content: shared blocks where the file system can, else with its holes kept. */
+/** Copies disk images, with reflinks where the file system supports them and otherwise as sparse files. */
 public final class DiskCopy {
     private DiskCopy() {}
 
     /**
-     * @param from file or block device; nobody writes to it meanwhile
-     * @param to made if it is not there; a larger file keeps its size
-     * @throws HostCommand.CommandException if {@code cp} says no, for example for want of room
+     * @param from a file or block device that is not being written
+     * @param to created if missing; a larger file keeps its size
+     * @throws HostCommand.CommandException if {@code cp} fails, for example because the disk is full
      */
     public static void copy(Path from, Path to) throws IOException {
         long size = Files.isRegularFile(to) ? Files.size(to) : 0;
@@ -28,7 +28,7 @@ public final class DiskCopy {
         grow(to, size);
     }
 
-    /** Makes a file larger, with a hole at its end; a block device, or a file that is as large, is left alone. */
+    /** Extends a file sparsely. Does nothing for a block device or a file that is already large enough. */
     public static void grow(Path file, long bytes) throws IOException {
         if (Files.isRegularFile(file) && Files.size(file) < bytes) {
             try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {

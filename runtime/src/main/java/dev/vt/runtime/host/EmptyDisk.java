@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** An ext4 with next to nothing in it, as the blocks that are not zero: some hundred KiB for a disk of 4 GiB. Immutable. */
+/** A nearly empty ext4 image, stored as its non-zero blocks: a few hundred KiB for a disk of 4 GiB. Immutable. */
 public final class EmptyDisk {
     private static final int BLOCK = 4096;
     private static final byte[] ZEROS = new byte[BLOCK];
@@ -20,7 +20,7 @@ public final class EmptyDisk {
     private final long bytes;
     private final List<Extent> extents;
 
-    /** @param content at most {@link #BLOCK} */
+    /** A non-zero block of at most {@link #BLOCK} bytes. */
     private record Extent(long offset, byte[] content) {}
 
     private EmptyDisk(long bytes, List<Extent> extents) {
@@ -31,7 +31,7 @@ public final class EmptyDisk {
     /**
      * Formats a disk and reads it.
      *
-     * @param file made for it, and removed
+     * @param file a temporary file, which is created and removed
      */
     public static EmptyDisk make(Path file, long bytes) throws IOException {
         Files.deleteIfExists(file);
@@ -50,7 +50,7 @@ public final class EmptyDisk {
                     "-O",
                     "^has_journal,^resize_inode,^metadata_csum",
                     "-E",
-                    // What it has discarded it knows to be zeros; else inode tables take a 64th of the disk.
+                    // mke2fs skips zeroing discarded blocks; otherwise the inode tables would take 1/64 of the disk.
                     "discard,root_owner=0:0",
                     file.toString()));
             return read(file);
@@ -59,7 +59,7 @@ public final class EmptyDisk {
         }
     }
 
-    /** What a sparse file holds, which nobody writes meanwhile. */
+    /** Reads a sparse file that is not being written. */
     public static EmptyDisk read(Path file) throws IOException {
         List<Extent> extents = new ArrayList<>();
         try (DiskFile map = DiskFile.read(file);
@@ -69,7 +69,7 @@ public final class EmptyDisk {
                 while (from < end) {
                     ByteBuffer content = ByteBuffer.allocate((int) Math.min(BLOCK, end - from));
                     while (content.hasRemaining() && disk.read(content, from + content.position()) > 0) {
-                        // Until it is whole.
+                        // Read until the block is complete.
                     }
                     if (!Arrays.equals(content.array(), ZEROS)) {
                         extents.add(new Extent(from, content.array()));
@@ -81,7 +81,7 @@ public final class EmptyDisk {
         return new EmptyDisk(Files.size(file), extents);
     }
 
-    /** Makes a disk that is the same, with everything else a hole, in place of the file that has this name. */
+    /** Writes the image as a sparse file, replacing any existing file. */
     public void write(Path file) throws IOException {
         Files.deleteIfExists(file);
         try (RandomAccessFile disk = new RandomAccessFile(file.toFile(), "rw")) {
@@ -93,7 +93,7 @@ public final class EmptyDisk {
         }
     }
 
-    /** The disk's length, then place, length and content of each extent; big-endian. */
+    /** Encodes the disk's length, then the offset, length and content of each extent, big-endian. */
     public byte[] encode() {
         ByteBuffer out = ByteBuffer.allocate(Long.BYTES
                 + extents.stream()
@@ -105,7 +105,7 @@ public final class EmptyDisk {
         return out.array();
     }
 
-    /** @param encoded by {@link #encode}, and known to be unharmed */
+    /** @param encoded the output of {@link #encode}, already verified by the caller */
     public static EmptyDisk decode(byte[] encoded) {
         ByteBuffer in = ByteBuffer.wrap(encoded);
         long bytes = in.getLong();

@@ -11,7 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Files and directories that drivers keep. */
+/** File and directory operations shared by the drivers. */
 public final class FileTrees {
     private FileTrees() {}
 
@@ -21,7 +21,7 @@ public final class FileTrees {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString(permissions));
     }
 
-    /** Removes a directory and what is in it; follows no link; fine if there is none. */
+    /** Deletes a directory tree without following links. Does nothing if it does not exist. */
     public static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
@@ -33,12 +33,12 @@ public final class FileTrees {
         }
     }
 
-    /** The file has the new content or the old one, whatever happens (RT9). */
+    /** Replaces a file atomically, so that a crash leaves either the old or the new content. */
     public static void writeDurably(Path target, byte[] content) throws IOException {
         write(target, content, true);
     }
 
-    /** As {@link #writeDurably}, for what matters only as long as this host runs. */
+    /** Like {@link #writeDurably} without the sync, for data that need not survive a host reboot. */
     public static void write(Path target, byte[] content) throws IOException {
         write(target, content, false);
     }

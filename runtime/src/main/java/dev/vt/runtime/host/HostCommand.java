@@ -7,14 +7,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs one program to its end. */
+/** Runs a program on the host and waits for it to exit. */
 public final class HostCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private HostCommand() {}
 
-    /** A program that is missing, failed or did not end in time. */
+    /** Thrown when a program is missing, fails or times out. */
     public static final class CommandException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -28,17 +28,17 @@ public final class HostCommand {
     }
 
     /**
-     * @return what it printed, standard error included
-     * @throws CommandException if it could not be run or ended with another code than 0
+     * @return its standard output and standard error
+     * @throws CommandException if it could not be run or exited with a non-zero status
      */
     public static String run(List<String> argv) {
         return run(argv, "");
     }
 
     /**
-     * As {@link #run(List)}.
+     * Like {@link #run(List)}.
      *
-     * @param input its standard input; for what is too long, or too private, to be an argument
+     * @param input its standard input, for data that is too long or too sensitive for an argument
      */
     public static String run(List<String> argv, String input) {
         ProcessBuilder builder = new ProcessBuilder(argv).redirectErrorStream(true);
@@ -54,11 +54,11 @@ public final class HostCommand {
             write(process, input);
             String output = new String(process.getInputStream().readNBytes(1 << 20), StandardCharsets.UTF_8);
             if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-                throw new CommandException(argv.getFirst() + " did not end in " + TIMEOUT.toSeconds() + " s");
+                throw new CommandException(argv.getFirst() + " timed out after " + TIMEOUT.toSeconds() + " s");
             }
             if (process.exitValue() != 0) {
                 throw new CommandException(
-                        String.join(" ", argv) + " ended with " + process.exitValue() + ": " + output.strip());
+                        String.join(" ", argv) + " exited with status " + process.exitValue() + ": " + output.strip());
             }
             return output;
         } catch (IOException e) {
@@ -71,7 +71,7 @@ public final class HostCommand {
         }
     }
 
-    /** A program that ends without reading all of it says why by its exit code. */
+    /** Ignores the write error of a program that has exited, because its exit status reports the cause. */
     private static void write(Process process, String input) throws IOException {
         try (OutputStream out = process.getOutputStream()) {
             out.write(input.getBytes(StandardCharsets.UTF_8));

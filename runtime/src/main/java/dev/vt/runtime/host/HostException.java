@@ -1,6 +1,6 @@
 package dev.vt.runtime.host;
 
-/** The host refused something a driver needs, for example a control group. */
+/** Thrown when a host operation that a driver needs fails, such as creating a cgroup. */
 public final class HostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -6,27 +6,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where commands about the network take effect (network_namespaces(7)): this process's own namespace, or one that {@code ip netns}
- * knows by name, which is how several hosts fit on one machine.
+ * Runs commands in a network namespace (network_namespaces(7)): this process's own, or a named one of {@code ip netns},
+ * which lets several nodes run on one machine.
  *
- * @param name empty: this process's own
+ * @param name empty for this process's own
  */
 public record NetworkNamespace(String name) {
     public static final NetworkNamespace OWN = new NetworkNamespace("");
 
     private static final Path DEVICES = Path.of("/sys/class/net");
 
-    /** As {@link HostCommand#run(List)}, in there. */
+    /** Like {@link HostCommand#run(List)}, in this namespace. */
     public String run(String... argv) {
         return HostCommand.run(command(argv));
     }
 
-    /** As {@link HostCommand#run(List, String)}, in there. */
+    /** Like {@link HostCommand#run(List, String)}, in this namespace. */
     public String run(List<String> argv, String input) {
         return HostCommand.run(command(argv.toArray(String[]::new)), input);
     }
 
-    /** What to execute from out here, so that this runs in there. */
+    /** Returns the command line that runs {@code argv} in this namespace. */
     public List<String> command(String... argv) {
         List<String> out = new ArrayList<>();
         if (!name.isEmpty()) {
@@ -40,7 +40,7 @@ public record NetworkNamespace(String name) {
         if (name.isEmpty()) {
             return Files.exists(DEVICES.resolve(device));
         }
-        // The mount of /sys follows the namespace there, but not here.
+        // /sys shows the namespace's devices only to a process started inside it.
         try {
             run("test", "-e", DEVICES.resolve(device).toString());
             return true;
@@ -49,7 +49,7 @@ public record NetworkNamespace(String name) {
         }
     }
 
-    /** Fine if there is none, or if whatever served it takes it away meanwhile. */
+    /** Removes a device. Succeeds if it does not exist or is removed concurrently. */
     public void removeDevice(String device) {
         if (!hasDevice(device)) {
             return;

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A process that can be told from another with the same number: pid, start time and host boot (RT10).
+ * Identifies a process despite pid reuse, by its pid, start time and host boot.
  *
  * @param pid process id, seen from this process's pid namespace
  * @param startTicks field 22 of {@code /proc/<pid>/stat}: clock ticks from host boot to process start
@@ -30,7 +30,7 @@ public record ProcessIdentity(long pid, long startTicks, String hostBootId) {
         }
     }
 
-    /** The process that has this number now; empty if there is none or it is a zombie. */
+    /** Returns the process that currently has this pid, or empty if there is none. */
     public static Optional<ProcessIdentity> of(long pid) {
         return stat(pid).map(line -> parse(line, currentHostBoot()));
     }
@@ -42,7 +42,7 @@ public record ProcessIdentity(long pid, long startTicks, String hostBootId) {
                 Long.parseLong(statLine.substring(0, statLine.indexOf(' '))), Long.parseLong(fields[19]), hostBootId);
     }
 
-    /** Whether exactly this process runs now; a zombie does not. */
+    /** Whether this same process is still running and is not a zombie. */
     @JsonIgnore
     public boolean isAlive() {
         return stat(pid)
@@ -53,7 +53,7 @@ public record ProcessIdentity(long pid, long startTicks, String hostBootId) {
                 .orElse(false);
     }
 
-    /** Sends SIGKILL, if it still is this process. */
+    /** Sends SIGKILL if the pid still belongs to this process. */
     public void kill() {
         if (isAlive()) {
             ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The frequency of the host's time stamp counter in kHz. Emulated guests see the host's counter and hang while measuring it
- * against emulated timers, so they are told with {@code tsc_early_khz}.
+ * Detects the frequency of the host's time stamp counter in kHz. Emulated guests see the host's counter and hang while
+ * calibrating it against emulated timers, so it is passed to them as {@code tsc_early_khz}.
  */
 public final class TscFrequency {
     private static final Pattern KERNEL_LOG =
@@ -21,7 +21,10 @@ public final class TscFrequency {
 
     private TscFrequency() {}
 
-    /** Best source first: what the kernel measured, what it says, the model's nominal frequency, the current one. */
+    /**
+     * Tries the most accurate source first: sysfs, the kernel log, the model's nominal frequency, then the current
+     * frequency.
+     */
     public static OptionalLong detectKhz() {
         OptionalLong fromSys = readSys(Path.of("/sys/devices/system/cpu/cpu0/tsc_freq_khz"));
         if (fromSys.isPresent()) {
@@ -68,7 +71,7 @@ public final class TscFrequency {
         }
     }
 
-    /** Empty when the kernel log is not for us to read: the other sources remain. */
+    /** Returns the kernel log, or an empty string if it is not readable. */
     private static String kernelLog() {
         try {
             Process dmesg = new ProcessBuilder(List.of("dmesg"))

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** Uids of VMs: each has its own, or as many, until it is gone. Safe for any thread. */
+/** Allocates a uid, or a block of uids, to each VM. Thread-safe. */
 public final class UidRange {
     private final int first;
     private final int count;
@@ -12,9 +12,9 @@ public final class UidRange {
     private final Map<String, Integer> taken = new HashMap<>();
 
     /**
-     * @param first nobody else uses it, nor the {@code count * each - 1} after it
-     * @param count of VMs
-     * @param each how many uids a VM has
+     * @param first the first of {@code count * each} uids, which must not be used otherwise
+     * @param count the maximum number of VMs
+     * @param each the number of uids per VM
      */
     public UidRange(int first, int count, int each) {
         this.first = first;
@@ -22,7 +22,7 @@ public final class UidRange {
         this.each = each;
     }
 
-    /** The first of the VM's uids, or of the lowest that are free from now on; empty if there are none. */
+    /** Returns the VM's first uid, allocating the lowest free block if it has none. Empty if all are taken. */
     public synchronized OptionalInt take(String vmId) {
         Integer known = taken.get(vmId);
         if (known != null) {
@@ -38,14 +38,14 @@ public final class UidRange {
         return OptionalInt.empty();
     }
 
-    /** A VM that was found has this uid already; −1 is none. */
+    /** Reserves the uid of an adopted VM; −1 means none. */
     public synchronized void restore(String vmId, int uid) {
         if (uid >= 0) {
             taken.put(vmId, uid);
         }
     }
 
-    /** A VM goes on under another id, which gives up what it had. */
+    /** Moves a VM's uid to a new id, releasing any uid that the new id had. */
     public synchronized void move(String vmId, String nowId) {
         Integer uid = taken.remove(vmId);
         if (uid != null) {

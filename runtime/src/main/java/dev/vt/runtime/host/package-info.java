@@ -1,6 +1,6 @@
 /**
- * What drivers ask of the Linux host: which process is which over restarts, control groups, the speed of the time stamp
- * counter. Reads {@code /proc} and {@code /sys}; knows no virtual machine.
+ * Linux host facilities that the drivers share: process identity across restarts, cgroups, disk files and the TSC
+ * frequency. Reads {@code /proc} and {@code /sys}, and is independent of any VMM.
  */
 @NullMarked
 package dev.vt.runtime.host;

@@ -2,7 +2,7 @@ package dev.vt.runtime.qemu;
 
 import java.time.Duration;
 
-/** How guest instructions run. */
+/** The QEMU accelerator: hardware virtualisation or software emulation. */
 enum Accelerator {
     KVM("kvm", "kvm", Duration.ofSeconds(10)),
     /** The translation cache is bounded: its default grows to an eighth of the host's memory. */
@@ -34,14 +34,14 @@ enum Accelerator {
     }
 
     /**
-     * The memory of a machine whose guest shall have so many bytes. Under emulation it is never a multiple of 256 KiB: of such memory QEMU 7.2
-     * loses writes while the guest moves (ADR 161). QEMU counts in steps of 8 KiB.
+     * Returns the machine memory for a guest of this size. Under emulation it is never a multiple of 256 KiB, because
+     * QEMU 7.2 loses writes to such memory during migration (ADR 161). QEMU's granularity is 8 KiB.
      */
     long memoryBytes(long guestBytes) {
         return this == TCG && guestBytes % (256 << 10) == 0 ? guestBytes + (8 << 10) : guestBytes;
     }
 
-    /** How long a boot may take until the guest says HELLO (RT13, RT21). */
+    /** Returns the time limit from boot to the guest's HELLO. */
     Duration helloDeadline() {
         return helloDeadline;
     }

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What VMs see as {@code /dev} (RT32): directories with device nodes, made once, of which each VM gets the one with what it may open. They are
- * root's, and a VM cannot change them.
+ * The minimal {@code /dev} directories of jailed VMs, one with {@code kvm} and one without. They are created once and
+ * owned by root, so a VM cannot change them.
  */
 final class DeviceNodes {
-    /** Hidden, since every other directory beside it is a VM's. */
+    /** Hidden, because every other directory in the run directory belongs to a VM. */
     private static final String NAME = ".dev";
 
     private static final String MAKE = """

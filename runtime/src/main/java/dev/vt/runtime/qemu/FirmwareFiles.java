@@ -7,7 +7,10 @@ import dev.vt.runtime.VmSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where Debian's {@code seabios} and {@code ovmf} have their firmware. UEFI variables are not kept: the disk's default loader is started. */
+/**
+ * Locates the firmware of Debian's {@code seabios} and {@code ovmf} packages. UEFI variables are not persisted, so the
+ * disk's default loader is started.
+ */
 final class FirmwareFiles {
     private static final Path BIOS = Path.of("/usr/share/seabios/bios-256k.bin");
     private static final Path UEFI = Path.of("/usr/share/ovmf/OVMF.fd");

@@ -7,22 +7,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * QEMU stops a guest whose write finds the host's disk full, and keeps the write (qemu(1), {@code werror=enospc}). A virtual thread has it
- * try again each second, until there is room or the VM has ended (ADR 169).
+ * Resumes a guest that QEMU paused because the host's disk is full. QEMU retains the failed write (qemu(1),
+ * {@code werror=enospc}), and a virtual thread retries it each second until there is free space or the VM has exited
+ * (ADR 169).
  */
 final class FullDiskWait {
     private static final Logger log = LoggerFactory.getLogger(FullDiskWait.class);
     private static final Duration AGAIN = Duration.ofSeconds(1);
 
     private final QemuVm vm;
-    /** Errors since the thread began; zero while there is no thread. */
+    /** The number of errors since the thread started; zero while there is no thread. */
     private final AtomicInteger errors = new AtomicInteger();
 
     FullDiskWait(QemuVm vm) {
         this.vm = vm;
     }
 
-    /** QEMU has told of a read or write that failed. Does not block. */
+    /** Handles QEMU's report of a failed read or write. Does not block. */
     void onDiskError() {
         if (errors.getAndIncrement() == 0) {
             Thread.ofVirtual().name("vm-disk-error " + vm.spec().id()).start(this::run);
@@ -38,7 +39,7 @@ final class FullDiskWait {
                 if (stillWaits()) {
                     if (!waited) {
                         log.warn(
-                                "vm waits for room on the host's disk vm={}",
+                                "vm is paused until the host's disk has free space vm={}",
                                 vm.spec().id());
                     }
                     waited = true;
@@ -63,9 +64,9 @@ final class FullDiskWait {
 
     private void ended(boolean waited) {
         if (waited) {
-            log.info("vm has room again vm={}", vm.spec().id());
+            log.info("vm resumed after the host's disk was full vm={}", vm.spec().id());
         } else {
-            log.warn("a disk failed a guest's read or write vm={}", vm.spec().id());
+            log.warn("a guest's disk read or write failed vm={}", vm.spec().id());
         }
     }
 }

@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes to the disks of a machine that runs; only a {@code q35} takes new ones, which come as {@link OpenFiles}. What is plugged in where is QEMU's to
- * know; the VM's saved spec says what it has.
+ * Resizes, attaches and detaches the disks of a running VM. Only a {@code q35} supports hot-plugging; its files are
+ * passed by {@link OpenFiles}. QEMU tracks which slots are in use, and the VM's saved spec lists its disks.
  */
 final class HotDisks {
     private static final Logger log = LoggerFactory.getLogger(HotDisks.class);
-    /** A guest's kernel answers an eject at once, or not at all. */
+    /** A guest's kernel responds to an eject promptly or not at all. */
     private static final Duration RELEASE = Duration.ofSeconds(10);
 
     private static final int POLL_MS = 20;
@@ -37,7 +37,7 @@ final class HotDisks {
         this.vm = vm;
     }
 
-    /** Any disk of any machine, by its place in the spec. */
+    /** Resizes a disk, given by its index in the spec. Works for every machine type. */
     void grow(int disk, long bytes) {
         ObjectNode arguments = Json.object();
         try {
@@ -46,7 +46,7 @@ final class HotDisks {
             arguments.put("node-name", node).put("size", bytes);
             vm.execute("block_resize", arguments);
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk did not grow", e);
+            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk could not be resized", e);
         }
     }
 
@@ -100,7 +100,7 @@ final class HotDisks {
                 throw e;
             }
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk was not attached", e);
+            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk could not be attached", e);
         }
     }
 
@@ -113,25 +113,25 @@ final class HotDisks {
             while (devices().contains(node)) {
                 if (System.nanoTime() > deadline) {
                     throw new VmDriverException(
-                            Kind.TRANSIENT, "disk_busy", "the guest does not let go of the disk", null);
+                            Kind.TRANSIENT, "disk_busy", "the guest did not release the disk", null);
                 }
                 Thread.sleep(POLL_MS);
             }
             while (!isForgotten(index)) {
                 if (System.nanoTime() > deadline) {
-                    throw new VmDriverException(Kind.TRANSIENT, "device", "QEMU does not let go of the disk", null);
+                    throw new VmDriverException(Kind.TRANSIENT, "device", "QEMU did not release the disk", null);
                 }
                 Thread.sleep(POLL_MS);
             }
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk was not detached", e);
+            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk could not be detached", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new VmDriverException(Kind.TRANSIENT, "device", "interrupted while detaching a disk", e);
         }
     }
 
-    /** Numbers that no disk of the start has. */
+    /** Hot-plugged disks are numbered after all possible boot-time disks. */
     private static int index(int slot) {
         return QemuCommand.MAX_DISKS + slot;
     }
@@ -143,14 +143,14 @@ final class HotDisks {
                 return slot;
             }
         }
-        throw new VmDriverException(Kind.PERMANENT, "device", "the VM has no free place for a disk", null);
+        throw new VmDriverException(Kind.PERMANENT, "device", "the VM has no free disk slot", null);
     }
 
     private String node(Path path) throws IOException {
         return QemuCommand.diskNode(indexOf(path));
     }
 
-    /** By the name that its descriptor was given to QEMU with. */
+    /** Finds a disk by the path that its descriptor was registered with. */
     private int indexOf(Path path) throws IOException {
         for (JsonNode set : vm.execute("query-fdsets", Json.object())) {
             for (JsonNode fd : set.path("fds")) {
@@ -159,7 +159,7 @@ final class HotDisks {
                 }
             }
         }
-        throw new VmDriverException(Kind.PERMANENT, "device", "the disk was there from the start", null);
+        throw new VmDriverException(Kind.PERMANENT, "device", "the disk was attached at boot, not hot-plugged", null);
     }
 
     private Set<String> devices() throws IOException {
@@ -170,7 +170,7 @@ final class HotDisks {
         return names;
     }
 
-    /** A device that is gone for the guest holds its file for a moment longer. */
+    /** Tries to close a disk's file. QEMU holds it briefly after the guest has released the device. */
     private boolean isForgotten(int index) {
         try {
             forget(index);

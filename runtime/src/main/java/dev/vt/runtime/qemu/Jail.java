@@ -9,15 +9,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What QEMU sees as {@code /} (RT32, ADR 162): the host's programs, read-only, its own devices and process, and its run directory. All VMs
- * share one tree of empty mount points; what is on them, each has in its own mount namespace. Thread-safe.
+ * The root file system of a jailed QEMU (ADR 162): the host's programs, read-only, its own devices and procfs, and its
+ * run directory. All VMs share one tree of empty mount points, and each has its own mounts in its mount namespace.
+ * Thread-safe.
  */
 final class Jail {
-    /** The last is where the C library asks for the size of large pages. */
+    /** The C library reads the huge page size from the last entry. */
     private static final List<String> OF_HOST = List.of(
             "/usr", "/bin", "/lib", "/lib64", "/nix/store", "/etc/ld.so.cache", "/sys/kernel/mm/transparent_hugepage");
 
-    /** Root's, and sticky: QEMU's group may add sockets, and replace nothing that the agent believes. */
+    /** Owned by root and sticky: QEMU's group may add sockets, but cannot replace the agent's files. */
     private static final int OPEN = 01730;
 
     private static final int SEALED = 0710;
@@ -47,7 +48,7 @@ final class Jail {
         }
     }
 
-    /** Whatever the agent's umask is, QEMU has to pass through. */
+    /** Creates a directory that QEMU can traverse regardless of the agent's umask. */
     private void makeDirectory(Path directory) throws IOException {
         for (Path each = directory; each != null && each.startsWith(root); each = each.getParent()) {
             FileTrees.makeDirectory(each, "rwxr-xr-x");
@@ -62,7 +63,7 @@ final class Jail {
         return root;
     }
 
-    /** Lets this user bind sockets in a new run directory, and leaves there what {@code launch.sh} mounts. */
+    /** Lets this user bind sockets in a new run directory, and writes the mount table for {@code launch.sh}. */
     void prepare(Path run, int uid, Accelerator accelerator) throws IOException {
         StringBuilder mounts = new StringBuilder();
         shared.forEach(path -> mounts.append(Fstab.line(path, inside(path), "bind,ro,nosuid,nodev")));
@@ -75,15 +76,16 @@ final class Jail {
     }
 
     /**
-     * QEMU has bound its sockets, and changes nothing in its run directory from now on: a link there would lead the agent to another VM.
+     * Makes the run directory read-only for QEMU once it has bound its sockets. A symbolic link there could redirect
+     * the agent to another VM.
      *
-     * @throws IOException if it has made one already
+     * @throws IOException if QEMU has already created one
      */
     static void seal(Path run) throws IOException {
         Files.setAttribute(run, "unix:mode", SEALED);
         try (Stream<Path> entries = Files.list(run)) {
             if (entries.anyMatch(Files::isSymbolicLink)) {
-                throw new IOException("the VMM has made a link among its sockets");
+                throw new IOException("the VMM created a symbolic link in its socket directory");
             }
         }
     }

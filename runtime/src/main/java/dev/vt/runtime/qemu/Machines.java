@@ -19,7 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The QEMU processes there are: started, found again after this one's end, and removed. Any thread may call, one call per VM at a time. */
+/** Starts, adopts and removes QEMU processes. Thread-safe, with one call per VM at a time. */
 final class Machines {
     private static final Logger log = LoggerFactory.getLogger(Machines.class);
     private static final Duration MONITOR_TIMEOUT = Duration.ofSeconds(10);
@@ -34,17 +34,17 @@ final class Machines {
         this.files = processes.files();
     }
 
-    /** Where a VM's sockets are. */
+    /** Returns the directory of a VM's sockets. */
     Path run(String id) {
         return files.run(id);
     }
 
-    /** Of the VM's process, which its files and its tap belong to. */
+    /** Returns the uid of the VM's process, which owns its files and its tap. */
     int uid(String id) {
         return processes.uid(id);
     }
 
-    /** What QEMU has printed. */
+    /** Returns QEMU's output. */
     String output(String id) {
         return processes.output(id);
     }
@@ -66,7 +66,7 @@ final class Machines {
     QemuVm require(String id, Phase... allowed) {
         QemuVm vm = require(id);
         if (!List.of(allowed).contains(vm.phase())) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "not possible for a VM that is " + vm.phase(), null);
+            throw new VmDriverException(Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
         }
         return vm;
     }
@@ -82,7 +82,7 @@ final class Machines {
         return vm;
     }
 
-    /** As {@link #launch}, for a QEMU that will be told to bind more sockets; {@link QemuVm#seal} is the caller's to do. */
+    /** Like {@link #launch}, for a QEMU that must bind more sockets. The caller must call {@link QemuVm#seal}. */
     QemuVm launchUnsealed(VmSpec spec, Accelerator accelerator, Machine machine)
             throws IOException, InterruptedException {
         SavedVm saved = new SavedVm(spec, processes.uid(spec.id()));
@@ -109,7 +109,7 @@ final class Machines {
         }
     }
 
-    /** The machine goes on as another VM. */
+    /** Turns a standby VM into the VM of this spec. */
     void become(QemuVm vm, VmSpec spec) throws IOException {
         String before = vm.spec().id();
         vm.become(processes.become(vm.saved(), spec), files.run(spec.id()));
@@ -117,13 +117,13 @@ final class Machines {
         vms.remove(before);
     }
 
-    /** Keeps what has changed about a VM. */
+    /** Saves a VM's changed state. */
     void save(QemuVm vm, SavedVm changed) throws IOException {
         files.save(changed);
         vm.save(changed);
     }
 
-    /** Finds those of an earlier process of this program. */
+    /** Adopts the VMs of an earlier agent process. */
     void adopt() {
         for (String id : files.ids()) {
             if (!vms.containsKey(id)) {
@@ -138,17 +138,17 @@ final class Machines {
         QemuVm vm = new QemuVm(saved, files.run(id), process);
         vms.put(id, vm);
         if (process.isEmpty()) {
-            log.info("vm is gone vm={} boot={}", id, saved.spec().bootId());
+            log.info("vm has exited vm={} boot={}", id, saved.spec().bootId());
             return;
         }
         try {
             vm.adopt(MONITOR_TIMEOUT);
-            vm.seal(); // its agent may have died before it did
+            vm.seal(); // the previous agent may have crashed before sealing it
             endAbandonedMigration(vm);
             log.info("vm adopted vm={} boot={} phase={}", id, saved.spec().bootId(), vm.phase());
         } catch (IOException e) {
             log.warn(
-                    "vmm does not answer, ending it vm={} boot={}",
+                    "vmm does not respond, killing it vm={} boot={}",
                     id,
                     saved.spec().bootId(),
                     e);
@@ -163,9 +163,9 @@ final class Machines {
         try {
             new MigrationSource(vm).endAbandoned();
         } catch (IOException e) {
-            // No reason to end a guest that runs.
+            // This is not a reason to kill a running guest.
             log.error(
-                    "a migration that was left could not be ended vm={}",
+                    "an abandoned migration could not be cancelled vm={}",
                     vm.spec().id(),
                     e);
         }
@@ -180,7 +180,7 @@ final class Machines {
         processes.freeUid(id);
     }
 
-    /** All but the uid it has: a tap may belong to it. */
+    /** Removes everything except the uid reservation, because a tap may belong to that uid. */
     void removeMachine(String id) {
         QemuVm vm = vms.get(id);
         if (vm != null) {
@@ -192,7 +192,7 @@ final class Machines {
         vms.remove(id);
     }
 
-    /** Leaves them as they are. */
+    /** Disconnects from the VMs and leaves them running. */
     void close() {
         vms.values().forEach(QemuVm::closeMonitor);
         vms.clear();

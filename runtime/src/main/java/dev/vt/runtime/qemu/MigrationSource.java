@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sending half of a live migration (cluster.md L3), by QEMU's own way for disks that are not shared: they are mirrored to the other side
- * while the guest runs, then its memory; just before the last pages the guest stands still and the mirrors, now equal, are let go.
+ * The sending side of a live migration, using QEMU's procedure for non-shared storage. The disks are mirrored to the
+ * target while the guest runs, and then its memory is sent. Before the last pages the guest is paused and the
+ * synchronized mirrors are completed.
  */
 final class MigrationSource {
     private static final Logger log = LoggerFactory.getLogger(MigrationSource.class);
@@ -22,14 +23,14 @@ final class MigrationSource {
     private static final Duration CONFIRMATION = Duration.ofSeconds(10);
     private static final int POLL_MS = 5;
     /**
-     * How long the last pages may take, by QEMU's estimate: it goes on as soon as they fit, so this is what the guest pauses. A guest that
-     * writes faster than they can be sent gets more with each pass over its memory, up to QEMU's own default.
+     * The downtime limit. QEMU switches over as soon as it estimates that the remaining pages fit into it. For a guest
+     * that dirties memory faster than it is sent, the limit grows with each pass, up to QEMU's default.
      */
     private static final int LAST_PAGES_MS = 30;
 
     private static final int LAST_PAGES_MAX_MS = 300;
     private static final String MIRROR = "mirror-";
-    /** On from before the first step until after the last: so it also says that a migration was left. */
+    /** This capability is enabled for the whole migration, so it also marks an abandoned one. */
     private static final String PAUSE = "pause-before-switchover";
 
     private final QemuVm vm;
@@ -39,8 +40,9 @@ final class MigrationSource {
     }
 
     /**
-     * Ends what a driver that died has left of sending: else the guest might stand still for ever before the switchover, and could not be sent
-     * or saved again. It goes on, unless the other side had all of it: then it stands still here, too.
+     * Cleans up a migration abandoned by a crashed agent. Otherwise the guest could stay paused before the switchover
+     * forever, and could not be migrated or saved again. The guest resumes, unless the migration had completed, in
+     * which case it stays paused.
      */
     void endAbandoned() throws IOException {
         boolean left = false;
@@ -53,7 +55,7 @@ final class MigrationSource {
         }
         String status = status();
         log.info(
-                "vm was being sent when its driver died vm={} migration={}",
+                "vm was migrating when its driver exited vm={} migration={}",
                 vm.spec().id(),
                 status);
         if (!status.equals("completed")) {
@@ -62,7 +64,7 @@ final class MigrationSource {
         prepare(false);
     }
 
-    /** Leaves the VM paused if the other side has it, else running. */
+    /** Migrates the VM. It is left paused on success and running on failure. */
     Migration send(String machine, Tunnel tunnel) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         try {
@@ -92,7 +94,7 @@ final class MigrationSource {
         }
     }
 
-    /** @param on false: as it was, for whatever is saved of this machine next */
+    /** @param on false to restore the default settings for later snapshots */
     private void prepare(boolean on) throws IOException {
         if (vm.phase() == Phase.STOPPED) {
             return;
@@ -115,7 +117,7 @@ final class MigrationSource {
     }
 
     private void mirrorDisks(Tunnel tunnel) throws IOException, InterruptedException {
-        endMirrors(true); // of an attempt that could not end its own
+        endMirrors(true); // left by an attempt that could not clean up
         int mirrors = 0;
         for (int i = 0; i < vm.spec().disks().size(); i++) {
             VmSpec.Disk disk = vm.spec().disks().get(i);
@@ -150,7 +152,7 @@ final class MigrationSource {
         }
     }
 
-    /** A mirror that is equal ends as a copy; with force it just ends. */
+    /** Ends the mirror jobs. A synchronized mirror leaves a consistent copy, unless {@code force} aborts it. */
     private void endMirrors(boolean force) throws IOException, InterruptedException {
         for (JsonNode job : vm.execute("query-block-jobs", Json.object())) {
             String device = job.path("device").asText();
@@ -158,9 +160,9 @@ final class MigrationSource {
                 vm.execute(
                         "block-job-cancel", Json.object().put("device", device).put("force", force));
             } catch (IOException e) {
-                // One whose other side is gone ends by itself, perhaps just now; one that does not is found below.
+                // A job whose target is lost ends automatically, perhaps just now. Any that remains is detected below.
                 log.info(
-                        "a disk's copy could not be ended vm={} disk={}",
+                        "a disk mirror could not be cancelled vm={} disk={}",
                         vm.spec().id(),
                         device,
                         e);
@@ -169,7 +171,7 @@ final class MigrationSource {
         long deadline = System.nanoTime() + ANSWER.toNanos();
         while (!vm.execute("query-block-jobs", Json.object()).isEmpty()) {
             if (System.nanoTime() > deadline) {
-                throw new IOException("a disk's copy does not end");
+                throw new IOException("timed out waiting for a disk mirror to end");
             }
             Thread.sleep(POLL_MS);
         }
@@ -203,7 +205,7 @@ final class MigrationSource {
         }
     }
 
-    /** The guest goes on here, whatever had been reached. */
+    /** Cancels the migration at any stage and resumes the guest on this host. */
     private void runOn() throws IOException {
         if (vm.phase() == Phase.STOPPED) {
             return;

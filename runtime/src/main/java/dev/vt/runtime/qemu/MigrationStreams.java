@@ -19,13 +19,13 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Machines become QEMU's migration stream and go on from one: in a file, or on another node. Any thread may call, one call per VM at a time. */
+/** Saves, restores and migrates VMs with QEMU's migration stream. Thread-safe, with one call per VM at a time. */
 final class MigrationStreams {
     private static final Logger log = LoggerFactory.getLogger(MigrationStreams.class);
     private static final Duration LAST_BYTES = Duration.ofSeconds(10);
     private static final Duration RESTORE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SAVE_TIMEOUT = Duration.ofSeconds(60);
-    /** Of memory that is saved or restored, on a busy machine. */
+    /** The slowest expected rate of saving or restoring memory, on a busy host. */
     private static final long SLOWEST_BYTES_PER_SECOND = 50L << 20;
 
     private static final String SAVE_SOCKET = "save";
@@ -36,12 +36,15 @@ final class MigrationStreams {
         this.machines = machines;
     }
 
-    /** Reads what a paused machine sends of itself, to its end. */
+    /** Consumes the whole migration stream of a paused VM. */
     interface Sink<T> {
         T take(ReadableByteChannel stream) throws IOException;
     }
 
-    /** QEMU sends its state to a socket that this process reads, so no file is ever QEMU's to write, and its sandbox stays shut. */
+    /**
+     * Saves a paused VM. QEMU sends its state to a socket that this process reads, so it needs no write access to
+     * files.
+     */
     <T> T save(String vmId, Sink<T> sink) throws IOException, InterruptedException {
         QemuVm vm = machines.require(vmId);
         Duration most = SAVE_TIMEOUT.plusSeconds(vm.spec().memoryBytes() / SLOWEST_BYTES_PER_SECOND);
@@ -56,22 +59,22 @@ final class MigrationStreams {
             vm.save(SAVE_SOCKET, most);
             return received.get(LAST_BYTES.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw new IOException("the machine's state was not stored", e.getCause());
+            throw new IOException("the VM's state could not be stored", e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("the machine's state does not end", e);
+            throw new IOException("timed out reading the VM's state", e);
         }
     }
 
-    /** absent → paused. If it fails, the VM keeps its uid and nothing else. */
+    /** absent → paused. On failure, only the VM's uid reservation remains. */
     void restore(VmSpec spec, Accelerator accelerator, Machine machine) {
         try {
             machines.launch(spec, accelerator, machine)
                     .awaitRestored(RESTORE_TIMEOUT.plusSeconds(spec.memoryBytes() / SLOWEST_BYTES_PER_SECOND));
         } catch (IOException | HostException e) {
             String output = machines.output(spec.id());
-            log.warn("machine was not restored vm={} output={}", spec.id(), output, e);
+            log.warn("vm could not be restored vm={} output={}", spec.id(), output, e);
             machines.removeMachine(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "QEMU did not restore: " + output, e);
+            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "QEMU could not restore the VM: " + output, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             machines.removeMachine(spec.id());
@@ -84,10 +87,10 @@ final class MigrationStreams {
                 new Tunnel(target, machines.run(vm.spec().id()), vm.saved().uid())) {
             return new MigrationSource(vm).send(machineId, tunnel);
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM was not taken, and runs on here", e);
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "the migration failed; the VM keeps running on the source node", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "interrupted; the VM runs on here", e);
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "the migration was interrupted; the VM keeps running on the source node", e);
         }
     }
 
@@ -99,11 +102,11 @@ final class MigrationStreams {
         } catch (IOException | HostException e) {
             String output = machines.output(spec.id());
             machines.removeMachine(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM did not arrive: " + output, e);
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM could not be received: " + output, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             machines.removeMachine(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "interrupted while a VM arrived", e);
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "interrupted while receiving a VM", e);
         }
     }
 }

@@ -7,7 +7,7 @@ import dev.vt.runtime.VmState.Phase;
 import java.io.IOException;
 import java.time.Duration;
 
-/** The receiving half of a live migration; see {@link MigrationSource}. */
+/** The receiving side of a live migration; see {@link MigrationSource}. */
 final class MigrationTarget {
     private static final Duration GREETING = Duration.ofSeconds(60);
     private static final int POLL_MS = 2;
@@ -15,23 +15,23 @@ final class MigrationTarget {
     private final QemuVm vm;
     private final Tunnel tunnel;
 
-    /** @param vm launched to wait for its state */
+    /** @param vm a QEMU that is waiting for an incoming migration */
     MigrationTarget(QemuVm vm, Tunnel tunnel) {
         this.vm = vm;
         this.tunnel = tunnel;
     }
 
-    /** Waits for a source, and tells one of another machine that it cannot come. */
+    /** Waits for the source's first message, and refuses a VM from an incompatible machine. */
     static void expect(Tunnel tunnel, String machine) throws IOException, InterruptedException {
         if (!tunnel.await(GREETING).path("machine").asText().equals(machine)) {
             tunnel.tell(Json.object().put("state", "other_machine"));
-            throw new IOException("the VM comes from another machine: CPU, QEMU, memory or devices");
+            throw new IOException("the source machine is incompatible: its CPU, QEMU version, memory or devices differ");
         }
     }
 
     static void require(JsonNode message, String state) throws IOException {
         if (!message.path("state").asText().equals(state)) {
-            throw new IOException("the other side is not " + state + " but "
+            throw new IOException("expected the migration target to report " + state + ", but it reported "
                     + message.path("state").asText());
         }
     }
@@ -64,7 +64,7 @@ final class MigrationTarget {
         vm.execute("nbd-server-stop", Json.object());
         vm.becomes(Phase.PAUSED);
         if (vm.phase() != Phase.PAUSED) {
-            throw new IOException("the VMM ended over the stream");
+            throw new IOException("the VMM exited while reading the migration stream");
         }
         tunnel.tell(Json.object().put("state", "taken"));
     }

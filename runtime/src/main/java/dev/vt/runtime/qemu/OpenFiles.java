@@ -17,8 +17,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Gives a running QEMU the files of disks, open and locked, never a path: over a monitor of its own, since a descriptor has to come with the
- * command that takes it.
+ * Passes open and locked disk files to a running QEMU, never their paths. It uses a separate monitor, because a
+ * descriptor must be sent together with the command that accepts it.
  */
 final class OpenFiles {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -33,8 +33,8 @@ final class OpenFiles {
     }
 
     /**
-     * @param disks by the number of the descriptor set that QEMU shall know the file as
-     * @throws VmDriverException {@code disk_busy} if another VM has one of them
+     * @param disks keyed by the id of the descriptor set to add each file to
+     * @throws VmDriverException {@code disk_busy} if another VM has locked one of them
      */
     void hand(Map<Integer, VmSpec.Disk> disks) throws IOException {
         // Blocks in system calls, so not on a virtual thread.
@@ -49,10 +49,10 @@ final class OpenFiles {
             if (e.getCause() instanceof VmDriverException refused) {
                 throw refused;
             }
-            throw new IOException("the files were not handed over", e.getCause());
+            throw new IOException("the disk files could not be passed to QEMU", e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while files were handed over", e);
+            throw new IOException("interrupted while passing disk files to QEMU", e);
         }
     }
 
@@ -71,7 +71,7 @@ final class OpenFiles {
             throws ErrnoException, IOException {
         try (DiskFile file = disk.readOnly() ? DiskFile.read(disk.path()) : DiskFile.write(disk.path())) {
             if (disk.exclusive() && !file.tryLock()) {
-                throw new VmDriverException(Kind.TRANSIENT, "disk_busy", "another VM has the disk", null);
+                throw new VmDriverException(Kind.TRANSIENT, "disk_busy", "the disk is in use by another VM", null);
             }
             ObjectNode add = Json.object().put("execute", "add-fd");
             add.putObject("arguments")

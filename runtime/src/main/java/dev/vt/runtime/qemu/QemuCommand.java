@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * QEMU's command line for one VM; pure. Descriptor numbers are those {@code launch.sh} opens or inherits. What boots a kernel bundle is a {@code
- * microvm}; what boots by firmware is a {@code q35}, with places for disks that come later.
+ * Builds QEMU's command line for one VM. Pure. Descriptor numbers are those that {@code launch.sh} opens or inherits. A
+ * VM that boots a kernel bundle is a {@code microvm}; one that boots by firmware is a {@code q35}, with slots for
+ * hot-plugged disks.
  */
 final class QemuCommand {
     /** Descriptors 5 to 9; also what fits beside serial, entropy and network on eight virtio-mmio transports. */
@@ -20,26 +21,29 @@ final class QemuCommand {
     static final int CONSOLE_BYTES = 262_144;
     static final String CONTROL_SOCKET = "ctl";
     static final String QMP_SOCKET = "qmp";
-    /** The first serial port of a machine that boots by firmware; others write theirs into a ring, and read none. */
+    /** The first serial port of a VM that boots by firmware. Other VMs have an output-only ring buffer. */
     static final String SERIAL_SOCKET = "serial";
-    /** Another monitor, over which files are handed in. */
+    /** A second monitor, used to pass file descriptors. */
     static final String FILES_SOCKET = "files";
 
-    /** Disks that a {@code q35} can be given while it runs. */
+    /** The number of hot-plug slots of a {@code q35}. */
     static final int HOT_DISKS = 8;
 
     private static final int FIRST_DISK_FD = 5;
     private static final String FILES_MONITOR = "unix:" + FILES_SOCKET + ",server=on,wait=off";
 
-    /** A template's guest has seen the size of its first two disks, and no real one may be larger: ext4's largest file. */
+    /**
+     * The size of a template's placeholder disks. The guest remembers it and no real disk may be larger, so it is
+     * ext4's maximum file size.
+     */
     private static final long PLACEHOLDER_BYTES = 1L << 44;
 
-    /** Nobody knows the guest yet, to whom it would announce itself five times over while it starts. */
+    /** Disables the five network announcements after a restore, since no peer knows the guest yet. */
     private static final List<String> INCOMING = List.of("-global", "migration.announce-rounds=0", "-incoming", "fd:3");
 
     private QemuCommand() {}
 
-    /** A machine that boots. */
+    /** Returns the command line that boots a kernel bundle. */
     static List<String> boot(
             String binary, VmSpec spec, KernelBundle bundle, Accelerator accelerator, OptionalLong tscKhz) {
         List<String> argv = machine(binary, spec, accelerator);
@@ -48,7 +52,9 @@ final class QemuCommand {
         return List.copyOf(argv);
     }
 
-    /** A machine that boots from its first disk; {@code launch.sh} opens the firmware as descriptor 4. */
+    /**
+     * Returns the command line that boots from the first disk. {@code launch.sh} opens the firmware as descriptor 4.
+     */
     static List<String> firmware(String binary, VmSpec spec, Accelerator accelerator) {
         List<String> argv = machine(binary, spec, accelerator);
         addDevices(argv, spec);
@@ -65,8 +71,8 @@ final class QemuCommand {
     }
 
     /**
-     * A machine like {@link #boot}'s with nothing behind its disks and its taps, whose guest waits to be saved. A scratch disk that it shall mount
-     * is descriptor 5.
+     * Like {@link #boot}, for a template, with placeholder disks and unconnected taps. If the guest mounts a scratch
+     * disk, it is descriptor 5.
      */
     static List<String> template(
             String binary,
@@ -106,17 +112,17 @@ final class QemuCommand {
         argv.add("virtio-blk-device,id=" + diskDevice(index) + disk(emptyNode(index), disk));
     }
 
-    /** What is behind a disk before there is one. */
+    /** Returns the name of a placeholder block node. */
     static String emptyNode(int index) {
         return "empty" + index;
     }
 
-    /** The device that the guest sees, where its disk is still to come. */
+    /** Returns the id of a guest device whose disk is attached later. */
     static String diskDevice(int index) {
         return "place" + index;
     }
 
-    /** As {@link #restore}, with a real network and nothing behind its disks yet: {@link StandbyDisks}. */
+    /** Like {@link #restore}, with a real network and placeholder disks, which {@link StandbyDisks} replaces. */
     static List<String> standby(String binary, VmSpec spec, Accelerator accelerator) {
         List<String> argv = machine(binary, spec, accelerator);
         argv.addAll(List.of("-qmp", FILES_MONITOR));
@@ -126,7 +132,7 @@ final class QemuCommand {
         return List.copyOf(argv);
     }
 
-    /** A machine like {@link #boot}'s that goes on where its template was saved; {@code launch.sh} opens that as descriptor 3. */
+    /** Like {@link #boot}, but restores a saved state, which {@code launch.sh} opens as descriptor 3. */
     static List<String> restore(String binary, VmSpec spec, Accelerator accelerator) {
         List<String> argv = machine(binary, spec, accelerator);
         addDevices(argv, spec);
@@ -134,7 +140,7 @@ final class QemuCommand {
         return List.copyOf(argv);
     }
 
-    /** A machine like {@link #boot}'s that waits for another host's, told by its monitor where from. */
+    /** Like {@link #boot}, but waits for an incoming migration that is set up through the monitor. */
     static List<String> incoming(String binary, VmSpec spec, Accelerator accelerator) {
         List<String> argv = machine(binary, spec, accelerator);
         addDevices(argv, spec);
@@ -142,12 +148,12 @@ final class QemuCommand {
         return List.copyOf(argv);
     }
 
-    /** What a disk's block node is called. */
+    /** Returns the name of a disk's block node. */
     static String diskNode(int index) {
         return "disk" + index;
     }
 
-    /** As {@link #restore}, with a template's placeholders: to see whether its guest goes on. */
+    /** Like {@link #restore}, with placeholder disks, to verify that a template resumes. */
     static List<String> restoreTrial(String binary, VmSpec spec, TemplateShape shape, Accelerator accelerator) {
         List<String> argv = machine(binary, spec, accelerator);
         addEmptyDisks(argv, shape.disks());
@@ -199,7 +205,7 @@ final class QemuCommand {
                 "-device",
                 virtio(spec, "rng") + ",rng=rng"));
         if (isPc(spec)) {
-            // Renews the guest's entropy after a restore, which no init of ours does there (RT36).
+            // vmgenid makes the guest reseed its entropy after a restore, since it does not run vt's init.
             argv.addAll(List.of("-bios", "/proc/self/fd/4", "-device", "vmgenid,guid=auto"));
             argv.addAll(List.of("-qmp", FILES_MONITOR));
             for (int slot = 0; slot < HOT_DISKS; slot++) {
@@ -212,7 +218,7 @@ final class QemuCommand {
         return argv;
     }
 
-    /** Where a disk that comes later is plugged in. */
+    /** Returns the id of a hot-plug slot. */
     static String hotSlot(int slot) {
         return "hot" + slot;
     }
@@ -243,7 +249,10 @@ final class QemuCommand {
         }
     }
 
-    /** The file behind disk {@code index}, from descriptor set {@code index + 1}. An image may name another file beneath it: not for us. */
+    /**
+     * Returns the block node of disk {@code index}, which reads descriptor set {@code index + 1}. A backing file named
+     * in the image is ignored.
+     */
     static ObjectNode blockNode(int index, VmSpec.Disk disk) {
         ObjectNode node = Json.object();
         node.put("driver", disk.format() == VmSpec.Format.QCOW2 ? "qcow2" : "raw")
@@ -266,7 +275,7 @@ final class QemuCommand {
         argv.addAll(List.of("-kernel", "/proc/self/fd/3", "-initrd", "/proc/self/fd/4", "-append", kernelLine));
     }
 
-    /** The guest kernel's command line (runtime.md §7): at most 1 KiB, nothing secret. */
+    /** Returns the guest kernel's command line, which is at most 1 KiB and contains no secrets. */
     static String kernelLine(VmSpec spec, KernelBundle bundle, Accelerator accelerator, OptionalLong tscKhz) {
         List<String> words = new ArrayList<>();
         words.add(bundle.commandLine("common"));

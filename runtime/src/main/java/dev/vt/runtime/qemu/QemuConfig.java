@@ -3,15 +3,15 @@ package dev.vt.runtime.qemu;
 import java.nio.file.Path;
 
 /**
- * Where and how QEMU runs.
+ * The configuration of the QEMU driver.
  *
- * @param stateDir survives a host reboot; one directory per VM with what adoption needs
- * @param templateDir saved templates (runtime.md §15)
+ * @param stateDir survives a host reboot; one directory per VM with the state needed for adoption
+ * @param templateDir saved templates (base snapshots)
  * @param runDir sockets, console and process files; one directory per VM
- * @param bundle the kernel bundle the self-test boots
- * @param allowEmulation whether guests may run under TCG when KVM does not work (RT14)
- * @param firstUid VMs get the lowest free uid from here on, up to 1000 of them; nobody else may use the range
- * @param cgroupParent directory below each cgroup hierarchy that holds the VMs' groups
+ * @param bundle the kernel bundle that the self-test boots
+ * @param allowEmulation whether guests may run under TCG when KVM does not work
+ * @param firstUid VMs get the lowest free uid from here on, up to 1000 of them; the range must not be used otherwise
+ * @param cgroupParent the directory in each cgroup hierarchy that holds the VMs' cgroups
  * @param binary QEMU's system emulator, looked up in {@code PATH}
  */
 public record QemuConfig(
@@ -38,7 +38,7 @@ public record QemuConfig(
                 "qemu-system-x86_64");
     }
 
-    /** The same with another directory below each cgroup hierarchy. */
+    /** Returns a copy with a different cgroup parent. */
     public QemuConfig below(String parent) {
         return new QemuConfig(stateDir, templateDir, runDir, bundle, allowEmulation, firstUid, parent, binary);
     }

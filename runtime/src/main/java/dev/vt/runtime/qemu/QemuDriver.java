@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Virtual machines as QEMU processes that outlive this one. Any thread may call, one call per VM at a time. See the package
- * description for the life of a VM.
+ * Runs VMs as QEMU processes that outlive this one. Thread-safe, with one call per VM at a time. The package
+ * description shows the lifecycle.
  */
 public final class QemuDriver implements VmDriver {
     private static final Logger log = LoggerFactory.getLogger(QemuDriver.class);
@@ -62,7 +62,7 @@ public final class QemuDriver implements VmDriver {
             this.streams = new MigrationStreams(machines);
             this.templates = new QemuTemplates(config.templateDir(), this, streams);
         } catch (IOException e) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be made", e);
+            throw new VmDriverException(Kind.PERMANENT, "api", "the driver's directories could not be created", e);
         }
     }
 
@@ -74,7 +74,7 @@ public final class QemuDriver implements VmDriver {
     @Override
     public DriverFacts selfTest() {
         if (bundles.isEmpty() && warming.compareAndSet(false, true)) {
-            // The first boot after an agent start would otherwise wait for 50 MB to be hashed (RT15).
+            // The first boot after an agent start would otherwise wait for 50 MB to be hashed.
             Thread.ofVirtual().name("bundle-check").start(this::checkBundle);
         }
         return selfTest.facts();
@@ -123,12 +123,12 @@ public final class QemuDriver implements VmDriver {
         };
     }
 
-    /** What a machine that goes on from a stream has as descriptor 4. */
+    /** Returns the file to open as descriptor 4 for a restored or migrated VM. */
     private static Path firmware(VmSpec spec) {
         return spec.boot() instanceof VmSpec.Firmware firmware ? FirmwareFiles.of(firmware) : NOTHING;
     }
 
-    /** A machine whose guest is to be saved. */
+    /** Creates the VM from which a template is saved. */
     void createTemplate(VmSpec spec, TemplateShape shape) {
         KernelBundle bundle = bundle(spec.kernel());
         List<String> argv = QemuCommand.template(config.binary(), spec, shape, bundle, shape.accelerator(), tscKhz);
@@ -141,7 +141,7 @@ public final class QemuDriver implements VmDriver {
             if (known.get().spec().equals(spec)) {
                 return true;
             }
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists with another spec", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
         if (spec.disks().size() > QemuCommand.MAX_DISKS
                 || spec.disks().size() + spec.nics().size() > QemuCommand.MAX_DISKS + 1) {
@@ -152,7 +152,7 @@ public final class QemuDriver implements VmDriver {
 
     private void requireAbsent(VmSpec spec) {
         if (exists(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists", null);
         }
     }
 
@@ -226,7 +226,7 @@ public final class QemuDriver implements VmDriver {
         } catch (VmDriverException | ChannelException | IOException e) {
             templates.discard(snapshot.id());
             destroy(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the standby VM did not say HELLO", e);
+            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the standby VM did not send HELLO", e);
         } catch (InterruptedException e) {
             destroy(spec.id());
             throw e;
@@ -240,7 +240,7 @@ public final class QemuDriver implements VmDriver {
             machines.require(standbyId, Phase.PAUSED);
             if (exists(spec) || !shape(spec).withoutScratch().equals(shape(vm.spec()))) {
                 throw new VmDriverException(
-                        Kind.PERMANENT, "config_invalid", "the standby VM is another machine", null);
+                        Kind.PERMANENT, "config_invalid", "the standby VM does not match the requested VM", null);
             }
             new StandbyDisks(vm, machines.run(standbyId)).fill(spec.disks());
             machines.become(vm, spec);
@@ -299,7 +299,7 @@ public final class QemuDriver implements VmDriver {
             throw new VmDriverException(
                     Kind.PERMANENT,
                     "snapshot",
-                    "the snapshot is of another machine: CPU, QEMU, memory or devices",
+                    "the snapshot was taken on an incompatible machine: its CPU, QEMU version, memory or devices differ",
                     null);
         }
         Accelerator accelerator = selfTest.accelerator();
@@ -354,19 +354,19 @@ public final class QemuDriver implements VmDriver {
         QemuVm vm = machines.require(vmId);
         if (!(vm.spec().boot() instanceof VmSpec.Firmware)) {
             throw new VmDriverException(
-                    Kind.UNSUPPORTED, Capability.HOT_DISK.word(), "a microvm has no bus to plug disks into", null);
+                    Kind.UNSUPPORTED, Capability.HOT_DISK.word(), "a microvm does not support hot-plugging disks", null);
         }
         machines.require(vmId, Phase.RUNNING, Phase.PAUSED);
         return vm;
     }
 
-    /** A machine that is made to go on from this one's memory has its disks where this one had them at its start. */
+    /** Rejects a VM with hot-plugged disks, because a restored or migrated VM has only boot-time disk positions. */
     private static void requireFirstDisks(QemuVm vm) {
         if (vm.saved().hotDisks() > 0) {
             throw new VmDriverException(
                     Kind.PERMANENT,
                     "device",
-                    "disks were attached while the VM ran: detach them, or boot it anew",
+                    "disks were attached while the VM was running: detach them, or restart the VM",
                     null);
         }
     }
@@ -479,7 +479,7 @@ public final class QemuDriver implements VmDriver {
         try {
             vm.run(command, after);
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "api", "the VMM did not " + command, e);
+            throw new VmDriverException(Kind.TRANSIENT, "api", "the VMM failed to execute " + command, e);
         }
     }
 }

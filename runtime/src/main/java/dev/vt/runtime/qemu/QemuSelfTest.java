@@ -29,12 +29,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out which accelerator runs a real guest: the bundle must say HELLO in time (RT13). A {@code /dev/kvm} that opens, or a
- * kernel that prints, proves nothing. The result is kept for this host boot, QEMU and bundle, so that a restarted agent does
- * not wait for it. Callers wait for one measurement; any thread may ask.
+ * Finds the accelerator under which the kernel bundle boots and sends HELLO in time. That {@code /dev/kvm} opens, or
+ * that the kernel prints, is not sufficient. The result is cached for this host boot, QEMU version and bundle, so that
+ * a restarted agent does not wait for it. Thread-safe; concurrent callers share one test.
  */
 final class QemuSelfTest {
-    /** Beyond guest memory, measured with TCG at about 100 MiB; also scheduler.md §2's default for this driver. */
+    /** Memory in addition to the guest's, measured at about 100 MiB with TCG. */
     static final long OVERHEAD_BYTES = 128L << 20;
 
     static final String ID_PREFIX = "selftest-";
@@ -53,11 +53,11 @@ final class QemuSelfTest {
     }
 
     /**
-     * What the measurement gave.
+     * The outcome of the self-test.
      *
-     * @param accelerator absent if none works
-     * @param kvmReason why not KVM; empty if it is KVM
-     * @param unusableReason why nothing works; empty if something does
+     * @param accelerator empty if none works
+     * @param kvmReason why KVM is not used; empty if it is
+     * @param unusableReason why no accelerator works; empty if one does
      */
     record Result(String version, Optional<Accelerator> accelerator, String kvmReason, String unusableReason) {}
 
@@ -68,7 +68,6 @@ final class QemuSelfTest {
                 .orElseThrow(() -> new VmDriverException(Kind.PERMANENT, "device", measured.unusableReason(), null));
     }
 
-    /** Of QEMU. */
     String qemuVersion() {
         return result().version();
     }
@@ -87,7 +86,7 @@ final class QemuSelfTest {
                 OVERHEAD_BYTES);
     }
 
-    /** What a guest that boots is enough proof of; and base snapshots, once one was restored. */
+    /** Most capabilities follow from a successful boot. Base snapshots are listed once one has been restored. */
     private List<String> capabilities() {
         Set<Capability> all = EnumSet.of(
                 Capability.PAUSE,
@@ -143,7 +142,7 @@ final class QemuSelfTest {
         }
         String kvmReason;
         if (!Files.isReadable(Path.of("/dev/kvm"))) {
-            kvmReason = "/dev/kvm is not there or not readable";
+            kvmReason = "/dev/kvm is missing or not readable";
         } else {
             Optional<String> failure = boot(Accelerator.KVM);
             if (failure.isEmpty()) {
@@ -164,7 +163,7 @@ final class QemuSelfTest {
                 .orElseGet(() -> new Result(version, Optional.of(Accelerator.TCG), kvmReason, ""));
     }
 
-    /** @return why not; empty if the guest said HELLO */
+    /** @return the failure reason; empty if the guest sent HELLO */
     private Optional<String> boot(Accelerator accelerator) {
         String id = ID_PREFIX + accelerator.word();
         String bootId = "boot-" + id;
@@ -182,12 +181,12 @@ final class QemuSelfTest {
                             new NoGuestEvents("no_workload"))
                     .close();
             log.info(
-                    "self-test guest said hello accelerator={} ms={}",
+                    "self-test guest sent hello accelerator={} ms={}",
                     accelerator.word(),
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
             return Optional.empty();
         } catch (VmDriverException | ChannelException | IOException e) {
-            // Expected where KVM opens but runs nothing: the reason is published, the stack is for those who ask.
+            // Expected where /dev/kvm opens but cannot run guests, so the stack trace is logged only at debug level.
             log.info("self-test guest failed accelerator={} reason={}", accelerator.word(), e.getMessage());
             log.debug("self-test failure accelerator={}", accelerator.word(), e);
             return Optional.of("no guest ran on " + accelerator.word() + " within "

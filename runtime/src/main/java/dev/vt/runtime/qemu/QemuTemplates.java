@@ -26,7 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes templates and finds them (runtime.md §15). Any thread may call; one template is made at a time, by whoever asks.
+ * Creates and finds templates, the base snapshots of the QEMU driver. Thread-safe; templates are created one at a time,
+ * on the caller's thread.
  */
 final class QemuTemplates {
     static final String ID_PREFIX = "template-";
@@ -34,12 +35,14 @@ final class QemuTemplates {
     private static final Logger log = LoggerFactory.getLogger(QemuTemplates.class);
     private static final String TRIAL_PREFIX = ID_PREFIX + "trial-";
     private static final TemplateStore.Limits LIMITS = new TemplateStore.Limits(8, 1L << 30);
-    /** While a template is made, it takes all its memory from the node's instances. */
+    /** Creating a template takes its full memory from the node's instances. */
     private static final long MAX_MEMORY = 1L << 30;
 
     private static final int LOW_CPU_WEIGHT = 10;
     private static final Duration SETTLE = Duration.ofSeconds(10);
-    /** A guest that took no more CPU than this in so long a time is at rest: its clock ticks on. */
+    /**
+     * A guest is idle if it uses no more than this CPU time in this period. It is never zero, because its clock ticks.
+     */
     private static final long REST_MILLIS = 250;
 
     private static final long REST_CPU_MICROS = 20_000;
@@ -67,9 +70,9 @@ final class QemuTemplates {
     }
 
     /**
-     * The stream to start this VM from, which gets the scratch disk that belongs to it.
+     * Writes the template's scratch disk for this VM and returns the state file to restore.
      *
-     * @throws VmDriverException if the snapshot is gone or of another shape
+     * @throws VmDriverException if the snapshot was deleted or has a different shape
      */
     Path prepare(BaseSnapshot snapshot, VmSpec spec) {
         Path state = store.find(snapshot.id())
@@ -104,13 +107,13 @@ final class QemuTemplates {
             prove(snapshot(new TemplateStore.Template(shape.id(), guestBootId, store.unproven(shape.id()))), like);
             store.publish(shape.id(), guestBootId, sha256);
             log.info(
-                    "template made template={} vcpus={} memory_bytes={} ms={}",
+                    "template created template={} vcpus={} memory_bytes={} ms={}",
                     shape.id(),
                     shape.vcpus(),
                     shape.memoryBytes(),
                     TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
         } catch (IOException | ChannelException | CommandException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the template could not be made", e);
+            throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the template could not be created", e);
         } finally {
             making.unlock();
         }
@@ -129,7 +132,7 @@ final class QemuTemplates {
                 id, bootId, like.kernel(), like.vcpus(), like.memoryBytes(), LOW_CPU_WEIGHT, List.of(), nics, Map.of());
     }
 
-    /** Boots a template and saves it once its init has nothing left to do but wait. */
+    /** Boots a template and saves it once its init is idle. */
     private String save(TemplateShape shape, VmSpec machine) throws IOException, InterruptedException {
         String id = machine.id();
         Path scratch = store.scratch(shape.id());
@@ -149,9 +152,9 @@ final class QemuTemplates {
                     shape.accelerator().helloDeadline(),
                     new NoGuestEvents("no_workload"))) {
                 if (!channel.hello().template()) {
-                    throw new VmDriverException(Kind.UNSUPPORTED, "snapshot", "the bundle's init is none", null);
+                    throw new VmDriverException(Kind.UNSUPPORTED, "snapshot", "the kernel bundle's init does not support templates", null);
                 }
-                // The answer comes after init has dealt with WELCOME.
+                // The reply proves that init has processed WELCOME.
                 channel.initLog(SETTLE);
             }
             awaitRest(id);
@@ -167,7 +170,7 @@ final class QemuTemplates {
         }
     }
 
-    /** What the guest had still to do, each start from its template would do again. */
+    /** Waits until the guest is idle. Every VM restored from the template would repeat any pending work. */
     private void awaitRest(String id) throws InterruptedException {
         long deadline = System.nanoTime() + SETTLE.toNanos();
         long before;
@@ -179,7 +182,7 @@ final class QemuTemplates {
         } while (now - before > REST_CPU_MICROS && System.nanoTime() < deadline);
     }
 
-    /** What never said HELLO after a restore is no template. */
+    /** Verifies that a guest restored from the template sends HELLO. */
     private void prove(BaseSnapshot snapshot, VmSpec like) throws IOException, InterruptedException {
         String id = TRIAL_PREFIX + snapshot.id();
         TemplateShape shape = driver.shape(like);
@@ -192,7 +195,7 @@ final class QemuTemplates {
         }
     }
 
-    /** Does what can be done for a standby VM that runs, before anybody needs it. */
+    /** Warms up a running standby VM before it is needed. */
     void warm(String id, BaseSnapshot snapshot, Accelerator accelerator) throws IOException, InterruptedException {
         try (GuestChannel channel = greet(id, snapshot, accelerator)) {
             if (accelerator == Accelerator.TCG && !channel.rehearse(accelerator.helloDeadline())) {
@@ -207,7 +210,7 @@ final class QemuTemplates {
         awaitRest(id);
     }
 
-    /** Waits for the HELLO of a guest that was restored and runs, and leaves it as nameless as it is. */
+    /** Waits for the HELLO of a restored and running guest, without assigning an identity. */
     private GuestChannel greet(String id, BaseSnapshot snapshot, Accelerator accelerator)
             throws IOException, InterruptedException {
         return GuestChannel.open(

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One QEMU process. Calls come from the VM's owner, one at a time; {@link #end} also from the monitor's end, so the phase
- * changes under this object's lock.
+ * One QEMU process. The VM's owner makes one call at a time, but monitor events also call {@link #end}, so the phase is
+ * guarded by this object's lock.
  */
 final class QemuVm {
     private static final Logger log = LoggerFactory.getLogger(QemuVm.class);
@@ -36,21 +36,26 @@ final class QemuVm {
     private final Optional<ProcessIdentity> process;
     private final CountDownLatch exited = new CountDownLatch(1);
     private final FullDiskWait fullDisk = new FullDiskWait(this);
-    /** Held for the owner's commands, so that none comes between what {@link #retryWrites} asks and does. Taken before this object's lock. */
+    /**
+     * Held for the owner's commands, so that none runs between the check and the resume in {@link #retryWrites}.
+     * Acquired before this object's lock.
+     */
     private final Object commands = new Object();
 
     private Phase phase;
     private boolean ending;
     private byte[] lastConsole = new byte[0];
     private volatile @Nullable QmpClient monitor;
-    /** Of a machine that boots by firmware. */
+    /** Set only for a VM that boots by firmware. */
     private volatile @Nullable SerialPort serial;
 
     private volatile boolean poweredOff;
-    /** Whether QEMU may have missed the end of a control connection: it looks away from it while the machine stands still. */
+    /**
+     * Whether QEMU may have missed the close of a control connection, which it does not poll while the VM is paused.
+     */
     private volatile boolean controlStale;
 
-    /** @param process absent for a VM whose process is known to have ended */
+    /** @param process empty if the VM's process is known to have exited */
     QemuVm(SavedVm saved, Path runDir, Optional<ProcessIdentity> process) {
         this.saved = saved;
         this.runDir = runDir;
@@ -65,12 +70,12 @@ final class QemuVm {
         return saved;
     }
 
-    /** It has other disks than it began with. */
+    /** Updates the saved state after the disks have changed. */
     void save(SavedVm changed) {
         saved = changed;
     }
 
-    /** A standby VM is another from now on, whose sockets are there. */
+    /** Gives a standby VM its new state and run directory. */
     void become(SavedVm now, Path itsRunDir) {
         saved = now;
         runDir = itsRunDir;
@@ -88,15 +93,15 @@ final class QemuVm {
         return new VmState(spec().id(), phase(), spec().bootId(), spec().labels());
     }
 
-    /** As {@link #connect}, to a machine that another process of the driver has left. */
+    /** Like {@link #connect}, for a VM left by an earlier agent process. */
     void adopt(Duration timeout) throws IOException {
         controlStale = true;
         connect(timeout);
     }
 
     /**
-     * Connects to the guest's control port. A port whose last connection ended unseen never writes again, until it sees one end: so it is
-     * shown one.
+     * Connects to the guest's control port. If QEMU missed the close of the last connection, the port does not write
+     * until it sees a close, so a dummy connection is opened and closed first.
      */
     UnixChannel control() throws IOException {
         Path socket = runDir.resolve(QemuCommand.CONTROL_SOCKET);
@@ -116,7 +121,7 @@ final class QemuVm {
         Jail.seal(runDir);
     }
 
-    /** Connects to the monitor and takes the phase from QEMU; a guest that has already ended is brought to its end. */
+    /** Connects to the monitor and reads the phase. If the guest has already shut down, the process is ended. */
     void connect(Duration timeout) throws IOException {
         QmpClient client = QmpClient.connect(
                 runDir.resolve(QemuCommand.QMP_SOCKET), timeout, this::onEvent, this::onMonitorClosed);
@@ -131,7 +136,7 @@ final class QemuVm {
             if (phase != Phase.STOPPED) {
                 phase = switch (status) {
                     case "prelaunch" -> Phase.CREATED;
-                    // Whether one that waits for room may go on, its owner knows.
+                    // The owner decides whether a VM that is paused by a full disk may resume.
                     case "paused", "inmigrate", "postmigrate", WAITS_FOR_ROOM -> Phase.PAUSED;
                     default -> Phase.RUNNING;
                 };
@@ -143,9 +148,9 @@ final class QemuVm {
     }
 
     /**
-     * Waits until QEMU has read the whole stream it was started with.
+     * Waits until QEMU has read the whole stream that it was started with.
      *
-     * @throws IOException if it has not in time, or ended over it
+     * @throws IOException on timeout, or if QEMU exits
      */
     void awaitRestored(Duration timeout) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -157,16 +162,16 @@ final class QemuVm {
         }
         synchronized (this) {
             if (phase == Phase.STOPPED) {
-                throw new IOException("the VMM ended over the stream");
+                throw new IOException("the VMM exited while reading the migration stream");
             }
             phase = Phase.PAUSED;
         }
     }
 
     /**
-     * Has a paused machine written to a Unix socket below its run directory, whole.
+     * Writes the state of a paused VM to a Unix socket in its run directory, and waits for completion.
      *
-     * @param socket its name there; somebody reads it
+     * @param socket the name of a socket that the caller is reading
      */
     void save(String socket, Duration timeout) throws IOException, InterruptedException {
         QmpClient client = client();
@@ -184,13 +189,13 @@ final class QemuVm {
                 return;
             }
             if (status.equals("failed") || status.equals("cancelled") || System.nanoTime() > deadline) {
-                throw new IOException("the machine was not saved: " + status);
+                throw new IOException("the VM could not be saved: " + status);
             }
             Thread.sleep(20);
         }
     }
 
-    /** A monitor command of the VM's owner. */
+    /** Executes a monitor command for the VM's owner. */
     JsonNode execute(String command, ObjectNode arguments) throws IOException {
         synchronized (commands) {
             return client().execute(command, arguments, QMP_TIMEOUT);
@@ -198,9 +203,9 @@ final class QemuVm {
     }
 
     /**
-     * Lets a guest go on that QEMU has stopped for a full disk; not one that is paused or being sent, which must not run here unasked.
+     * Resumes a guest that QEMU paused because of a full disk, unless its owner has paused it or it is migrating.
      *
-     * @return whether it was stopped for that
+     * @return whether it was paused because of a full disk
      */
     boolean retryWrites() throws IOException {
         synchronized (commands) {
@@ -219,7 +224,7 @@ final class QemuVm {
         return monitor != null;
     }
 
-    /** The guest stands still, or goes on, by what was told to the monitor. */
+    /** Records the phase that a monitor command has caused. */
     synchronized void becomes(Phase now) {
         controlStale |= now == Phase.PAUSED;
         if (phase != Phase.STOPPED) {
@@ -234,7 +239,7 @@ final class QemuVm {
     private QmpClient client() throws IOException {
         QmpClient client = monitor;
         if (client == null) {
-            throw new IOException("the VMM is gone");
+            throw new IOException("the VMM has exited");
         }
         return client;
     }
@@ -262,7 +267,7 @@ final class QemuVm {
         return exited.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Ends the process without the guest's help, and waits until it is gone. */
+    /** Kills the process and waits until it has exited. */
     void kill(Duration timeout) {
         synchronized (this) {
             if (phase != Phase.STOPPED) {
@@ -304,7 +309,7 @@ final class QemuVm {
         }
     }
 
-    /** The guest has ended, or the VMM: keeps the console and sees the process off. Idempotent. */
+    /** Saves the console and ends the process after the guest has shut down or the VMM has exited. Idempotent. */
     private void end(String cause) {
         synchronized (this) {
             if (phase == Phase.STOPPED || ending) {
@@ -319,7 +324,7 @@ final class QemuVm {
             try {
                 client.post("quit");
             } catch (IOException e) {
-                log.debug("the VMM left before it was told to vm={}", spec().id(), e);
+                log.debug("the VMM exited before the quit command vm={}", spec().id(), e);
             }
         }
         if (!awaitGone(Duration.ofSeconds(2))) {
@@ -342,7 +347,7 @@ final class QemuVm {
     ByteChannelPair serial() throws IOException {
         SerialPort line = serial;
         if (line == null) {
-            throw new IOException("the machine has no serial line to type on");
+            throw new IOException("the VM has no interactive serial port");
         }
         return line.terminal();
     }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 
-/** The lines of a monitor. What is on the other side may have been taken over by a guest, so a line has an end or is none. */
+/** Splits a monitor's output into lines. Their length is limited, because a guest may have compromised QEMU. */
 final class QmpLines {
     static final int MAX_LINE = 1 << 20;
     private static final int CHUNK = 8192;
@@ -22,8 +22,8 @@ final class QmpLines {
     /**
      * Waits for a line.
      *
-     * @return without its end; empty at the end of the stream, whatever came before it
-     * @throws IOException also if more than 1 MiB have no end
+     * @return the line without its terminator; empty at the end of the stream, discarding any partial line
+     * @throws IOException also if a line exceeds 1 MiB
      */
     Optional<byte[]> next() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();

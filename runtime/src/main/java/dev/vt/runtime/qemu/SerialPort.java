@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The host's end of a machine's serial line: reads it all the time, so that no guest waits for a reader, and keeps the newest bytes. A virtual
- * thread of its own reads; any thread may call.
+ * The host's end of a VM's serial port. A virtual thread reads it continuously, so that the guest never blocks, and
+ * retains the newest bytes. Thread-safe.
  */
 final class SerialPort implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(SerialPort.class);
@@ -23,7 +23,7 @@ final class SerialPort implements Closeable {
     private final UnixChannel line;
     private final byte[] newest = new byte[QemuCommand.CONSOLE_BYTES];
     private long written;
-    /** How many bytes of {@code written} a terminal has had. */
+    /** How many of the {@code written} bytes have been delivered to a terminal. */
     private long taken;
 
     private boolean ended;
@@ -60,7 +60,7 @@ final class SerialPort implements Closeable {
         notifyAll();
     }
 
-    /** What the guest wrote last, in order. */
+    /** Returns the guest's most recent output. */
     synchronized byte[] newest() {
         return since(0);
     }
@@ -74,7 +74,7 @@ final class SerialPort implements Closeable {
         return out.toByteArray();
     }
 
-    /** What no terminal has had yet, and what comes; the line stays when the terminal is closed. */
+    /** Attaches a terminal, which first receives any undelivered output. Closing it leaves the port open. */
     ByteChannelPair terminal() {
         return new Terminal();
     }
@@ -104,7 +104,7 @@ final class SerialPort implements Closeable {
                             SerialPort.this.wait();
                         } catch (InterruptedException e) {
                             Thread.currentThread().interrupt();
-                            throw new InterruptedIOException("interrupted while a serial line was silent");
+                            throw new InterruptedIOException("interrupted while reading from a serial port");
                         }
                     }
                     if (closed || taken == written) {

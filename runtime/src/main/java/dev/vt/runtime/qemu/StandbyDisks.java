@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Puts disks behind the devices of a standby VM, which had nothing there: its guest has never read a block of them. A {@code microvm} takes no new
- * device while it runs, but what is behind one can be exchanged.
+ * Replaces the placeholder disks of a standby VM, which its guest has never read, with real ones. A {@code microvm}
+ * cannot hot-plug devices, but the backend of a device can be replaced.
  */
 final class StandbyDisks {
     private final QemuVm vm;

@@ -12,13 +12,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** How a machine's state leaves QEMU: by a socket of ours in its directory. */
+/** Receives a VM's state from QEMU through a socket in the VM's directory, and writes it to a file. */
 final class StateFiles {
     private static final int CHUNK = 1 << 20;
 
     private StateFiles() {}
 
-    /** @param uid QEMU's, which may connect; −1: this process's */
+    /** @param uid QEMU's uid, which may connect; −1 if it runs as this process's user */
     static ServerSocketChannel listen(Path path, int uid) throws IOException {
         Files.deleteIfExists(path);
         ServerSocketChannel socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
@@ -34,7 +34,7 @@ final class StateFiles {
         }
     }
 
-    /** @return bytes written, which are on the disk */
+    /** @return the number of bytes written and synced */
     static long write(Path file, ReadableByteChannel stream) throws IOException {
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK);

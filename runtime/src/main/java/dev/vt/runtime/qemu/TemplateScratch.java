@@ -11,25 +11,26 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * The scratch disk that a template's guest has mounted (ADR 166). Its memory fits no other, so both are one file with one hash: QEMU's stream,
- * which QEMU reads to its own end, then the disk, then that part's length in four bytes.
+ * The scratch disk that a template's guest has mounted (ADR 166). The saved memory is valid only with this disk, so
+ * both are stored in one file with one hash: QEMU's stream, then the disk, then the disk part's length in four bytes.
+ * QEMU stops reading at the end of its stream.
  */
 final class TemplateScratch {
-    /** Its place among a machine's disks. */
+    /** The index of the scratch disk among a VM's disks. */
     static final int INDEX = 1;
 
-    /** What is no hole in an empty disk grows with its length, and is read at each start. */
+    /** The non-sparse part of an empty disk grows with its size, and is read at each start. */
     private static final long MAX_BYTES = 64L << 30;
 
     private TemplateScratch() {}
 
-    /** Of the disk that this VM's template has mounted; 0: none. */
+    /** Returns the size of the disk that this VM's template has mounted, or 0 if there is none. */
     static long bytes(VmSpec spec) {
         long bytes = spec.disks().size() > INDEX ? spec.disks().get(INDEX).emptyBytes() : 0;
         return bytes <= MAX_BYTES ? bytes : 0;
     }
 
-    /** The stream of a paused machine, and its disk behind it. */
+    /** Appends the disk to the stream of a paused VM. */
     static InputStream append(InputStream stream, Path disk) throws IOException {
         byte[] encoded = EmptyDisk.read(disk).encode();
         byte[] tail = ByteBuffer.allocate(encoded.length + Integer.BYTES)
@@ -39,7 +40,7 @@ final class TemplateScratch {
         return new SequenceInputStream(stream, new ByteArrayInputStream(tail));
     }
 
-    /** Gives a VM that will go on from this state the disk that belongs to it, if there is one. */
+    /** Writes the scratch disk stored in this state file, if any, to the VM's disk. */
     static void restore(Path state, VmSpec spec) throws IOException {
         if (bytes(spec) == 0) {
             return;

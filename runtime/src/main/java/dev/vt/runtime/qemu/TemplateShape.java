@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What two machines must have in common for one to go on where the other was saved (runtime.md §15): QEMU refuses, or worse does not
- * refuse, a stream of another machine.
+ * The properties that must match for one VM to be restored from another's state. QEMU rejects the stream of a different
+ * machine or, worse, accepts it.
  *
  * @param machine {@code microvm}, or the firmware that a {@code q35} boots by
  * @param bundleHash of {@code bundle.json}, which holds the hashes of kernel and init; empty where it does not matter
- * @param disks read-only or not, and their serials; what is behind them is another thing each time
- * @param scratchBytes of the second disk, if the template has it mounted ({@link TemplateScratch}); else 0
- * @param nics how many
- * @param tscKhz what the guest's kernel was told of its clock
+ * @param disks only their read-only flags and serials; the backing files differ for each VM
+ * @param scratchBytes the size of the second disk if the template has it mounted ({@link TemplateScratch}), otherwise 0
+ * @param nics the number of network interfaces
+ * @param tscKhz the TSC frequency passed to the guest's kernel
  */
 record TemplateShape(
         String qemuVersion,
@@ -31,7 +31,7 @@ record TemplateShape(
         long scratchBytes,
         int nics,
         OptionalLong tscKhz) {
-    /** Raised when the driver's command line changes the machine. */
+    /** Increment this when a change to the command line changes the machine. */
     private static final int LAYOUT = 3;
 
     private static final Path NOTHING = Path.of("/dev/null");
@@ -57,22 +57,22 @@ record TemplateShape(
                 tscKhz);
     }
 
-    /** The same machine, whose guest has mounted nothing. */
+    /** Returns the same shape without a mounted scratch disk. */
     TemplateShape withoutScratch() {
         return new TemplateShape(
                 qemuVersion, accelerator, machine, bundleHash, vcpus, memoryBytes, disks, 0, nics, tscKhz);
     }
 
-    /** As {@link #id}, for a guest that has booted: its kernel is in its memory, whatever bundle it came from. */
+    /** Like {@link #id}, for a booted guest. Its kernel is already in memory, so the bundle does not matter. */
     String machineId() {
-        // Two CPUs of one kind are measured a little different, each time.
+        // The measured frequency varies slightly between CPUs of one model, and between measurements.
         OptionalLong nominal =
                 tscKhz.isPresent() ? OptionalLong.of(Math.round(tscKhz.getAsLong() / 10_000.0) * 10_000) : tscKhz;
         return new TemplateShape(qemuVersion, accelerator, machine, "", vcpus, memoryBytes, disks, 0, nics, nominal)
                 .id();
     }
 
-    /** The same for equal shapes, and for no others. */
+    /** Returns an id that is equal for exactly the equal shapes. */
     String id() {
         ObjectNode json = Json.object();
         json.put("layout", LAYOUT)
@@ -85,7 +85,7 @@ record TemplateShape(
                 .put("memory_bytes", accelerator.memoryBytes(memoryBytes))
                 .put("nics", nics)
                 .put("tsc_khz", accelerator == Accelerator.TCG ? tscKhz.orElse(0) : 0);
-        if (scratchBytes > 0) { // snapshots of VMs name their machine without it
+        if (scratchBytes > 0) { // omitted when zero, so that the machine ids in VM snapshots do not depend on it
             json.put("scratch_bytes", scratchBytes);
         }
         disks.forEach(disk -> json.withArray("disks")

@@ -33,8 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saved templates on disk: {@code <id>.state} is QEMU's migration stream, {@code <id>.json} names its guest and its SHA-256, and is
- * written last. At most {@link Limits#count} of them and {@link Limits#bytes} in all; the least recently used goes. Any thread may call.
+ * Stores templates on disk. {@code <id>.state} is QEMU's migration stream; {@code <id>.json} has its guest's boot id
+ * and its SHA-256, and is written last. The least recently used templates are evicted beyond {@link Limits#count} or
+ * {@link Limits#bytes}. Thread-safe.
  */
 final class TemplateStore {
     private static final Logger log = LoggerFactory.getLogger(TemplateStore.class);
@@ -42,13 +43,17 @@ final class TemplateStore {
 
     private final Path directory;
     private final Limits limits;
-    /** What a state's hash was found right for, by id: it is computed once per file and process (RT29's rule). */
+    /** The state files whose hash has been verified, by id. Each file is hashed once per process. */
     private final Map<String, Fingerprint> checked = new HashMap<>();
 
-    /** @param bytes of all states together */
+    /** The limits on the number of templates and their total size. */
     record Limits(int count, long bytes) {}
 
-    /** @param guestBootId what the saved guest's HELLO names */
+    /**
+     * A stored template.
+     *
+     * @param guestBootId the boot id that the saved guest reports in HELLO
+     */
     record Template(String id, String guestBootId, Path state) {}
 
     private record Fingerprint(Object inode, long size, FileTime modified) {
@@ -67,7 +72,7 @@ final class TemplateStore {
         removeLeftovers();
     }
 
-    /** A state without a description, or a temporary file, is what a death in the middle left. */
+    /** Removes the leftovers of a crash: temporary files, and state files without a description. */
     private void removeLeftovers() throws IOException {
         for (Path file : files()) {
             String name = file.getFileName().toString();
@@ -79,7 +84,7 @@ final class TemplateStore {
         }
     }
 
-    /** The template, if its state is there and unharmed; one that is harmed is dropped. */
+    /** Returns the template if its state file exists and is intact. A damaged template is deleted. */
     synchronized Optional<Template> find(String id) {
         Path description = description(id);
         try {
@@ -87,7 +92,7 @@ final class TemplateStore {
             Fingerprint now = Fingerprint.of(state(id));
             if (!now.equals(checked.get(id))) {
                 if (!hash(state(id)).equals(json.path("sha256").asText())) {
-                    log.warn("template does not have the hash it was saved with template={}", id);
+                    log.warn("template does not match its saved hash template={}", id);
                     drop(id);
                     return Optional.empty();
                 }
@@ -104,7 +109,7 @@ final class TemplateStore {
         }
     }
 
-    /** Whether none has been proven here, by this process or an earlier one. */
+    /** Whether no verified template is stored. */
     synchronized boolean isEmpty() {
         try {
             return files().stream().noneMatch(file -> file.toString().endsWith(".json"));
@@ -114,10 +119,10 @@ final class TemplateStore {
     }
 
     /**
-     * Takes a stream into a file that only root reads. It becomes a template by {@link #publish}.
+     * Writes a stream to a file that only root can read. {@link #publish} turns it into a template.
      *
      * @return its SHA-256
-     * @throws IOException if it is larger than all templates together may be
+     * @throws IOException if it exceeds the size limit of the whole store
      */
     String receive(String id, ReadableByteChannel stream) throws IOException {
         Path fresh = unproven(id);
@@ -150,12 +155,12 @@ final class TemplateStore {
         return directory.resolve(id + ".state.new");
     }
 
-    /** Where a template may have a disk while it is made; whoever makes it removes that. */
+    /** Returns the path of a temporary disk for creating a template. The caller removes it. */
     Path scratch(String id) {
         return directory.resolve(id + ".scratch.new");
     }
 
-    /** Proven: the stream is a template from now on; older ones make room. */
+    /** Publishes a verified stream as a template, evicting older ones if necessary. */
     synchronized void publish(String id, String guestBootId, String sha256) throws IOException {
         Files.move(unproven(id), state(id), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         ObjectNode json = Json.object();
@@ -185,7 +190,7 @@ final class TemplateStore {
             }
             long size = Files.exists(state(id)) ? Files.size(state(id)) : 0;
             if (count + 1 > limits.count() || bytes + size > limits.bytes()) {
-                log.info("template makes room for another template={}", id);
+                log.info("template evicted template={}", id);
                 drop(id);
             } else {
                 count++;
@@ -194,7 +199,7 @@ final class TemplateStore {
         }
     }
 
-    /** Machines that run from it keep what they read. Fine if it is not there. */
+    /** Deletes a template if it exists. VMs restored from it are not affected. */
     synchronized void drop(String id) {
         checked.remove(id);
         try {

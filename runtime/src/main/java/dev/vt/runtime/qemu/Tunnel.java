@@ -27,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries several connections of two QEMUs, and messages of their drivers, over one connection between the drivers. One virtual thread
- * reads the peer; one per QEMU connection reads that. QEMU never waits for one connection to go on with another, so one reader is enough.
+ * Multiplexes the connections between two QEMUs, and the messages of their drivers, over one connection between the
+ * drivers. One virtual thread reads from the peer, and one reads each QEMU connection. One peer reader is enough,
+ * because QEMU never blocks one connection on another.
  *
  * <pre>
  * frame: type u8 | connection u8 | length u32 ≤ 1 MiB | payload
@@ -45,7 +46,7 @@ final class Tunnel implements Closeable {
     private static final int DATA = 2;
     private static final int END = 3;
 
-    /** Where QEMU can be connected to, or connects to us; OPEN has its number. */
+    /** A QEMU socket that the tunnel forwards. OPEN frames carry its number. */
     enum Service {
         MEMORY(1, "memory"),
         DISKS(2, "disks");
@@ -85,8 +86,8 @@ final class Tunnel implements Closeable {
     private volatile @Nullable IOException failure;
 
     /**
-     * @param directory where both QEMU's sockets and ours are
-     * @param uid QEMU's; −1: this process's
+     * @param directory holds the sockets of both QEMU and the tunnel
+     * @param uid QEMU's uid; −1 if it runs as this process's user
      */
     Tunnel(ByteChannelPair peer, Path directory, int uid) {
         this.peer = peer;
@@ -96,7 +97,7 @@ final class Tunnel implements Closeable {
         Thread.ofVirtual().name("tunnel " + directory.getFileName()).start(this::read);
     }
 
-    /** From now on, what QEMU connects to this service reaches the same service of the other QEMU. */
+    /** Starts forwarding QEMU's connections to this service to the same service of the other QEMU. */
     void offer(Service service) throws IOException {
         ServerSocketChannel listener = StateFiles.listen(directory.resolve(service.socket()), uid);
         synchronized (listeners) {
@@ -118,7 +119,7 @@ final class Tunnel implements Closeable {
                 Thread.ofVirtual().name("tunnel " + service.socket()).start(() -> pump(id, socket));
             }
         } catch (IOException e) {
-            log.debug("tunnel listens no more service={}", service, e);
+            log.debug("tunnel stopped listening service={}", service, e);
         }
     }
 
@@ -218,11 +219,11 @@ final class Tunnel implements Closeable {
         }
     }
 
-    /** @throws IOException if the connection has ended: nothing will arrive any more */
+    /** @throws IOException if the connection has ended */
     void check() throws IOException {
         IOException ended = failure;
         if (ended != null) {
-            throw new IOException("the migration was cut off", ended);
+            throw new IOException("the migration connection was lost", ended);
         }
     }
 
@@ -247,11 +248,11 @@ final class Tunnel implements Closeable {
         try {
             socket.close();
         } catch (IOException e) {
-            log.debug("a socket did not close", e);
+            log.debug("closing a socket failed", e);
         }
     }
 
-    /** Ends what goes through it; the connection to the peer is the caller's. */
+    /** Closes the forwarded connections. The caller closes the connection to the peer. */
     @Override
     public void close() {
         closeSockets();

@@ -25,13 +25,14 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What VMs are on the host: a process each, with its directories, uid and control group. Any thread may call, one call per VM at a time.
+ * Manages the host resources of VMs. Each has a process, directories, a uid and a cgroup. Thread-safe, with one call
+ * per VM at a time.
  */
 final class VmProcesses {
     private static final int MAX_PIDS = 512;
     private static final Duration LAUNCH_TIMEOUT = Duration.ofSeconds(30);
 
-    /** QEMU allocates tens of MiB as it starts: on large pages that is half of the page faults (glibc's manual, Tunables). */
+    /** QEMU allocates tens of MiB at start-up; huge pages halve the page faults (glibc's manual, Tunables). */
     private static final Map<String, String> ENVIRONMENT = Map.of(
             "GLIBC_TUNABLES", "glibc.malloc.hugetlb=1",
             "MALLOC_TOP_PAD_", "16777216",
@@ -40,18 +41,18 @@ final class VmProcesses {
     private final Cgroups cgroups;
     private final boolean root;
     private final Path launcher;
-    /** Absent if this process is not root: VMs then see what it sees. */
+    /** Empty if this process is not root, in which case VMs are not jailed. */
     private final Optional<Jail> jail;
 
     private final VmFiles files;
     private final UidRange uids;
-    /** Names of control groups by VM, where it is not the VM's id. */
+    /** The cgroup names that differ from their VM's id. */
     private final Map<String, String> groups = new ConcurrentHashMap<>();
 
     /**
-     * What QEMU is started with: its arguments, and what {@code launch.sh} opens as descriptors 3 and 4.
+     * QEMU's arguments, and the files that {@code launch.sh} opens as descriptors 3 and 4.
      *
-     * @param ownTaps whether the taps are made for it, and lead nowhere
+     * @param ownTaps whether to create unconnected taps for it
      */
     record Machine(List<String> argv, Path third, Path fourth, boolean ownTaps) {
         Machine(List<String> argv, Path third, Path fourth) {
@@ -69,7 +70,7 @@ final class VmProcesses {
         try {
             this.jail = root ? Optional.of(new Jail(config)) : Optional.empty();
         } catch (HostCommand.CommandException e) {
-            throw new IOException("device nodes could not be made", e);
+            throw new IOException("device nodes could not be created", e);
         }
     }
 
@@ -130,12 +131,12 @@ final class VmProcesses {
             for (VmSpec.Nic nic : spec.nics()) {
                 taps.add(machine.ownTaps() ? TapDevice.unconnected() : TapDevice.open(nic.tap()));
             }
-            // Not to be interrupted: until the launcher has ended, nobody could tell which process to kill.
+            // Must not be interrupted: the process to kill is unknown until the launcher has exited.
             Spawn.run(argv, ENVIRONMENT, run.resolve("qemu.log"), taps, LAUNCH_TIMEOUT);
         } finally {
             taps.forEach(TapDevice::close);
         }
-        return files.process(spec.id()).orElseThrow(() -> new IOException("QEMU ended at once"));
+        return files.process(spec.id()).orElseThrow(() -> new IOException("QEMU exited immediately"));
     }
 
     private static Cgroups.Limits limits(VmSpec spec) {
@@ -143,8 +144,8 @@ final class VmProcesses {
     }
 
     /**
-     * The process of a standby VM is another VM's from now on, with its uid. It stays in its control group, which has counted its memory from
-     * the beginning, and which cgroup v2 does not rename.
+     * Transfers the process and uid of a standby VM to a new id. It stays in its cgroup, which has accounted for its
+     * memory from the start, and which cgroup v2 cannot rename.
      */
     SavedVm become(SavedVm standby, VmSpec spec) throws IOException {
         SavedVm now = new SavedVm(spec, standby.uid(), 0, standby.group());
@@ -164,13 +165,13 @@ final class VmProcesses {
         return cgroups.outOfMemory(group(id));
     }
 
-    // ---- what the next agent finds
+    // ---- state for adoption
 
     VmFiles files() {
         return files;
     }
 
-    /** What an earlier process saved, with the uid that it has. */
+    /** Loads a VM's saved state and reserves its uid again. */
     SavedVm load(String id) {
         SavedVm saved = files.load(id);
         uids.restore(id, saved.uid());
@@ -180,19 +181,19 @@ final class VmProcesses {
         return saved;
     }
 
-    /** The end of what launcher and QEMU printed. */
+    /** Returns the end of the launcher's and QEMU's output. */
     String output(String id) {
         return files.output(id, "qemu.log");
     }
 
-    /** Everything but the uid; the process has ended. */
+    /** Removes everything except the uid reservation. The process must have exited. */
     void remove(String id) {
         try {
             cgroups.remove(group(id));
             groups.remove(id);
             files.delete(id);
         } catch (IOException | HostException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "api", "a VM's leftovers could not be removed", e);
+            throw new VmDriverException(Kind.TRANSIENT, "api", "the VM could not be cleaned up", e);
         }
     }
 }

@@ -9,8 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The migration stream of a paused {@code microvm}, less the records that say that a page of its memory is zero: a new machine's is, and QEMU would
- * read each such page to make sure. From the first thing that is not known here, all passes as it is. One thread reads.
+ * Removes zero-page records from the migration stream of a paused {@code microvm}. The memory of a new VM is already
+ * zero, but QEMU would read each such page to check. From the first unrecognized item on, the stream is passed through
+ * unchanged. Not thread-safe.
  *
  * <p>Format: QEMU's {@code docs/devel/migration}, "Stream structure"; the flags are those of {@code migration/ram.c}.
  */
@@ -31,7 +32,7 @@ final class WithoutZeroPages extends InputStream {
 
     private static final int PAGE_BYTES = 4096;
     private static final int RAM_VERSION = 4;
-    /** Other blocks are firmware, which a new machine has filled. */
+    /** The other blocks hold firmware and are not zero in a new VM. */
     private static final String MEMORY = "microvm.ram";
 
     private enum Next {
@@ -149,7 +150,7 @@ final class WithoutZeroPages extends InputStream {
     private ByteBuffer take(int count) throws IOException {
         byte[] bytes = in.readNBytes(count);
         if (bytes.length < count) {
-            throw new EOFException("the machine's state ends inside its memory");
+            throw new EOFException("the migration stream is truncated");
         }
         taken.writeBytes(bytes);
         return ByteBuffer.wrap(bytes);

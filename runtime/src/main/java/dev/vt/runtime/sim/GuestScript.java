@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a simulated guest behaves.
+ * The scripted behaviour of a simulated guest.
  *
- * @param hello from power-on to the first HELLO; empty: never says it
- * @param configError refuses the config with this message; empty: accepts
- * @param start from the config to {@code started}
- * @param failure reason and detail of a boot that fails instead of starting
- * @param exit the workload ends by itself so long after its start
- * @param exitCode of that end
- * @param stop from the stop message to the end of the workload; empty: ignores it
- * @param openPorts what listens, for forwards
- * @param takesIdentity whether it becomes who it is told to be after a restore
+ * @param hello the time from power-on to the first HELLO; empty to never send it
+ * @param configError the message to reject the config with; empty to accept it
+ * @param start the time from the config to {@code started}
+ * @param failure if present, the boot fails with this instead of starting
+ * @param exit the time after its start at which the workload exits; empty to keep running
+ * @param exitCode the code of that exit
+ * @param stop the time from the stop message to the workload's exit; empty to ignore the message
+ * @param openPorts the ports that accept forwarded connections
+ * @param takesIdentity whether it accepts a new identity after a restore
  */
 public record GuestScript(
         Optional<Duration> hello,
@@ -28,14 +28,14 @@ public record GuestScript(
         Set<Integer> openPorts,
         boolean takesIdentity) {
 
-    /** Codes of runtime.md §4. */
+    /** The reason and detail codes of a failed boot. */
     public record Failure(String reason, String detail) {}
 
     public GuestScript {
         openPorts = Set.copyOf(openPorts);
     }
 
-    /** Boots at once, listens on 8080, stops when asked. */
+    /** Returns a guest that boots immediately, listens on 8080 and stops on request. */
     public static GuestScript healthy() {
         return new GuestScript(
                 Optional.of(Duration.ZERO),

@@ -9,14 +9,14 @@ import java.util.Queue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Bytes from one thread to another, at most 256 KiB on the way; unlike the JDK's, it does not care which threads. */
+/** An in-memory pipe with a buffer of 256 KiB. Unlike the JDK's, it is not tied to particular threads. */
 final class Pipe {
     private static final int CAPACITY = 256 << 10;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Queue<byte[]> pieces = new ArrayDeque<>();
-    /** Of the first piece, what was read. */
+    /** The read offset in the first piece. */
     private int first;
 
     private int count;

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/** One agent's view of a {@link SimHost}. Any thread may call, one call per VM at a time. */
+/** The driver through which one agent uses a {@link SimHost}. Thread-safe, with one call per VM at a time. */
 public final class SimDriver implements VmDriver {
     private static final String MEMORY = "guest.json";
     private static final int MEMORY_BYTES = 16 << 20;
@@ -42,7 +42,7 @@ public final class SimDriver implements VmDriver {
         this.host = host;
     }
 
-    /** A host of its own, on the machine's clock, where nothing goes wrong. */
+    /** Creates a driver with its own host, the real clock and no faults. */
     public static SimDriver standalone() {
         return new SimDriver(new SimHost(new SimScript(), SimTime.real()));
     }
@@ -69,7 +69,7 @@ public final class SimDriver implements VmDriver {
         SimVm fresh = new SimVm(spec, host.script().guest(spec.id()), host.time());
         SimVm known = host.vms().putIfAbsent(spec.id(), fresh);
         if (known != null && !known.spec().equals(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists with another spec", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
     }
 
@@ -114,7 +114,7 @@ public final class SimDriver implements VmDriver {
         }
         SimVm fresh = SimVm.restored(spec, snapshot, host.script().guest(spec.id()), host.time());
         if (host.vms().putIfAbsent(spec.id(), fresh) != null) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists", null);
         }
     }
 
@@ -140,7 +140,7 @@ public final class SimDriver implements VmDriver {
         }
     }
 
-    /** As with a real machine: what the guest sees of it before it has a config. */
+    /** As with real drivers, the shape is the hardware that a guest sees before it is configured. */
     private static String shapeOf(VmSpec spec) {
         return "%s-%d-%d-%d-%d"
                 .formatted(
@@ -170,7 +170,7 @@ public final class SimDriver implements VmDriver {
                         directory.resolve(MEMORY), Json.bytes(vm.guest().save())));
     }
 
-    /** Simulations name disks for which there is no file; there is nothing to copy of those. */
+    /** Marks disks without a file as read-only, so that they are not copied. */
     private static List<VmSpec.Disk> filed(VmSpec spec) {
         return spec.disks().stream()
                 .map(disk -> Files.exists(disk.path())
@@ -184,7 +184,7 @@ public final class SimDriver implements VmDriver {
         host.script().play("restore", spec.id());
         if (snapshot.contents() != VmSnapshot.Contents.FULL
                 || !snapshot.machine().equals(shapeOf(spec))) {
-            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot is of another machine", null);
+            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot was taken on an incompatible machine", null);
         }
         try {
             load(spec, Json.parse(Files.readAllBytes(snapshot.directory().resolve(MEMORY))));
@@ -196,7 +196,7 @@ public final class SimDriver implements VmDriver {
     private void load(VmSpec spec, JsonNode memory) throws IOException {
         SimVm fresh = SimVm.loaded(spec, memory, host.script().guest(spec.id()), host.time());
         if (host.vms().putIfAbsent(spec.id(), fresh) != null) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM exists", null);
+            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists", null);
         }
     }
 
@@ -235,7 +235,7 @@ public final class SimDriver implements VmDriver {
         try {
             DiskCopy.grow(path, bytes);
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk did not grow", e);
+            throw new VmDriverException(Kind.TRANSIENT, "device", "the disk could not be resized", e);
         }
     }
 
@@ -262,7 +262,10 @@ public final class SimDriver implements VmDriver {
                 .toList());
     }
 
-    /** The guest's memory as one JSON line, and a byte back; disks that are files are not sent: simulated hosts share them. */
+    /**
+     * Sends the guest's state as JSON and waits for a one-byte confirmation. Disk files are not sent, because simulated
+     * hosts share them.
+     */
     @Override
     public Migration migrateTo(String vmId, ByteChannelPair target) {
         host.script().play("migrateTo", vmId);
@@ -279,13 +282,13 @@ public final class SimDriver implements VmDriver {
             out.write(memory);
             out.flush();
             if (target.input().read() != TAKEN) {
-                throw new IOException("the other side has not confirmed");
+                throw new IOException("the target did not confirm the migration");
             }
             Duration took = Duration.ofNanos(System.nanoTime() - begin);
             return new Migration(memory.length, took, took);
         } catch (IOException e) {
             vm.pause(false);
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM was not taken", e);
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "the migration failed", e);
         }
     }
 
@@ -296,14 +299,14 @@ public final class SimDriver implements VmDriver {
             DataInputStream in = new DataInputStream(source.input());
             JsonNode memory = Json.parse(in.readNBytes(Math.min(in.readInt(), MEMORY_BYTES)));
             if (!memory.path("shape").asText().equals(shapeOf(spec))) {
-                throw new IOException("the VM is of another shape");
+                throw new IOException("the VM has a different shape");
             }
             load(spec, memory);
             source.output().write(TAKEN);
             source.output().flush();
         } catch (IOException | IllegalArgumentException e) {
             host.vms().remove(spec.id());
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM did not arrive", e);
+            throw new VmDriverException(Kind.TRANSIENT, "migration", "the VM could not be received", e);
         }
     }
 
@@ -406,6 +409,6 @@ public final class SimDriver implements VmDriver {
     }
 
     private static VmDriverException wrongPhase(SimVm vm) {
-        return new VmDriverException(Kind.PERMANENT, "api", "not possible for a VM that is " + vm.phase(), null);
+        return new VmDriverException(Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
     }
 }

@@ -26,8 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A guest's init as seen through its control channel. One thread per connection reads; everything happens under this object's
- * lock. Exec knows {@code echo}, {@code exit}, {@code cat} and {@code sleep}; a forward to an open port answers HTTP 200.
+ * Simulates a guest's init on the control channel. One thread per connection reads, and all state is guarded by this
+ * object's lock. Exec supports {@code echo}, {@code exit}, {@code cat} and {@code sleep}; a forward to an open port
+ * responds with HTTP 200.
  */
 final class SimGuest {
     private static final Logger log = LoggerFactory.getLogger(SimGuest.class);
@@ -38,7 +39,7 @@ final class SimGuest {
     /** Restored from a base snapshot, and without an identity yet. */
     private boolean nameless;
 
-    /** An identity needs fresh entropy before it, each time. */
+    /** Each new identity must be preceded by fresh entropy. */
     private boolean reseeded;
 
     private final GuestScript script;
@@ -57,7 +58,7 @@ final class SimGuest {
     private long nextMessage = 1;
     private int nextStream = 1;
     private int logStream;
-    /** What is printed before the host has said where to begin waits for that. */
+    /** Output is held back until the host accepts the log stream with its start position. */
     private boolean logAccepted;
 
     private int secretStream;
@@ -79,7 +80,7 @@ final class SimGuest {
         script.hello().ifPresent(delay -> time.after(delay, this::becomeTalkative));
     }
 
-    /** Paused, and as its template was. */
+    /** Puts the guest into the paused state of its template. */
     synchronized void restoreFrom(BaseSnapshot snapshot) {
         instanceId = snapshot.guestId();
         bootId = snapshot.guestBootId();
@@ -88,7 +89,7 @@ final class SimGuest {
         helloDue = script.hello().isPresent();
     }
 
-    /** What a snapshot or a migration has to carry of a guest. */
+    /** Returns the guest's state for a snapshot or migration. */
     synchronized ObjectNode save() {
         ObjectNode memory = Json.object();
         memory.put("instance_id", instanceId).put("boot_id", bootId).put("talks", helloDue);
@@ -99,7 +100,7 @@ final class SimGuest {
         return memory;
     }
 
-    /** Paused, and as it was saved. */
+    /** Loads a saved state and leaves the guest paused. */
     synchronized void load(JsonNode memory) throws IOException {
         paused = true;
         instanceId = memory.path("instance_id").asText();
@@ -131,7 +132,7 @@ final class SimGuest {
         sendLog(lines.size());
     }
 
-    /** The workload ends by itself. */
+    /** Makes the workload exit. */
     synchronized void exit(int code) {
         if (started && !ended) {
             ended = true;
@@ -162,7 +163,7 @@ final class SimGuest {
                 }
             }
         } catch (IOException e) {
-            log.debug("host let go vm={}", vmId, e);
+            log.debug("host disconnected vm={}", vmId, e);
         } finally {
             synchronized (this) {
                 if (output.equals(host)) {
@@ -401,7 +402,7 @@ final class SimGuest {
                 case "eof", "close" -> exitExec(frame.stream(), 0);
                 case "signal" -> exitExec(frame.stream(), 130);
                 default -> {
-                    // A resize of nothing.
+                    // There is no terminal to resize.
                 }
             }
         }
@@ -493,7 +494,7 @@ final class SimGuest {
         try {
             to.write(FrameCodec.encode(frame));
         } catch (IOException e) {
-            log.debug("host gone vm={}", vmId, e);
+            log.debug("host is not connected vm={}", vmId, e);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A machine that exists in memory; its VMs outlive the drivers that made them. Safe for any thread. */
+/** A simulated host, whose in-memory VMs outlive the drivers that created them. Thread-safe. */
 public final class SimHost {
     private final SimScript script;
     private final SimTime time;
@@ -34,7 +34,7 @@ public final class SimHost {
         return snapshots;
     }
 
-    /** The machine loses power: every VM is gone, without a trace. */
+    /** Simulates a power loss, which removes every VM. */
     public void reboot() {
         vms.values().forEach(SimVm::stop);
         vms.clear();
@@ -45,7 +45,7 @@ public final class SimHost {
         Optional.ofNullable(vms.get(vmId)).ifPresent(SimVm::stop);
     }
 
-    /** The workload of a VM ends with this code. */
+    /** Makes the workload of a VM exit with this code. */
     public void exitWorkload(String vmId, int code) {
         Optional.ofNullable(vms.get(vmId)).ifPresent(vm -> vm.guest().exit(code));
     }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * What goes wrong in a simulated host: maps (call, how many times it was made, id pattern) to a latency or an error, and VM ids
- * to how their guests behave. Safe for any thread; rules may be added while VMs run.
+ * The fault script of a simulated host. It maps a call, its ordinal and an id pattern to a latency or an error, and VM
+ * ids to guest behaviour. Thread-safe; rules may be added while VMs run.
  */
 public final class SimScript {
     private final CopyOnWriteArrayList<Rule> rules = new CopyOnWriteArrayList<>();
@@ -20,25 +20,27 @@ public final class SimScript {
     private volatile Function<String, GuestScript> guests = id -> GuestScript.healthy();
 
     /**
+     * A scripted latency or error.
+     *
      * @param call name of a {@link dev.vt.runtime.VmDriver} method
-     * @param nth 1 for the first such call of a VM; 0 for each
+     * @param nth 1 for the first such call of a VM; 0 for every call
      */
     private record Rule(String call, int nth, Pattern id, Duration latency, Optional<VmDriverException> error) {}
 
-    /** The call takes so long. */
+    /** Adds latency to a call. */
     public SimScript slow(String call, int nth, String idPattern, Duration latency) {
         rules.add(new Rule(call, nth, Pattern.compile(idPattern), latency, Optional.empty()));
         return this;
     }
 
-    /** The call fails, once its latency is over. */
+    /** Makes a call fail. */
     public SimScript fail(String call, int nth, String idPattern, Kind kind, String detail) {
         VmDriverException error = new VmDriverException(kind, detail, "scripted failure of " + call, null);
         rules.add(new Rule(call, nth, Pattern.compile(idPattern), Duration.ZERO, Optional.of(error)));
         return this;
     }
 
-    /** How guests behave, by VM id; asked at each boot. */
+    /** Sets the guest behaviour by VM id. The function is called at each boot. */
     public SimScript guests(Function<String, GuestScript> behaviour) {
         guests = behaviour;
         return this;
@@ -48,7 +50,7 @@ public final class SimScript {
         return guests.apply(vmId);
     }
 
-    /** Counts the call, waits, throws. */
+    /** Counts the call and applies the matching rules. */
     void play(String call, String vmId) {
         int count;
         synchronized (calls) {

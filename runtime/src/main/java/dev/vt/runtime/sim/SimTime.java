@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/** When things happen in a simulated host. */
+/** The timer of a simulated host. */
 public interface SimTime {
-    /** Runs a task once the delay is over; at once, on a thread of its own, if there is none. */
+    /** Runs a task after the delay. With a zero delay, it starts immediately on its own thread. */
     void after(Duration delay, Runnable task);
 
-    /** The machine's clock. */
+    /** Returns a timer that uses real time. */
     static SimTime real() {
         return (delay, task) -> Thread.ofVirtual().name("sim-timer").start(() -> {
             try {
@@ -23,7 +23,7 @@ public interface SimTime {
         });
     }
 
-    /** A clock that stands still until it is moved. Safe for any thread. */
+    /** A clock that advances only when {@link #advance} is called. Thread-safe. */
     final class Manual implements SimTime {
         private final PriorityQueue<Timer> timers =
                 new PriorityQueue<>(Comparator.comparing(Timer::due).thenComparingLong(Timer::order));

@@ -30,7 +30,7 @@ final class SimVm {
         this.guest = new SimGuest(spec.id(), spec.bootId(), script, time, this::powerOff);
     }
 
-    /** Paused, with a guest that says HELLO as soon as it runs, under its template's names. */
+    /** Creates a paused VM whose guest sends HELLO with its template's identity when resumed. */
     static SimVm restored(VmSpec spec, BaseSnapshot snapshot, GuestScript script, SimTime time) {
         SimVm vm = new SimVm(spec, script, time);
         vm.phase = Phase.PAUSED;
@@ -38,7 +38,7 @@ final class SimVm {
         return vm;
     }
 
-    /** Paused, with a guest as {@link SimGuest#save} left it. */
+    /** Creates a paused VM from the state returned by {@link SimGuest#save}. */
     static SimVm loaded(VmSpec spec, JsonNode memory, GuestScript script, SimTime time) throws IOException {
         SimVm vm = new SimVm(spec, script, time);
         vm.phase = Phase.PAUSED;
@@ -63,7 +63,7 @@ final class SimVm {
                 spec.labels());
     }
 
-    /** A standby VM is another from now on; its guest learns it by its identity. */
+    /** Gives a standby VM its new spec. The guest receives its identity separately. */
     synchronized void become(VmSpec other) {
         spec = other;
     }
@@ -98,7 +98,7 @@ final class SimVm {
         }
     }
 
-    /** By its own guest. */
+    /** Stops the VM as if its guest had powered off. */
     void powerOff() {
         synchronized (this) {
             poweredOff |= phase != Phase.STOPPED;
@@ -110,7 +110,7 @@ final class SimVm {
         return poweredOff;
     }
 
-    /** A line that says nothing; it ends with the VM, or when somebody else takes it. */
+    /** Opens a silent serial port, which closes when the VM stops or the port is opened again. */
     synchronized ByteChannelPair serial() {
         Connection before = serial;
         if (before != null) {
@@ -144,7 +144,7 @@ final class SimVm {
         return exited.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** One at a time, as with a virtio port: a new one ends the one before. */
+    /** Opens the control connection and closes the previous one, as a virtio port does. */
     ByteChannelPair connect() {
         Connection fresh = new Connection();
         Connection before;
