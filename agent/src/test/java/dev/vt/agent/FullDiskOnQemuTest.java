@@ -49,7 +49,7 @@ class FullDiskOnQemuTest extends QemuNodeWithVolumes {
         assertThat(sum).isNotDone();
         leaveFree(8 * GIB);
         String written = sum.join();
-        Await.until("it has room", BOOT, () -> agent.log().contains("vm has room again"));
+        Await.until("it has room", BOOT, () -> agent.log().contains("vm resumed after the host's disk was full"));
 
         leaveFree(1 << 20);
         startExec(one, WRITE.formatted("second"));
@@ -134,7 +134,7 @@ class FullDiskOnQemuTest extends QemuNodeWithVolumes {
                 BOOT,
                 () -> agent.log()
                                 .lines()
-                                .filter(line -> line.contains("vm waits for room"))
+                                .filter(line -> line.contains("vm is paused until the host's disk has free space"))
                                 .count()
                         == times);
     }

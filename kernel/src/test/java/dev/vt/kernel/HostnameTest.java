@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** R1 of ingress.md, for names that are ASCII. */
+/** Normalization of ASCII hostnames. */
 class HostnameTest {
     @Provide
     Arbitrary<String> nearlyNames() {

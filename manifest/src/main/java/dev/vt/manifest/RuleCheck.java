@@ -64,13 +64,13 @@ final class RuleCheck {
 
     private void variables(Fields owner) {
         owner.textTable("vars").forEach((name, value) -> {
-            Optional<String> secret = SecretForms.find(value.value());
+            Optional<String> secret = SecretPatterns.find(value.value());
             if (secret.isPresent()) {
                 findings.add(
                         E_SECRET_VALUE,
                         value.at(),
                         "contains " + secret.get() + "; manifests are stored permanently, so use vt secrets set instead");
-            } else if (SecretForms.isCredentialName(name)) {
+            } else if (SecretPatterns.isCredentialName(name)) {
                 findings.add(W_SECRET_NAME, value.at(), "is named like a credential; if it is one, use vt secrets set instead");
             }
         });

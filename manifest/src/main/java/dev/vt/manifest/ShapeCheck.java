@@ -21,7 +21,7 @@ import dev.vt.manifest.schema.Shape.PortShape;
 import dev.vt.manifest.schema.Shape.SizeShape;
 import dev.vt.manifest.schema.Shape.TableShape;
 import dev.vt.manifest.schema.Shape.TextShape;
-import dev.vt.manifest.schema.Shape.WholeShape;
+import dev.vt.manifest.schema.Shape.IntegerShape;
 import dev.vt.manifest.toml.TomlNode;
 import dev.vt.manifest.toml.TomlNode.Array;
 import dev.vt.manifest.toml.TomlNode.Flag;
@@ -86,7 +86,7 @@ final class ShapeCheck {
                     type(node, "a string such as \"256Mi\"");
                 }
             }
-            case WholeShape whole -> {
+            case IntegerShape whole -> {
                 if (node instanceof Whole given) {
                     range(given.at(), given.value(), whole.min(), whole.max());
                 } else {

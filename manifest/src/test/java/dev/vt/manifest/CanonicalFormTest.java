@@ -18,7 +18,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** M6 to M9. */
+/** Normalization, hashing, environment merging and formatting. */
 class CanonicalFormTest {
     @Property(tries = 300)
     void orderCommentsAndSyntaxKeepTheHash(@ForAll long seed) {
@@ -59,7 +59,7 @@ class CanonicalFormTest {
                 .doesNotContain(manifest.hash());
     }
 
-    /** Each leaf in turn gets another value. */
+    /** Changes each leaf in turn. */
     private static void changes(JsonNode node, ObjectNode root, String pointer, List<ObjectNode> into) {
         if (node.isContainerNode()) {
             if (node instanceof ObjectNode object) {
@@ -102,7 +102,7 @@ class CanonicalFormTest {
                                 """).hash()).isEqualTo(hash);
     }
 
-    /** A changed line here changes the hash of every stored release: only a new schema version may. */
+    /** A change here changes the hash of every stored release, which requires a new schema version. */
     @Test
     void normalizedFormOfTheExamplesIsGolden() throws Exception {
         for (Path file : Fixtures.accepted()) {

@@ -12,7 +12,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** Any bytes give an answer, soon (manifest.md §6.6). */
+/** The validator returns promptly for arbitrary bytes. */
 class HostileInputTest {
     private static final byte[] SPICE = "[]{}\"'#=.\n\\u0,_-+\t\0\u00ff".getBytes(StandardCharsets.ISO_8859_1);
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** R1 of ingress.md. */
+/** Normalization of hostnames entered by users. */
 class HostnamesTest {
     @ParameterizedTest
     @CsvSource({

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The generated JSON Schema says the same as the validator, rules that join keys aside (manifest.md §6.2). */
+/** The generated JSON Schema agrees with the validator, except for rules that involve several keys. */
 class JsonSchemaTest {
     private static final Set<FindingCode> OF_THE_SCHEMA = EnumSet.of(
             FindingCode.E_SCHEMA_VERSION,
@@ -28,7 +28,7 @@ class JsonSchemaTest {
             FindingCode.E_OVERRIDE,
             FindingCode.E_UNSUPPORTED);
 
-    /** Fixtures whose error has such a code but joins two keys. */
+    /** Fixtures whose error has such a code but involves several keys. */
     private static final Set<String> JOINED = Set.of(
             "E_OVERRIDE-merged.toml",
             "E_VALUE-http-routes.toml",

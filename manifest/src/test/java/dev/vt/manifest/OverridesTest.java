@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Manifest.md §3: each key, allowed or refused, and what the merge gives. */
+/** Which keys an environment may override, and the result of the merge. */
 class OverridesTest {
     private static final String BASE = """
             schema_version = "v1"

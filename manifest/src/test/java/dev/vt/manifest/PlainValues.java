@@ -27,7 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Between TOML trees and JSON values. */
+/** Converts between TOML trees and JSON values. */
 final class PlainValues {
     private static final Place NOWHERE = new Place("", 1, 1);
 
@@ -55,7 +55,7 @@ final class PlainValues {
         };
     }
 
-    /** Normalized JSON as a person would write it with every default spelled out. */
+    /** Converts normalized JSON to TOML with every default written out. */
     static TomlNode spelledOut(JsonNode node, Shape shape) {
         return switch (shape) {
             case TableShape table -> {

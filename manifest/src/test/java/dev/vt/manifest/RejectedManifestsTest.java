@@ -15,7 +15,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Each {@code rejected/<code>….toml} beside its {@code .txt}: what the validator says, exactly (manifest.md §6.1). */
+/** Compares the findings for each {@code rejected/<code>….toml} with its {@code .txt} golden file. */
 class RejectedManifestsTest {
     private static final boolean WRITE = Boolean.getBoolean("vt.golden.write");
 

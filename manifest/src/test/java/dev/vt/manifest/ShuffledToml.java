@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** The same document as somebody else would have written it: other order, other syntax, comments in between. */
+/** Rewrites a document equivalently, with a different order, different syntax and added comments. */
 final class ShuffledToml {
     private static final List<String> UNORDERED = List.of("ports", "mounts", "volumes", "routes");
     private final Random random;

@@ -53,7 +53,7 @@ class WarningsTest {
         }
         for (String harmless :
                 new String[] {"https://example.com:8443/a@b", "postgres://db/app", "skill-1", "sk-short"}) {
-            assertThat(SecretForms.find(harmless)).as(harmless).isEmpty();
+            assertThat(SecretPatterns.find(harmless)).as(harmless).isEmpty();
         }
     }
 }

@@ -6,7 +6,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Two ends of one connection, as a caller carries it between two nodes. */
+/** Both ends of a connection between two nodes. */
 public record Connections(ByteChannelPair near, ByteChannelPair far) implements AutoCloseable {
     public static Connections open() throws IOException {
         Path directory = Files.createTempDirectory("vt-connection");

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.function.BooleanSupplier;
 
-/** A connection whose process dies, as far as its driver is concerned, before the first write at which a condition holds. */
+/** A connection that simulates a driver crash before the first write at which a condition holds. */
 record DyingConnection(ByteChannelPair alive, BooleanSupplier condition, VmDriver driver) implements ByteChannelPair {
     @Override
     public InputStream input() {

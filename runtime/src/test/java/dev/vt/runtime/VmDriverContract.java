@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What every driver promises (runtime.md §5), each test between leak checks. A subclass says how to make the driver and how
- * to look for what it left behind.
+ * The contract of every driver, with a leak check around each test. A subclass creates the driver and lists its
+ * leftovers.
  */
 public abstract class VmDriverContract {
-    /** Of the ids of all VMs here, and of nobody else's on this machine. */
+    /** The id prefix of this test's VMs, unique on this machine. */
     protected static final String PREFIX =
             "inst_contract" + ProcessHandle.current().pid() + "_";
 
@@ -49,20 +49,20 @@ public abstract class VmDriverContract {
     private VmDriver driver;
     private String id;
 
-    /** A driver over the same host as the one before: VMs that run are there to be adopted. */
+    /** Creates a driver for the same host as the previous one, so that it can adopt the running VMs. */
     protected abstract VmDriver newDriver() throws Exception;
 
     protected abstract Path bundle();
 
-    /** Whether VMs start from base snapshots; if not, they are refused as unsupported, and nobody has one. */
+    /** Whether the driver supports base snapshots. If not, it must have none and refuse them as unsupported. */
     protected boolean hasBaseSnapshots() {
         return true;
     }
 
-    /** A driver over another host, to migrate to; closed by the test. */
+    /** Creates a driver for another host, to migrate to. The test closes it. */
     protected abstract VmDriver newDriverElsewhere() throws Exception;
 
-    /** Names of processes, files, mounts and groups that belong to VMs; empty when none is left. */
+    /** Lists the processes, files, mounts and cgroups that belong to VMs. */
     protected abstract List<String> leftovers() throws Exception;
 
     @BeforeEach
@@ -148,7 +148,7 @@ public abstract class VmDriverContract {
         hello("boot_1", BOOT).close();
     }
 
-    /** A host that lets go while the guest stands still is not the guest's last one. */
+    /** A guest accepts a new connection after the host disconnected while it was paused. */
     @Test
     void answersAfterEachPauseInWhichItsHostLeft() throws Exception {
         driver.create(spec(id, "boot_1"));
@@ -229,7 +229,7 @@ public abstract class VmDriverContract {
         assertThat(driver.outOfMemory(id)).isFalse();
     }
 
-    /** RT36: what is restored speaks under its template's names until it has its own, and then only under those. */
+    /** A restored guest reports its template's identity until it is assigned its own, and only its own afterwards. */
     @Test
     void startsFromTheBaseSnapshotOfItsShape() throws Exception {
         if (refusesBaseSnapshots()) {
@@ -285,7 +285,7 @@ public abstract class VmDriverContract {
         assertThat(driver.list()).isEmpty();
     }
 
-    /** RT37: what cannot be restored leaves nothing in the way of a boot. */
+    /** A failed restore leaves nothing behind that prevents a cold boot. */
     @Test
     void aSnapshotThatIsGoneLeavesNothingBehind() throws Exception {
         if (refusesBaseSnapshots()) {
@@ -305,7 +305,7 @@ public abstract class VmDriverContract {
         assertThat(driver.state(id).phase()).isEqualTo(Phase.CREATED);
     }
 
-    /** RT37: a machine that waits becomes the VM that is needed, with its disk and name; one that still waits ends with its driver. */
+    /** A standby VM takes on the disk and identity of the requested VM. An unused one does not outlive its driver. */
     @Test
     void aStandbyVmBecomesTheOneThatIsNeeded(@TempDir Path directory) throws Exception {
         if (refusesBaseSnapshots()) {
@@ -372,7 +372,7 @@ public abstract class VmDriverContract {
         assertThat(driver.list()).isEmpty();
     }
 
-    // ---- beyond instances: what is not published answers UNSUPPORTED
+    // ---- optional capabilities: unpublished ones fail with UNSUPPORTED
 
     private boolean refusedWithout(Capability capability, ThrowingCallable call) {
         if (driver.selfTest().can(capability)) {
@@ -384,7 +384,7 @@ public abstract class VmDriverContract {
         return true;
     }
 
-    /** Cluster.md L4: what is restored has the memory and the disks of the first, and nothing of its identity. */
+    /** A restored VM has the memory and disks of the original, but not its identity. */
     @Test
     void aRunningVmIsSavedAndGoesOnAsAnother(@TempDir Path directory) throws Exception {
         Path target = directory.resolve("snapshot");
@@ -482,13 +482,13 @@ public abstract class VmDriverContract {
         assertThat(driver.state(id).phase()).isEqualTo(Phase.RUNNING);
     }
 
-    /** Cluster.md L3: the guest is on one side at any time, and has not noticed. */
+    /** The guest runs on only one side at a time, and its state is preserved. */
     @Test
     void aRunningVmMovesToAnotherHost(@TempDir Path directory) throws Exception {
         move(directory, true);
     }
 
-    /** Nobody has to decide in a hurry: both sides have it, and it goes on at either. */
+    /** After a migration both sides have the VM, and either can resume it. */
     @Test
     void aRunningVmThatWasTakenElsewhereCanGoOnWhereItWas(@TempDir Path directory) throws Exception {
         move(directory, false);
@@ -545,7 +545,7 @@ public abstract class VmDriverContract {
         }
     }
 
-    /** RT2: whatever was under way, the guest goes on, and the next driver can do with it what the last one could. */
+    /** The guest survives a driver crash during any operation, and the next driver has full control of it. */
     @Test
     void aVmWhoseDriverDiesJustBeforeItIsElsewhereGoesOnAndCanBeSentAgain(@TempDir Path directory) throws Exception {
         if (!driver.selfTest().can(Capability.LIVE_MIGRATION)) {

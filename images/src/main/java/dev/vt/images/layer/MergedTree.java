@@ -65,7 +65,7 @@ final class MergedTree {
     /** Resolves a path, following all links. Returns null if it does not exist. */
     @Nullable
     Node lookUp(String path) {
-        return walk(split(path), Missing.IS_NULL);
+        return walk(split(path), Missing.RETURN_NULL);
     }
 
     private static boolean isWhiteout(TarEntry entry) {
@@ -84,7 +84,7 @@ final class MergedTree {
         if (!opaque && (target.isEmpty() || target.equals(".") || target.equals(".."))) {
             throw invalid("a whiteout names no file");
         }
-        Node directory = walk(path.subList(0, path.size() - 1), Missing.IS_NULL);
+        Node directory = walk(path.subList(0, path.size() - 1), Missing.RETURN_NULL);
         if (directory == null || !directory.isDirectory()) {
             return;
         }
@@ -129,7 +129,7 @@ final class MergedTree {
 
     private void link(Node parent, String name, String target) {
         List<String> path = split(target);
-        Node directory = path.isEmpty() ? null : walk(path.subList(0, path.size() - 1), Missing.IS_NULL);
+        Node directory = path.isEmpty() ? null : walk(path.subList(0, path.size() - 1), Missing.RETURN_NULL);
         Node linked = directory == null || !directory.isDirectory()
                 ? null
                 : directory.children().get(path.getLast());
@@ -143,7 +143,7 @@ final class MergedTree {
     }
 
     private Node directory(List<String> path) {
-        Node node = walk(path, Missing.IS_MADE);
+        Node node = walk(path, Missing.CREATE);
         if (node == null || !node.isDirectory()) {
             throw invalid("the parent of an entry is not a directory");
         }
@@ -151,8 +151,8 @@ final class MergedTree {
     }
 
     private enum Missing {
-        IS_NULL,
-        IS_MADE
+        RETURN_NULL,
+        CREATE
     }
 
     /**
@@ -181,7 +181,7 @@ final class MergedTree {
             }
             Node next = here.children().get(name);
             if (next == null) {
-                if (missing == Missing.IS_NULL) {
+                if (missing == Missing.RETURN_NULL) {
                     return null;
                 }
                 next = implied();

@@ -20,7 +20,7 @@ import java.util.Optional;
  * that the registry lacks this API.
  */
 final class ReferrerList {
-    private static final int MOST = 1000;
+    private static final int MAX_REFERRERS = 1000;
     private static final String FILTER = "artifactType";
 
     private final RegistryStore store;
@@ -37,7 +37,7 @@ final class ReferrerList {
         Optional<String> wanted = request.query().first(FILTER).asOptional();
         ObjectNode index = Json.object().put("schemaVersion", 2).put("mediaType", MediaTypes.OCI_INDEX);
         ArrayNode manifests = index.putArray("manifests");
-        for (RegistryCatalog.Manifest manifest : catalog.referrers(repository, subject, MOST)) {
+        for (RegistryCatalog.Manifest manifest : catalog.referrers(repository, subject, MAX_REFERRERS)) {
             ObjectNode descriptor = descriptor(manifest);
             if (wanted.isEmpty()
                     || wanted.get().equals(descriptor.path("artifactType").asText())) {

@@ -60,7 +60,7 @@ public final class RegistryService implements HttpService {
     private final RegistryLeader leader;
     private final RegistryAuth auth;
     private final VisibleBlobs visible;
-    private final ManifestIntake intake;
+    private final ManifestReceiver receiver;
     private final UploadRequests uploads;
     private final ReferrerList referrers;
 
@@ -77,7 +77,7 @@ public final class RegistryService implements HttpService {
         this.leader = leader;
         this.auth = auth;
         this.visible = new VisibleBlobs(store, catalog);
-        this.intake = new ManifestIntake(store, catalog, peers);
+        this.receiver = new ManifestReceiver(store, catalog, peers);
         this.uploads = new UploadRequests(store, visible, peers);
         this.referrers = new ReferrerList(store, catalog, peers);
     }
@@ -268,7 +268,7 @@ public final class RegistryService implements HttpService {
             return;
         }
         String mediaType = request.headers().first(HeaderNames.CONTENT_TYPE).orElse("");
-        ManifestIntake.Taken taken = intake.take(access.author(), repository, reference, mediaType, content);
+        ManifestReceiver.Accepted taken = receiver.take(access.author(), repository, reference, mediaType, content);
         log.info("manifest pushed repository={} reference={} digest={}", repository, reference, taken.digest());
         taken.subject().ifPresent(subject -> response.header("OCI-Subject", subject.toString()));
         response.status(201)

@@ -34,7 +34,7 @@ final class BlobStore {
     private final Clock clock;
     private final CacheGrants grants;
     private final SharedWork<String, Path> downloads = new SharedWork<>("blob-download");
-    private final Semaphore places = new Semaphore(MAX_DOWNLOADS);
+    private final Semaphore downloadSlots = new Semaphore(MAX_DOWNLOADS);
 
     BlobStore(Path directory, CacheGrants grants, ImageLimits limits, Clock clock) throws IOException {
         this.grants = grants;
@@ -54,13 +54,13 @@ final class BlobStore {
         String name = blob.digest().hex() + (tenant.authenticated() ? "." + tenant.fileName() : "");
         return downloads.run(name, limits.imageTime(), () -> {
             if (!isUsable(blob.digest(), tenant)) {
-                places.acquire();
+                downloadSlots.acquire();
                 try {
                     Path growing = partial.resolve(name);
                     from.download(blob, growing, limits.layerTime());
                     keep(growing, blob.digest(), tenant);
                 } finally {
-                    places.release();
+                    downloadSlots.release();
                 }
             }
             return file;
@@ -87,7 +87,7 @@ final class BlobStore {
     }
 
     /** Returns the manifest if it is cached, to determine which blobs an image needs. */
-    Optional<ImageManifest> manifestHere(OciDigest digest) throws IOException {
+    Optional<ImageManifest> cachedManifest(OciDigest digest) throws IOException {
         Path file = path(digest);
         return Files.exists(file) ? Optional.of(parse(Files.readAllBytes(file))) : Optional.empty();
     }
@@ -106,10 +106,10 @@ final class BlobStore {
     }
 
     private boolean isUsable(OciDigest digest, Tenant tenant) {
-        return isHere(path(digest)) && grants.allows(digest.hex(), tenant);
+        return isCached(path(digest)) && grants.allows(digest.hex(), tenant);
     }
 
-    private boolean isHere(Path file) {
+    private boolean isCached(Path file) {
         if (!Files.exists(file)) {
             return false;
         }

@@ -73,7 +73,7 @@ public final class LocalImageCache implements ImageCache {
     private final BlobStore blobs;
     private final CacheCollector collector;
     private final SharedWork<String, RootFilesystem> builds = new SharedWork<>("image-build");
-    private final Semaphore buildPlaces = new Semaphore(MAX_BUILDS);
+    private final Semaphore buildSlots = new Semaphore(MAX_BUILDS);
     private final Map<String, String> pins = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> inUse = new ConcurrentHashMap<>();
     private final Set<String> verified = ConcurrentHashMap.newKeySet();
@@ -158,7 +158,7 @@ public final class LocalImageCache implements ImageCache {
             OciDigest digest = OciDigest.parse(pinned);
             keys.add(key(digest));
             keptBlobs.add(digest.hex());
-            blobs.manifestHere(digest).ifPresent(manifest -> keptBlobs.addAll(parts(manifest)));
+            blobs.cachedManifest(digest).ifPresent(manifest -> keptBlobs.addAll(parts(manifest)));
         }
         long removed = collector.collect(keys, keptBlobs);
         grants.prune(
@@ -227,7 +227,7 @@ public final class LocalImageCache implements ImageCache {
             grants.grant(key, tenant);
         }
         long pulled = System.nanoTime();
-        buildPlaces.acquire();
+        buildSlots.acquire();
         try {
             RootFilesystem root = build(digest, key, manifest, config, layers);
             log.info(
@@ -245,7 +245,7 @@ public final class LocalImageCache implements ImageCache {
             }
             throw e;
         } finally {
-            buildPlaces.release();
+            buildSlots.release();
         }
     }
 

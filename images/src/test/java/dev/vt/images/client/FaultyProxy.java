@@ -17,9 +17,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Stands before a registry, passes reads on, and injects one fault per request as the test says. */
+/** A proxy in front of a registry that forwards reads and injects one scripted fault per request. */
 public final class FaultyProxy implements AutoCloseable {
-    /** What happens to one request. */
+    /** The fault to inject into one request. */
     public sealed interface Fault {
         record None() implements Fault {}
 
@@ -41,7 +41,7 @@ public final class FaultyProxy implements AutoCloseable {
         record Stall() implements Fault {}
     }
 
-    /** Decides about each request. */
+    /** Chooses the fault for each request. */
     @FunctionalInterface
     public interface Script {
         Fault faultFor(String method, String path, int nth);

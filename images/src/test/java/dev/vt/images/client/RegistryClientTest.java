@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Also runtime.md §16, test 14: a registry that fails in every way. */
+/** The registry client, including against a registry that fails in various ways. */
 class RegistryClientTest {
     private static final RegistryCredentials TOKEN = new RegistryCredentials.Bearer("all".getBytes(UTF_8));
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -94,7 +94,7 @@ class RegistryClientTest {
                 () -> new ImageResolver(client, ImageLimits.DEFAULT).resolve(pushed, Platform.LINUX_ARM64, TOKEN));
     }
 
-    /** SC-18: who names an image does not choose which host of ours is asked. */
+    /** A user who names an image cannot direct requests to an internal host. */
     @Test
     void aPrivateAddressIsAskedOnlyIfTheOperatorAllowsIt_SC18() throws Exception {
         assertFails(ImageFailure.PRIVATE_ADDRESS, () -> manifestAllowing());

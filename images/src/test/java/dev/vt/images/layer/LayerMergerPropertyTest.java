@@ -25,7 +25,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Random layers against a model of paths, and mutated tar streams against nothing but refusal. */
+/** Checks random layers against a model, and that mutated tar streams fail only with an {@code ImageException}. */
 class LayerMergerPropertyTest {
     private static final ImageLimits SMALL =
             new ImageLimits(1 << 20, 1 << 20, 10, 2000, Duration.ofMinutes(1), Duration.ofMinutes(1));
@@ -84,7 +84,7 @@ class LayerMergerPropertyTest {
         for (int i = random.nextInt(1, 12); i > 0; i--) {
             tar[random.nextInt(tar.length)] = (byte) random.nextInt();
         }
-        // A checksum that fits lets the mutation reach the code behind it.
+        // A valid checksum lets the mutation reach the code after the checksum test.
         for (int block = 0; block + 512 <= tar.length; block += 512) {
             if (random.nextBoolean()) {
                 fixChecksum(tar, block);
@@ -136,7 +136,7 @@ class LayerMergerPropertyTest {
         return layer.tar();
     }
 
-    /** @return false if the layer is refused: something lies below a file */
+    /** @return false if the layer is rejected because an entry's parent is a file */
     private static boolean applyToModel(Map<String, String> model, List<Step> steps) {
         for (Step step : steps) {
             if (step.kind() == 2) {

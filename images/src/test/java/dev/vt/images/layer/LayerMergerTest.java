@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RT26 and RT27, and the corpus of runtime.md §16, test 12. */
+/** Layer merging, including whiteouts, links and malicious archives. */
 class LayerMergerTest {
     @TempDir
     Path directory;

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Builds layers entry by entry and reads back what a merge makes of them. */
+/** Builds layers entry by entry and reads back the merged result. */
 public final class TestLayers {
-    /** One layer being written; names are taken as they are, however hostile. */
+    /** Builds one layer. Names are not validated. */
     public static final class Builder {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private final TarWriter tar = new TarWriter(bytes);

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Images are pushed from layers that nobody has named for days, while those are deleted: what is acknowledged is whole. Days pass between
- * pushes, not within one; that is what unnamed content is kept for.
+ * Pushes images from long-unreferenced layers while garbage collection deletes them, and checks that every acknowledged
+ * push is complete. Days pass between pushes but not within one, which is what the retention period covers.
  */
 class CollectionUnderPushesTest {
     private static final String REPOSITORY = "acme/web";
@@ -43,7 +43,7 @@ class CollectionUnderPushesTest {
     private static final int LAYERS = 6;
 
     private static final class Days extends Clock {
-        // Long ago: marks of uploads have the time of the file system, and shall stay.
+        // Far in the past, so that upload markers, which use the file system's time, are not collected.
         private volatile Instant now = Instant.parse("2001-01-01T00:00:00Z");
 
         @Override
@@ -64,7 +64,7 @@ class CollectionUnderPushesTest {
 
     private final Days clock = new Days();
     private final ReadWriteLock pushing = new ReentrantReadWriteLock();
-    /** What each manifest names, itself included. */
+    /** The digests that each manifest references, including its own. */
     private final Map<OciDigest, Set<OciDigest>> named = new ConcurrentHashMap<>();
 
     private final MemoryCatalog catalog = new MemoryCatalog();
@@ -81,7 +81,7 @@ class CollectionUnderPushesTest {
     @Test
     void whatWasPushedIsWholeWhateverIsDeletedMeanwhile(@TempDir Path directory) throws Exception {
         RegistryStore store = new RegistryStore(directory, RegistryLimits.DEFAULT, clock);
-        ManifestIntake intake = new ManifestIntake(store, catalog, BlobPeers.NONE);
+        ManifestReceiver receiver = new ManifestReceiver(store, catalog, BlobPeers.NONE);
         AtomicBoolean done = new AtomicBoolean();
         int collected;
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -91,7 +91,7 @@ class CollectionUnderPushesTest {
                 Random random = new Random(client);
                 clients.add(threads.submit(() -> {
                     for (int i = 0; i < 20; i++) {
-                        pushAndForget(store, intake, random);
+                        pushAndForget(store, receiver, random);
                     }
                     return null;
                 }));
@@ -99,9 +99,9 @@ class CollectionUnderPushesTest {
             for (Future<?> client : clients) {
                 client.get();
             }
-            // Who came last may have deleted everything.
+            // The last collection may have deleted everything.
             for (int number = 0; number < LAYERS; number++) {
-                push(store, intake, new TreeSet<>(Set.of(number)));
+                push(store, receiver, new TreeSet<>(Set.of(number)));
             }
             done.set(true);
             collected = collector.get();
@@ -114,7 +114,7 @@ class CollectionUnderPushesTest {
                 .allMatch(part -> store.file(part).isPresent()));
     }
 
-    /** As the upkeep does it: first the time, then what is named. */
+    /** Collects as the server does: reads the time first, then the referenced digests. */
     private int collect(RegistryStore store, AtomicBoolean done) throws IOException {
         int gone = 0;
         while (!done.get()) {
@@ -125,16 +125,16 @@ class CollectionUnderPushesTest {
         return gone;
     }
 
-    private void pushAndForget(RegistryStore store, ManifestIntake intake, Random random) throws IOException {
+    private void pushAndForget(RegistryStore store, ManifestReceiver receiver, Random random) throws IOException {
         SortedSet<Integer> layers = new TreeSet<>(List.of(random.nextInt(LAYERS), random.nextInt(LAYERS)));
         pushing.readLock().lock();
         try {
-            push(store, intake, layers);
+            push(store, receiver, layers);
         } finally {
             pushing.readLock().unlock();
         }
         if (random.nextInt(3) == 0) {
-            // A week in which somebody deletes most images.
+            // A week passes, in which most images are deleted.
             pushing.writeLock().lock();
             try {
                 named.keySet().removeIf(manifest -> {
@@ -151,8 +151,8 @@ class CollectionUnderPushesTest {
         }
     }
 
-    /** As a client does it: layers that are there are not sent, and sent after all if they are missed. */
-    private void push(RegistryStore store, ManifestIntake intake, SortedSet<Integer> layers) throws IOException {
+    /** Pushes as a client does: skips existing layers, and uploads them if the registry reports them missing. */
+    private void push(RegistryStore store, ManifestReceiver receiver, SortedSet<Integer> layers) throws IOException {
         String parts =
                 layers.stream().map(CollectionUnderPushesTest::descriptor).collect(Collectors.joining(","));
         byte[] manifest = ("{\"schemaVersion\":2,\"config\":" + descriptor(layers.getFirst()) + ",\"layers\":[" + parts
@@ -161,7 +161,7 @@ class CollectionUnderPushesTest {
         OciDigest digest = OciDigest.of(manifest);
         while (true) {
             try {
-                intake.take(
+                receiver.take(
                         new RegistryAccess.Author("user", "usr_1"),
                         REPOSITORY,
                         digest.toString(),

@@ -110,7 +110,7 @@ class RegistryServiceTest {
                 .isEqualTo(CONTENT);
     }
 
-    /** What a client does whose connection breaks in the middle of a chunk: it asks how much came, and sends the rest. */
+    /** After a connection breaks in the middle of a chunk, a client queries the offset and sends the rest. */
     @Test
     void anUploadGoesOnAfterItsConnectionBroke() throws Exception {
         String location = startUpload("acme/web");
@@ -127,7 +127,7 @@ class RegistryServiceTest {
         int came = 0;
         HttpResponse<String> rest;
         do {
-            // The server may still be reading what came.
+            // The server may still be reading the received bytes.
             came = Integer.parseInt(send(request(location, "all").GET())
                             .headers()
                             .firstValue("Range")
@@ -240,7 +240,7 @@ class RegistryServiceTest {
                 .isEqualTo(404);
     }
 
-    /** OCI distribution 1.1: a signature is found by what it signs, also before that is there. */
+    /** OCI distribution 1.1: a signature is listed under its subject, even before the subject exists. */
     @Test
     void whatSaysSomethingAboutAManifestIsListedWithIt() throws Exception {
         upload("acme/web", CONTENT);

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients that others wrote: what umoci packs, skopeo pushes, copies within the registry, lists, pulls and deletes. Needs their packages. */
+/**
+ * Compatibility with third-party clients: skopeo pushes, copies, lists, pulls and deletes an image packed by umoci.
+ * Needs their packages.
+ */
 @Tag("slow")
 class SkopeoTest {
     private static final int LAYER_BYTES = 3 << 20;

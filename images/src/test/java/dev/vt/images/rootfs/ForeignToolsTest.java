@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What we make is read by skopeo, umoci and the reference registry, and what they make by us. Needs their packages and root. */
+/**
+ * Interoperability with skopeo, umoci and the reference registry, in both directions. Needs their packages and root.
+ */
 @Tag("slow")
 class ForeignToolsTest {
     @TempDir

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Two ends in one program; each hands frames to the other at once, as a path does that nobody holds up. */
+/** Connects both ends in one process, over a link that delivers frames immediately. */
 class TunnelTest {
     private static final int PLACES = 40;
 
@@ -68,7 +68,7 @@ class TunnelTest {
             assertThat(theirs.port()).isEqualTo(1000 + i);
             byte[] request = bytes(Tunnel.WINDOW + 100_000 + i, i);
             start(() -> write(mine, request));
-            // Answers only after the end of the request: half of the connection is closed by then.
+            // Responds only after the end of the request, when the connection is half-closed.
             start(() -> write(theirs, theirs.input().readAllBytes()));
             answers.add(start(() -> mine.input().readAllBytes()));
         }

@@ -16,7 +16,7 @@ import dev.vt.manifest.schema.Shape.PortShape;
 import dev.vt.manifest.schema.Shape.SizeShape;
 import dev.vt.manifest.schema.Shape.TableShape;
 import dev.vt.manifest.schema.Shape.TextShape;
-import dev.vt.manifest.schema.Shape.WholeShape;
+import dev.vt.manifest.schema.Shape.IntegerShape;
 import java.math.BigDecimal;
 import java.util.Collection;
 
@@ -74,7 +74,7 @@ public final class JsonSchemaDocument {
                         whole("(?:" + atLeast((size.minBytes() + (1L << 20) - 1) >> 20, 9) + ")Mi|(?:"
                                 + atLeast(Math.max(1, (size.minBytes() + (1L << 30) - 1) >> 30), 6) + ")Gi"));
             }
-            case WholeShape whole -> {
+            case IntegerShape whole -> {
                 out.put("type", "integer");
                 out.put("minimum", whole.min());
                 out.put("maximum", whole.max());
@@ -88,7 +88,7 @@ public final class JsonSchemaDocument {
             case FlagShape flag -> out.put("type", "boolean");
             case PortShape port -> {
                 ArrayNode either = out.putArray("oneOf");
-                either.add(of(new WholeShape(1, 65_535)));
+                either.add(of(new IntegerShape(1, 65_535)));
                 either.add(of(new TextShape(1, 32, null, "E_PATTERN", "")));
             }
         }

@@ -10,7 +10,7 @@ import dev.vt.manifest.schema.Shape.PortShape;
 import dev.vt.manifest.schema.Shape.SizeShape;
 import dev.vt.manifest.schema.Shape.TableShape;
 import dev.vt.manifest.schema.Shape.TextShape;
-import dev.vt.manifest.schema.Shape.WholeShape;
+import dev.vt.manifest.schema.Shape.IntegerShape;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -38,9 +38,9 @@ public final class ManifestSchema {
 
     private static final Shape ARGV = new ListShape(text(1, 65_536), 1, 256);
     private static final Shape ARGUMENTS = new ListShape(text(0, 65_536), 0, 256);
-    private static final Shape TASK_SECONDS = new WholeShape(1, 86_400);
+    private static final Shape TASK_SECONDS = new IntegerShape(1, 86_400);
     private static final Shape VARS = new MapShape("variable", VARIABLE, text(0, 65_536), 0, 512);
-    private static final Shape SECONDS_600 = new WholeShape(1, 600);
+    private static final Shape SECONDS_600 = new IntegerShape(1, 600);
     private static final Shape WORKDIR = formed(1, 1024, "/.*", "an absolute path");
     private static final Shape USER =
             formed(1, 128, "[A-Za-z0-9_][A-Za-z0-9_.-]*(?::[A-Za-z0-9_][A-Za-z0-9_.-]*)?", "a user, or user:group");
@@ -108,9 +108,9 @@ public final class ManifestSchema {
     private static final KnownKey SCALING = key(
                     "scaling",
                     table(
-                            key("min", new WholeShape(0, 100), "Minimum number of replicas, and the number that runs until vt scale changes it.")
+                            key("min", new IntegerShape(0, 100), "Minimum number of replicas, and the number that runs until vt scale changes it.")
                                     .or(1),
-                            key("max", new WholeShape(0, 1000), "Maximum number of replicas that vt scale may set. Defaults to 100, or 1 with mounts."),
+                            key("max", new IntegerShape(0, 1000), "Maximum number of replicas that vt scale may set. Defaults to 100, or 1 with mounts."),
                             unsupported("autoscale", "set scaling.min, and use vt scale to change the number of replicas")),
                     "Bounds on the number of replicas.")
             .or(Map.of());
@@ -120,8 +120,8 @@ public final class ManifestSchema {
                     table(
                             key("policy", choice("always", "on-failure", "never"), "When to restart the command after it exits.")
                                     .or("always"),
-                            key("max_retries", new WholeShape(0, 100), "Maximum number of restarts. Applies only to on-failure. Defaults to 3."),
-                            key("backoff_seconds", new WholeShape(0, 300), "Initial delay before a restart. Doubles each time, up to 300 seconds.")
+                            key("max_retries", new IntegerShape(0, 100), "Maximum number of restarts. Applies only to on-failure. Defaults to 3."),
+                            key("backoff_seconds", new IntegerShape(0, 300), "Initial delay before a restart. Doubles each time, up to 300 seconds.")
                                     .or(2)),
                     "Restart behaviour when the command exits.")
             .or(Map.of());
@@ -131,7 +131,7 @@ public final class ManifestSchema {
                     new ListShape(
                             table(
                                     key("name", formed(1, 32, NAME.pattern(), "a name"), "Name of the port. Defaults to p<internal>."),
-                                    key("internal", new WholeShape(1, 65_535), "Port number in the guest.")
+                                    key("internal", new IntegerShape(1, 65_535), "Port number in the guest.")
                                             .mandatory(),
                                     key(
                                                     "protocol",
@@ -152,15 +152,15 @@ public final class ManifestSchema {
                             .mandatory(),
                     key("type", choice("tcp", "http"), "Protocol of the check.").or("tcp"),
                     key("path", formed(1, 1024, "/.*", "a path that starts with /"), "Request path of an http check."),
-                    key("interval_seconds", new WholeShape(1, 3600), "Time between checks.")
+                    key("interval_seconds", new IntegerShape(1, 3600), "Time between checks.")
                             .or(10),
-                    key("timeout_seconds", new WholeShape(1, 3600), "Time limit of one check. Must not exceed the interval.")
+                    key("timeout_seconds", new IntegerShape(1, 3600), "Time limit of one check. Must not exceed the interval.")
                             .or(2),
-                    key("grace_period_seconds", new WholeShape(0, 3600), "Time after start-up during which failed checks are ignored.")
+                    key("grace_period_seconds", new IntegerShape(0, 3600), "Time after start-up during which failed checks are ignored.")
                             .or(10),
-                    key("success_threshold", new WholeShape(1, 100), "Number of successful checks after which the instance is ready.")
+                    key("success_threshold", new IntegerShape(1, 100), "Number of successful checks after which the instance is ready.")
                             .or(1),
-                    key("failure_threshold", new WholeShape(1, 100), "Number of failed checks after which the instance is not ready.")
+                    key("failure_threshold", new IntegerShape(1, 100), "Number of failed checks after which the instance is not ready.")
                             .or(3)),
             "Readiness check. Without one, an instance is ready when it has run for 2 s and its ports accept connections.");
 
@@ -202,7 +202,7 @@ public final class ManifestSchema {
                                             choice("TERM", "INT", "QUIT", "HUP"),
                                             "Signal that stops the command. If not set, the image's STOPSIGNAL is used when it has one.")
                                     .or("TERM"),
-                            key("grace_seconds", new WholeShape(0, 300), "Time to wait after the signal before the command is killed.")
+                            key("grace_seconds", new IntegerShape(0, 300), "Time to wait after the signal before the command is killed.")
                                     .or(10)),
                     "How the command is stopped.")
             .or(Map.of());
@@ -218,7 +218,7 @@ public final class ManifestSchema {
                                                     table(
                                                             key("term", LABEL_TERM, "Label term.")
                                                                     .mandatory(),
-                                                            key("weight", new WholeShape(1, 100), "Weight of this preference.")
+                                                            key("weight", new IntegerShape(1, 100), "Weight of this preference.")
                                                                     .or(10)),
                                                     0,
                                                     32),
@@ -234,14 +234,14 @@ public final class ManifestSchema {
             .or(Map.of());
 
     private static final TableShape ROLLOUT = table(
-            key("max_surge", new WholeShape(0, 10), "Maximum number of instances above the desired count during a rollout.")
+            key("max_surge", new IntegerShape(0, 10), "Maximum number of instances above the desired count during a rollout.")
                     .or(1),
-            key("max_unavailable", new WholeShape(0, 10), "Maximum number of instances below the desired count during a rollout.").or(0),
-            key("startup_timeout_seconds", new WholeShape(5, 1800), "Time limit for a new instance to become ready.")
+            key("max_unavailable", new IntegerShape(0, 10), "Maximum number of instances below the desired count during a rollout.").or(0),
+            key("startup_timeout_seconds", new IntegerShape(5, 1800), "Time limit for a new instance to become ready.")
                     .or(120),
-            key("progress_timeout_seconds", new WholeShape(30, 7200), "The deploy fails if it makes no progress for this long.")
+            key("progress_timeout_seconds", new IntegerShape(30, 7200), "The deploy fails if it makes no progress for this long.")
                     .or(600),
-            key("min_ready_seconds", new WholeShape(0, 600), "Time that a new instance must stay ready before it counts as available.")
+            key("min_ready_seconds", new IntegerShape(0, 600), "Time that a new instance must stay ready before it counts as available.")
                     .or(0),
             key("auto_rollback", new FlagShape(), "Roll back automatically when a deploy fails.")
                     .or(false));
@@ -341,7 +341,7 @@ public final class ManifestSchema {
                                     "path_prefix",
                                     formed(1, 256, "(?:/[A-Za-z0-9._~@:+-]+)*/?", "a path such as /api"),
                                     "For http routes only: matches this path and the paths below it."),
-                            key("listen_port", new WholeShape(1, 65_535), "Port that the edge listens on.")
+                            key("listen_port", new IntegerShape(1, 65_535), "Port that the edge listens on.")
                                     .or(443),
                             key("process", PROCESS_NAME, "Process that receives the traffic.").mandatory(),
                             key("port", new PortShape(), "Name or number of a port the process declares.")

@@ -60,7 +60,7 @@ public sealed interface Shape {
         }
     }
 
-    record WholeShape(long min, long max) implements Shape {}
+    record IntegerShape(long min, long max) implements Shape {}
 
     /** A number with at most three decimal places, stored in thousandths under {@code <key>_millis}. */
     record MillisShape(BigDecimal min, BigDecimal max) implements Shape {}
@@ -124,7 +124,7 @@ public sealed interface Shape {
                 case ListShape s -> name;
                 case TextShape s -> name;
                 case ChoiceShape s -> name;
-                case WholeShape s -> name;
+                case IntegerShape s -> name;
                 case FlagShape s -> name;
                 case PortShape s -> name;
             };

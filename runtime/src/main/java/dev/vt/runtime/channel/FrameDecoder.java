@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * padding, and all others as garbage. Buffers less than two maximum frames. Not thread-safe.
  */
 public final class FrameDecoder {
-    private static final int MOST = 2 * FrameCodec.PADDING;
+    private static final int MAX_BUFFERED_BYTES = 2 * FrameCodec.PADDING;
 
     /** Grows with the frames: most channels only ever see small ones. */
     private byte[] bytes = new byte[4096];
@@ -23,7 +23,7 @@ public final class FrameDecoder {
      * frame.
      */
     public int room() {
-        return MOST - (end - start);
+        return MAX_BUFFERED_BYTES - (end - start);
     }
 
     public void feed(byte[] from, int at, int length) {
@@ -34,7 +34,7 @@ public final class FrameDecoder {
             int have = end - start;
             byte[] target = bytes.length - have >= length
                     ? bytes
-                    : new byte[Math.min(MOST, Math.max(have + length, 2 * bytes.length))];
+                    : new byte[Math.min(MAX_BUFFERED_BYTES, Math.max(have + length, 2 * bytes.length))];
             System.arraycopy(bytes, start, target, 0, have);
             bytes = target;
             end = have;
@@ -48,7 +48,7 @@ public final class FrameDecoder {
     public @Nullable Frame next() {
         while (start < end) {
             int have = end - start;
-            if (!mayBegin(have)) {
+            if (!mayStartFrame(have)) {
                 skip();
                 continue;
             }
@@ -84,7 +84,7 @@ public final class FrameDecoder {
         return was;
     }
 
-    private boolean mayBegin(int have) {
+    private boolean mayStartFrame(int have) {
         return bytes[start] == (byte) (FrameCodec.MAGIC >> 8)
                 && (have < 2 || bytes[start + 1] == (byte) FrameCodec.MAGIC)
                 && (have < 3 || bytes[start + 2] == FrameCodec.VERSION);

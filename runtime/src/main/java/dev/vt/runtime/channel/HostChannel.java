@@ -48,7 +48,7 @@ final class HostChannel implements GuestChannel {
             GuestEvents events,
             Duration pingPeriod)
             throws InterruptedException {
-        Link link = new Link(transport, new Greeting(instanceId, bootId, null), epoch, pingPeriod);
+        Link link = new Link(transport, new GuestHandshake(instanceId, bootId, null), epoch, pingPeriod);
         HostChannel channel = new HostChannel(link, instanceId, events);
         channel.begin(() -> link.awaitFirstHello(deadline));
         return channel;
@@ -62,7 +62,7 @@ final class HostChannel implements GuestChannel {
             Duration deadline,
             GuestEvents events)
             throws InterruptedException {
-        Greeting greeting = new Greeting(identity.instanceId(), identity.bootId(), snapshot);
+        GuestHandshake greeting = new GuestHandshake(identity.instanceId(), identity.bootId(), snapshot);
         Link link = new Link(transport, greeting, epoch, PING_PERIOD);
         HostChannel channel = new HostChannel(link, identity.instanceId(), events);
         channel.begin(() -> {
@@ -79,8 +79,8 @@ final class HostChannel implements GuestChannel {
     private void begin(Handshake handshake) throws InterruptedException {
         Thread reader = link.start(guestStreams::onOpen);
         String name = "guest-channel-" + instanceId;
-        Thread teller = Thread.ofVirtual().name(name + "-teller").start(this::tell);
-        Thread.ofVirtual().name(name + "-end").start(() -> tellLost(reader, teller));
+        Thread dispatcher = Thread.ofVirtual().name(name + "-dispatcher").start(this::dispatch);
+        Thread.ofVirtual().name(name + "-end").start(() -> reportLost(reader, dispatcher));
         try {
             handshake.run();
             link.lock.lock();
@@ -101,7 +101,7 @@ final class HostChannel implements GuestChannel {
 
     /** The order matters: init accepts no identity before entropy, and no config before an identity. */
     private void identify(RestoredIdentity identity, Duration timeout) throws InterruptedException {
-        reseedAnew();
+        reseedRandomly();
         clock(Instant.now());
         ObjectNode document = Json.object();
         document.put("type", "identity")
@@ -113,7 +113,7 @@ final class HostChannel implements GuestChannel {
             document.put("hostname", network.hostname());
             network.addresses().ifPresent(addresses -> document.set("network", Json.toTree(addresses)));
         });
-        JsonNode answer = link.messages().ask(document, timeout);
+        JsonNode answer = link.messages().request(document, timeout);
         if (!answer.path("ok").asBoolean()) {
             throw new ChannelException(
                     ChannelException.Kind.HANDSHAKE,
@@ -124,11 +124,11 @@ final class HostChannel implements GuestChannel {
         link.named();
     }
 
-    private void tell() {
+    private void dispatch() {
         try {
-            for (JsonNode document = link.messages().nextTold();
+            for (JsonNode document = link.messages().nextNotification();
                     document != null;
-                    document = link.messages().nextTold()) {
+                    document = link.messages().nextNotification()) {
                 if (document.path("type").asText().equals("metrics")) {
                     events.metrics(Messages.metrics(document));
                 } else {
@@ -146,10 +146,10 @@ final class HostChannel implements GuestChannel {
     }
 
     /** Reports the loss of the channel after everything that was received has been delivered. */
-    private void tellLost(Thread reader, Thread teller) {
+    private void reportLost(Thread reader, Thread dispatcher) {
         try {
             reader.join();
-            teller.join(DRAIN);
+            dispatcher.join(DRAIN);
             guestStreams.drain(DRAIN);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -177,7 +177,7 @@ final class HostChannel implements GuestChannel {
     public void configure(GuestConfig config, Duration timeout) throws InterruptedException {
         ObjectNode document = Json.object().put("type", "config");
         document.set("config", Json.toTree(config));
-        JsonNode answer = link.messages().ask(document, timeout);
+        JsonNode answer = link.messages().request(document, timeout);
         if (!answer.path("ok").asBoolean()) {
             throw new ChannelException(
                     ChannelException.Kind.CONFIG_INVALID,
@@ -189,51 +189,51 @@ final class HostChannel implements GuestChannel {
 
     @Override
     public void stop(Duration grace) {
-        link.messages().say(Json.object().put("type", "stop").put("grace_ms", grace.toMillis()));
+        link.messages().post(Json.object().put("type", "stop").put("grace_ms", grace.toMillis()));
     }
 
     @Override
     public void signal(String signal) {
-        link.messages().say(Json.object().put("type", "signal").put("signal", signal));
+        link.messages().post(Json.object().put("type", "signal").put("signal", signal));
     }
 
     @Override
     public void clock(Instant now) {
-        link.messages().say(Json.object().put("type", "clock").put("unix_ms", now.toEpochMilli()));
+        link.messages().post(Json.object().put("type", "clock").put("unix_ms", now.toEpochMilli()));
     }
 
     @Override
     public boolean freeze(String fsUuid, Duration thawAfter, Duration timeout) throws InterruptedException {
         ObjectNode document =
                 Json.object().put("type", "fs_freeze").put("volume", fsUuid).put("timeout_ms", thawAfter.toMillis());
-        return link.messages().ask(document, timeout).path("ok").asBoolean();
+        return link.messages().request(document, timeout).path("ok").asBoolean();
     }
 
     @Override
     public void thaw(String fsUuid) {
-        link.messages().say(Json.object().put("type", "fs_thaw").put("volume", fsUuid));
+        link.messages().post(Json.object().put("type", "fs_thaw").put("volume", fsUuid));
     }
 
     @Override
     public boolean hold(Duration releaseAfter, Duration timeout) throws InterruptedException {
         ObjectNode document = Json.object().put("type", "hold").put("timeout_ms", releaseAfter.toMillis());
-        return link.messages().ask(document, timeout).path("ok").asBoolean();
+        return link.messages().request(document, timeout).path("ok").asBoolean();
     }
 
     @Override
     public void release() {
-        link.messages().say(Json.object().put("type", "release"));
+        link.messages().post(Json.object().put("type", "release"));
     }
 
     @Override
     public void reseed(byte[] entropy) {
         link.messages()
-                .say(Json.object()
+                .post(Json.object()
                         .put("type", "reseed")
                         .put("entropy", HexFormat.of().formatHex(entropy)));
     }
 
-    private void reseedAnew() {
+    private void reseedRandomly() {
         byte[] entropy = new byte[RESEED_BYTES];
         RANDOM.nextBytes(entropy);
         reseed(entropy);
@@ -242,9 +242,9 @@ final class HostChannel implements GuestChannel {
 
     @Override
     public boolean rehearse(Duration timeout) throws InterruptedException {
-        reseedAnew();
+        reseedRandomly();
         return link.messages()
-                .ask(Json.object().put("type", "rehearse"), timeout)
+                .request(Json.object().put("type", "rehearse"), timeout)
                 .path("ok")
                 .asBoolean();
     }
@@ -268,7 +268,7 @@ final class HostChannel implements GuestChannel {
     @Override
     public ListenerScope listener(int port, Duration timeout) throws InterruptedException {
         JsonNode answer =
-                link.messages().ask(Json.object().put("type", "listener").put("port", port), timeout);
+                link.messages().request(Json.object().put("type", "listener").put("port", port), timeout);
         return ListenerScope.of(answer.path("detail").asText());
     }
 

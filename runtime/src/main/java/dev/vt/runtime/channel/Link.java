@@ -35,7 +35,7 @@ final class Link {
     private static final int RESYNCS = 5;
     private static final Duration RESYNC_WINDOW = Duration.ofMinutes(1);
     private static final Duration SYNC_RETRY = Duration.ofSeconds(5);
-    private static final Duration LAST_WORDS = Duration.ofSeconds(3);
+    private static final Duration READ_DRAIN_TIMEOUT = Duration.ofSeconds(3);
     private static final int PINGS_MISSED = 3;
     /** The limit on garbage before a HELLO. A truncated frame leaves less than 64 KiB. */
     private static final int MAX_GARBAGE = 1 << 20;
@@ -59,7 +59,7 @@ final class Link {
     private final ByteChannelPair transport;
     private final long epoch;
     private final Duration pingPeriod;
-    private Greeting greeting;
+    private GuestHandshake greeting;
 
     private State state = State.GREETING;
     private String sync = "";
@@ -79,7 +79,7 @@ final class Link {
      * @param epoch of this host process, for the guest's log
      * @param pingPeriod after the third unanswered ping the link is lost
      */
-    Link(ByteChannelPair transport, Greeting greeting, long epoch, Duration pingPeriod) {
+    Link(ByteChannelPair transport, GuestHandshake greeting, long epoch, Duration pingPeriod) {
         this.transport = transport;
         this.greeting = greeting;
         this.epoch = epoch;
@@ -241,7 +241,7 @@ final class Link {
     private void awaitEndOfInput() {
         lock.lock();
         try {
-            long left = LAST_WORDS.toNanos();
+            long left = READ_DRAIN_TIMEOUT.toNanos();
             while (state != State.CLOSED && left > 0) {
                 left = changed.awaitNanos(left);
             }
@@ -410,7 +410,7 @@ final class Link {
         unansweredPings = 0;
         garbage = 0;
         state = State.OPEN;
-        control(new Frame(Frame.WELCOME, 0, Json.bytes(Greeting.welcome(epoch))));
+        control(new Frame(Frame.WELCOME, 0, Json.bytes(GuestHandshake.welcome(epoch))));
         changed.signalAll();
     }
 

@@ -26,7 +26,7 @@ final class MessageExchange {
     private final ByteArrayOutputStream message = new ByteArrayOutputStream();
     private final Map<Long, JsonNode> acks = new HashMap<>();
     private final List<Long> awaitedAcks = new ArrayList<>();
-    private final Queue<JsonNode> told = new ArrayDeque<>();
+    private final Queue<JsonNode> notifications = new ArrayDeque<>();
     private long nextMessageId = 1;
 
     MessageExchange(Link link) {
@@ -66,10 +66,10 @@ final class MessageExchange {
                 }
             }
             case "status", "metrics" -> {
-                if (told.size() >= STATUS_QUEUE) {
+                if (notifications.size() >= STATUS_QUEUE) {
                     throw Link.violation("status_flood");
                 }
-                told.add(document);
+                notifications.add(document);
                 link.changed.signalAll();
             }
             default -> throw Link.violation("message_type");
@@ -80,13 +80,13 @@ final class MessageExchange {
 
     /** Waits for the guest's next notification. Returns null once the link has ended and all are delivered. */
     @Nullable
-    JsonNode nextTold() throws InterruptedException {
+    JsonNode nextNotification() throws InterruptedException {
         link.lock.lock();
         try {
-            while (told.isEmpty() && link.failure() == null) {
+            while (notifications.isEmpty() && link.failure() == null) {
                 link.changed.await();
             }
-            return told.poll();
+            return notifications.poll();
         } finally {
             link.lock.unlock();
         }
@@ -118,7 +118,7 @@ final class MessageExchange {
     }
 
     /** Sends a message and waits for its reply. */
-    JsonNode ask(ObjectNode document, Duration timeout) throws InterruptedException {
+    JsonNode request(ObjectNode document, Duration timeout) throws InterruptedException {
         link.lock.lock();
         try {
             long left = link.awaitOpen(timeout.toNanos());
@@ -150,7 +150,7 @@ final class MessageExchange {
     }
 
     /** Sends a message without waiting for a reply. */
-    void say(ObjectNode document) {
+    void post(ObjectNode document) {
         link.lock.lock();
         try {
             link.requireAlive();

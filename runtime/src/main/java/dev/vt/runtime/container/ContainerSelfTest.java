@@ -29,7 +29,7 @@ final class ContainerSelfTest {
 
     private static final Logger log = LoggerFactory.getLogger(ContainerSelfTest.class);
     private static final Duration HELLO = Duration.ofSeconds(10);
-    private static final Duration AGAIN = Duration.ofMinutes(5);
+    private static final Duration RETEST_INTERVAL = Duration.ofMinutes(5);
     private static final long MEMORY = 64L << 20;
 
     private final ContainerConfig config;
@@ -80,7 +80,7 @@ final class ContainerSelfTest {
         try {
             Result known = result;
             boolean stale =
-                    known != null && known.runtime().isEmpty() && System.nanoTime() - measuredAt > AGAIN.toNanos();
+                    known != null && known.runtime().isEmpty() && System.nanoTime() - measuredAt > RETEST_INTERVAL.toNanos();
             if (known == null || stale) {
                 known = measure();
                 result = known;

@@ -22,16 +22,16 @@ import java.util.concurrent.locks.ReentrantLock;
  * has closed.
  */
 final class ContainerVm {
-    private static final long SELDOM_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long OFTEN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final long ENDING_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SLOW_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long FAST_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long FAST_POLL_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final SavedVm saved;
     private final Optional<ProcessIdentity> process;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition looked = lock.newCondition();
+    private final Condition wakeUp = lock.newCondition();
     private Phase phase;
-    private long lookOftenUntil = System.nanoTime();
+    private long pollFastUntil = System.nanoTime();
 
     /** @param process empty if it is known to have exited */
     ContainerVm(SavedVm saved, Optional<ProcessIdentity> process, Phase phase) {
@@ -71,7 +71,7 @@ final class ContainerVm {
 
     void kill() {
         process.ifPresent(ProcessIdentity::kill);
-        lookOften();
+        pollFast();
     }
 
     boolean awaitExit(Duration timeout) throws InterruptedException {
@@ -83,8 +83,8 @@ final class ContainerVm {
                 if (now - deadline >= 0) {
                     return false;
                 }
-                long pause = now - lookOftenUntil < 0 ? OFTEN_NANOS : SELDOM_NANOS;
-                looked.awaitNanos(Math.min(pause, deadline - now));
+                long pause = now - pollFastUntil < 0 ? FAST_POLL_NANOS : SLOW_POLL_NANOS;
+                wakeUp.awaitNanos(Math.min(pause, deadline - now));
             }
             return true;
         } finally {
@@ -94,18 +94,18 @@ final class ContainerVm {
 
     /** Wraps the channel so that its end wakes the threads that wait for the container to exit. */
     ByteChannelPair watched(ByteChannelPair channel) {
-        return new Watched(channel, this::lookOften);
+        return new Watched(channel, this::pollFast);
     }
 
     private boolean isAlive() {
         return process.map(ProcessIdentity::isAlive).orElse(false);
     }
 
-    private void lookOften() {
+    private void pollFast() {
         lock.lock();
         try {
-            lookOftenUntil = System.nanoTime() + ENDING_NANOS;
-            looked.signalAll();
+            pollFastUntil = System.nanoTime() + FAST_POLL_PERIOD_NANOS;
+            wakeUp.signalAll();
         } finally {
             lock.unlock();
         }
@@ -117,17 +117,17 @@ final class ContainerVm {
             return new FilterInputStream(channel.input()) {
                 @Override
                 public int read() throws IOException {
-                    return told(in.read());
+                    return notifyOnEnd(in.read());
                 }
 
                 @Override
                 public int read(byte[] target, int offset, int length) throws IOException {
-                    return told(in.read(target, offset, length));
+                    return notifyOnEnd(in.read(target, offset, length));
                 }
             };
         }
 
-        private int told(int result) {
+        private int notifyOnEnd(int result) {
             if (result < 0) {
                 ended.run();
             }

@@ -32,7 +32,7 @@ final class ApiClient {
      */
     JsonNode send(ApiRequest request, Duration timeout) throws IOException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        ApiAnswer answer;
+        ApiResponse answer;
         try (SocketChannel connection = SocketChannel.open(StandardProtocolFamily.UNIX);
                 Selector selector = Selector.open()) {
             connection.connect(UnixDomainSocketAddress.of(socket));
@@ -68,15 +68,15 @@ final class ApiClient {
                 .flip();
     }
 
-    private static ApiAnswer receive(SocketChannel connection, Selector selector, long deadline, ApiRequest request)
+    private static ApiResponse receive(SocketChannel connection, Selector selector, long deadline, ApiRequest request)
             throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(ApiAnswer.MAX_HEAD + ApiAnswer.MAX_BODY);
+        ByteBuffer bytes = ByteBuffer.allocate(ApiResponse.MAX_HEAD + ApiResponse.MAX_BODY);
         while (true) {
             await(selector, deadline, request);
             if (connection.read(bytes) < 0) {
                 throw new IOException("Firecracker closed the connection during " + request);
             }
-            Optional<ApiAnswer> answer = ApiAnswer.parse(bytes.array(), bytes.position());
+            Optional<ApiResponse> answer = ApiResponse.parse(bytes.array(), bytes.position());
             if (answer.isPresent()) {
                 return answer.get();
             }

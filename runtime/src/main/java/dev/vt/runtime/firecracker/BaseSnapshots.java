@@ -49,7 +49,7 @@ final class BaseSnapshots {
     private static final String TRIAL_PREFIX = ID_PREFIX + "trial-";
     private static final String UNPROVEN = ".unproven";
     private static final String HASH = "memory.sha256";
-    private static final int MOST = 4;
+    private static final int MAX_SNAPSHOTS = 4;
     private static final long MAX_MEMORY = 1L << 30;
     private static final int LOW_CPU_WEIGHT = 10;
     private static final int PLACEHOLDER_BYTES = 4096;
@@ -139,7 +139,7 @@ final class BaseSnapshots {
             Files.writeString(unproven.resolve(HASH), hash(unproven), StandardCharsets.UTF_8);
             Files.move(unproven, directory.resolve(shape), StandardCopyOption.ATOMIC_MOVE);
             checked.add(shape);
-            makeRoom();
+            evictOldest();
             log.info("base snapshot created snapshot={} ms={}", shape, (System.nanoTime() - begin) / 1_000_000);
         } catch (IOException | ChannelException e) {
             throw new VmDriverException(Kind.TRANSIENT, "snapshot", "the base snapshot could not be created", e);
@@ -232,12 +232,12 @@ final class BaseSnapshots {
         return "vtt" + Digests.sha256Hex(id.getBytes(StandardCharsets.UTF_8)).substring(0, 10);
     }
 
-    private void makeRoom() throws IOException {
+    private void evictOldest() throws IOException {
         List<Path> newestFirst = entries(false).stream()
                 .sorted(Comparator.comparingLong((Path entry) -> entry.toFile().lastModified())
                         .reversed())
                 .toList();
-        newestFirst.stream().skip(MOST).forEach(entry -> discard(String.valueOf(entry.getFileName())));
+        newestFirst.stream().skip(MAX_SNAPSHOTS).forEach(entry -> discard(String.valueOf(entry.getFileName())));
     }
 
     /** Lists the complete snapshots, whose names have no dot, or the leftovers of interrupted ones. */

@@ -115,7 +115,7 @@ public final class FirecrackerDriver implements VmDriver {
         KernelBundle bundle = bundle(spec.kernel());
         Jail.Source source = Jail.Source.boot(bundle.kernel(), bundle.initramfs());
         try {
-            make(spec, binaries, source, Machine.boot(spec, Machine.kernelLine(spec, bundle, template)));
+            make(spec, binaries, source, MachineRequests.boot(spec, MachineRequests.kernelLine(spec, bundle, template)));
         } catch (VmDriverException e) {
             remove(spec.id());
             throw e;
@@ -160,7 +160,7 @@ public final class FirecrackerDriver implements VmDriver {
 
     /** Returns an id of the properties that must match for a snapshot to be restored. */
     String shape(VmSpec spec) {
-        return Machine.shape(
+        return MachineRequests.shape(
                 spec,
                 bundle(spec.kernel()),
                 selfTest.binaries().version() + " " + processor() + " " + System.getProperty("os.version"));
@@ -210,7 +210,7 @@ public final class FirecrackerDriver implements VmDriver {
         Jail.Source source = Jail.Source.saved(
                 snapshot.directory().resolve(STATE), snapshot.directory().resolve(MEMORY));
         try {
-            make(spec, selfTest.binaries(), source, Machine.restore(spec));
+            make(spec, selfTest.binaries(), source, MachineRequests.restore(spec));
         } catch (VmDriverException e) {
             removeMachine(spec.id());
             throw e;
@@ -272,7 +272,7 @@ public final class FirecrackerDriver implements VmDriver {
         FirecrackerVm vm = require(vmId);
         if (vm.phase() != Phase.RUNNING) {
             requirePhase(vm, Phase.CREATED);
-            change(vm, Machine.start(), Phase.RUNNING);
+            change(vm, MachineRequests.start(), Phase.RUNNING);
             requireConfined(vm);
         }
     }
@@ -281,14 +281,14 @@ public final class FirecrackerDriver implements VmDriver {
     public void pause(String vmId) {
         FirecrackerVm vm = require(vmId);
         requirePhase(vm, Phase.RUNNING, Phase.PAUSED);
-        change(vm, Machine.run(false), Phase.PAUSED);
+        change(vm, MachineRequests.run(false), Phase.PAUSED);
     }
 
     @Override
     public void resume(String vmId) {
         FirecrackerVm vm = require(vmId);
         requirePhase(vm, Phase.PAUSED, Phase.RUNNING);
-        change(vm, Machine.run(true), Phase.RUNNING);
+        change(vm, MachineRequests.run(true), Phase.RUNNING);
         requireConfined(vm);
     }
 
@@ -323,7 +323,7 @@ public final class FirecrackerDriver implements VmDriver {
     private void saveMemory(FirecrackerVm vm, Path directory) throws IOException {
         Path jail = new Jail(config.jailDir(), vm.spec().id()).root();
         try {
-            vm.call(Machine.save(), SNAPSHOT);
+            vm.call(MachineRequests.save(), SNAPSHOT);
             takeOut(jail.resolve(Jail.SAVED_STATE), directory.resolve(STATE));
             takeOut(jail.resolve(Jail.SAVED_MEMORY), directory.resolve(MEMORY));
         } finally {
@@ -360,7 +360,7 @@ public final class FirecrackerDriver implements VmDriver {
         requirePhase(vm, Phase.RUNNING, Phase.PAUSED);
         try {
             DiskCopy.grow(vm.spec().disks().get(disk).path(), bytes);
-            vm.call(Machine.repoint(disk), CALL);
+            vm.call(MachineRequests.repoint(disk), CALL);
         } catch (IOException e) {
             throw new VmDriverException(Kind.TRANSIENT, "device", "the disk could not be resized", e);
         }

@@ -7,7 +7,7 @@ import dev.vt.runtime.VmSpec;
 import dev.vt.runtime.VmState;
 import dev.vt.runtime.VmState.Phase;
 import dev.vt.runtime.VmStats;
-import dev.vt.runtime.channel.CallingGuest;
+import dev.vt.runtime.channel.VsockListener;
 import dev.vt.runtime.host.ProcessIdentity;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -32,7 +32,7 @@ final class FirecrackerVm {
     static final String API_SOCKET = "v/api";
 
     private static final Logger log = LoggerFactory.getLogger(FirecrackerVm.class);
-    private static final String CALLS = "v/ctl_5161";
+    private static final String CONTROL_SOCKET = "v/ctl_5161";
     private static final Duration API_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
 
@@ -47,7 +47,7 @@ final class FirecrackerVm {
     private boolean ending;
     private boolean released;
     private @Nullable VmmOutput output;
-    private @Nullable CallingGuest guest;
+    private @Nullable VsockListener guest;
     private @Nullable UnixChannel watch;
 
     /** @param keeper empty if the VM's process is known to have exited */
@@ -100,31 +100,31 @@ final class FirecrackerVm {
         // Take ownership before a guest runs, or the VMM could replace the socket with a link to another VM's.
         Files.setAttribute(runDir.resolve(API_SOCKET), "unix:uid", 0, LinkOption.NOFOLLOW_LINKS);
         observePhase();
-        VmmOutput said = new VmmOutput(runDir);
-        CallingGuest calls;
+        VmmOutput vmmOutput = new VmmOutput(runDir);
+        VsockListener calls;
         UnixChannel line;
         try {
-            calls = CallingGuest.listen(runDir.resolve(CALLS));
+            calls = VsockListener.listen(runDir.resolve(CONTROL_SOCKET));
             // Only the VMM and the agent can access the directory. It is sticky, so the VMM can connect to this socket
             // but not replace it.
-            Files.setPosixFilePermissions(runDir.resolve(CALLS), PosixFilePermissions.fromString("rw-rw-rw-"));
+            Files.setPosixFilePermissions(runDir.resolve(CONTROL_SOCKET), PosixFilePermissions.fromString("rw-rw-rw-"));
             line = UnixChannel.connect(runDir.resolve(API_SOCKET));
         } catch (IOException e) {
-            said.close();
+            vmmOutput.close();
             throw e;
         }
         synchronized (this) {
-            output = said;
+            output = vmmOutput;
             guest = calls;
             watch = line;
         }
-        Thread.ofVirtual().name("vm-end " + spec().id()).start(() -> awaitHangUp(line));
+        Thread.ofVirtual().name("vm-end " + spec().id()).start(() -> awaitDisconnect(line));
     }
 
     /**
      * Waits for the VMM to exit. The API sends nothing unsolicited, so a read returns only when the connection closes.
      */
-    private void awaitHangUp(UnixChannel line) {
+    private void awaitDisconnect(UnixChannel line) {
         try {
             while (line.input().read() >= 0) {
                 log.debug("unexpected api response vm={}", spec().id());
@@ -192,7 +192,7 @@ final class FirecrackerVm {
     }
 
     synchronized ByteChannelPair control() throws IOException {
-        CallingGuest calls = guest;
+        VsockListener calls = guest;
         if (calls == null) {
             throw new IOException("the VM has ended");
         }
@@ -205,9 +205,9 @@ final class FirecrackerVm {
     }
 
     void drain() {
-        VmmOutput said = output();
-        if (said != null) {
-            said.drain();
+        VmmOutput vmmOutput = output();
+        if (vmmOutput != null) {
+            vmmOutput.drain();
         }
     }
 
@@ -247,22 +247,22 @@ final class FirecrackerVm {
     }
 
     private void stopped(String cause) {
-        VmmOutput said;
+        VmmOutput vmmOutput;
         synchronized (this) {
             if (phase == Phase.STOPPED) {
                 return;
             }
             phase = Phase.STOPPED;
-            said = output;
+            vmmOutput = output;
             closeAll();
         }
         String failures = "";
         String messages = "";
-        if (said != null) {
-            said.drain();
-            said.close();
-            failures = said.failures();
-            messages = said.messages();
+        if (vmmOutput != null) {
+            vmmOutput.drain();
+            vmmOutput.close();
+            failures = vmmOutput.failures();
+            messages = vmmOutput.messages();
         }
         exited.countDown();
         log.info(

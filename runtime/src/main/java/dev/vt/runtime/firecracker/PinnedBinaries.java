@@ -18,15 +18,15 @@ import java.util.regex.Pattern;
  * SHA256-OF-FIRECRACKER SHA256-OF-JAILER}; {@code #} starts a comment. Private copies are hashed and run, so the
  * binaries cannot change after verification.
  *
- * @param version at least {@link #OLDEST}
+ * @param version at least {@link #MIN_VERSION}
  */
 record PinnedBinaries(String version, Path firecracker, Path jailer) {
     /** The first version with {@code network_overrides}, which a restored VM needs to use its new tap. */
-    private static final String OLDEST = "1.12";
+    private static final String MIN_VERSION = "1.12";
 
     private static final Pattern PIN =
             Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(\\.\\S{1,32})?\\s+([0-9a-f]{64})\\s+([0-9a-f]{64})");
-    private static final int OLDEST_MINOR = 12;
+    private static final int MIN_MINOR = 12;
 
     private record Pin(String version, boolean tooOld, String firecracker, String jailer) {}
 
@@ -55,7 +55,7 @@ record PinnedBinaries(String version, Path firecracker, Path jailer) {
                         + pin.version());
             }
             if (pin.tooOld()) {
-                throw unusable("Firecracker " + pin.version() + " is older than " + OLDEST);
+                throw unusable("Firecracker " + pin.version() + " is older than " + MIN_VERSION);
             }
             return new PinnedBinaries(pin.version(), firecrackerCopy, jailerCopy);
         } catch (IOException e) {
@@ -79,7 +79,7 @@ record PinnedBinaries(String version, Path firecracker, Path jailer) {
                 int minor = Integer.parseInt(match.group(2));
                 pins.add(new Pin(
                         text.split("\\s")[0].replaceFirst("^v", ""),
-                        major < 1 || (major == 1 && minor < OLDEST_MINOR),
+                        major < 1 || (major == 1 && minor < MIN_MINOR),
                         match.group(4),
                         match.group(5)));
             }

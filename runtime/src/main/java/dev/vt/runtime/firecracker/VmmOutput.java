@@ -34,19 +34,19 @@ final class VmmOutput implements Closeable {
 
     private static final int PIPE_BYTES = 64 << 10;
     private static final String CONSOLE = "console.log";
-    private static final String CONSOLE_BEFORE = "console.old";
+    private static final String CONSOLE_ROTATED = "console.old";
     /** The file with the console output that the keeper drained after the VMM exited. */
-    private static final String LAST_WORDS = "last";
+    private static final String CONSOLE_FINAL = "last";
 
     private static final int MAX_COUNTERS = 8;
-    private static final Pattern BAD_NEWS = Pattern.compile(".*(fail|fault|panic|error).*");
+    private static final Pattern FAILURE_COUNTER = Pattern.compile(".*(fail|fault|panic|error).*");
 
     private final Path runDir;
     private final Source console;
     private final Source messages;
     private final Source metrics;
-    private final Tail newestMessages = new Tail(LOG_BYTES);
-    private final Tail newestMetrics = new Tail(METRICS_BYTES);
+    private final RingBuffer newestMessages = new RingBuffer(LOG_BYTES);
+    private final RingBuffer newestMetrics = new RingBuffer(METRICS_BYTES);
     private boolean closed;
 
     private static final class Source implements Closeable {
@@ -99,7 +99,7 @@ final class VmmOutput implements Closeable {
         }
         Path newest = runDir.resolve(CONSOLE);
         if (Files.exists(newest) && Files.size(newest) + length > CONSOLE_BYTES / 2) {
-            Files.move(newest, runDir.resolve(CONSOLE_BEFORE), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(newest, runDir.resolve(CONSOLE_ROTATED), StandardCopyOption.REPLACE_EXISTING);
         }
         try (OutputStream out = Files.newOutputStream(newest, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             out.write(bytes, 0, length);
@@ -108,8 +108,8 @@ final class VmmOutput implements Closeable {
 
     /** The newest bytes of a VM's console, at most 256 KiB, whether it runs or not. */
     static byte[] console(Path runDir) {
-        Tail tail = new Tail(CONSOLE_BYTES);
-        for (String part : List.of(CONSOLE_BEFORE, CONSOLE, LAST_WORDS)) {
+        RingBuffer tail = new RingBuffer(CONSOLE_BYTES);
+        for (String part : List.of(CONSOLE_ROTATED, CONSOLE, CONSOLE_FINAL)) {
             try {
                 byte[] bytes = Files.readAllBytes(runDir.resolve(part));
                 tail.append(bytes, bytes.length);
@@ -150,7 +150,7 @@ final class VmmOutput implements Closeable {
             if (field.getValue().isObject()) {
                 count(field.getValue(), name + ".", found);
             } else if (field.getValue().asLong() > 0
-                    && BAD_NEWS.matcher(field.getKey()).matches()
+                    && FAILURE_COUNTER.matcher(field.getKey()).matches()
                     && found.size() < MAX_COUNTERS) {
                 found.add(printable(name.getBytes(StandardCharsets.UTF_8)) + "="
                         + field.getValue().asLong());

@@ -17,7 +17,7 @@ final class FirmwareFiles {
 
     private FirmwareFiles() {}
 
-    static boolean areHere() {
+    static boolean areInstalled() {
         return Files.isReadable(BIOS) && Files.isReadable(UEFI);
     }
 

@@ -19,16 +19,16 @@ import org.slf4j.LoggerFactory;
  */
 final class MigrationSource {
     private static final Logger log = LoggerFactory.getLogger(MigrationSource.class);
-    private static final Duration ANSWER = Duration.ofSeconds(60);
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration CONFIRMATION = Duration.ofSeconds(10);
     private static final int POLL_MS = 5;
     /**
      * The downtime limit. QEMU switches over as soon as it estimates that the remaining pages fit into it. For a guest
      * that dirties memory faster than it is sent, the limit grows with each pass, up to QEMU's default.
      */
-    private static final int LAST_PAGES_MS = 30;
+    private static final int INITIAL_DOWNTIME_MS = 30;
 
-    private static final int LAST_PAGES_MAX_MS = 300;
+    private static final int MAX_DOWNTIME_MS = 300;
     private static final String MIRROR = "mirror-";
     /** This capability is enabled for the whole migration, so it also marks an abandoned one. */
     private static final String PAUSE = "pause-before-switchover";
@@ -59,22 +59,22 @@ final class MigrationSource {
                 vm.spec().id(),
                 status);
         if (!status.equals("completed")) {
-            runOn();
+            cancelAndResume();
         }
         prepare(false);
     }
 
     /** Migrates the VM. It is left paused on success and running on failure. */
-    Migration send(String machine, Tunnel tunnel) throws IOException, InterruptedException {
+    Migration send(String machine, MigrationTunnel tunnel) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         try {
             tunnel.tell(Json.object().put("machine", machine));
-            MigrationTarget.require(tunnel.await(ANSWER), "ready");
-            tunnel.offer(Tunnel.Service.DISKS);
-            tunnel.offer(Tunnel.Service.MEMORY);
+            MigrationTarget.require(tunnel.await(ANSWER_TIMEOUT), "ready");
+            tunnel.offer(MigrationTunnel.Service.DISKS);
+            tunnel.offer(MigrationTunnel.Service.MEMORY);
             prepare(true);
             mirrorDisks(tunnel);
-            vm.execute("migrate", Json.object().put("uri", "unix:" + Tunnel.Service.MEMORY.socket()));
+            vm.execute("migrate", Json.object().put("uri", "unix:" + MigrationTunnel.Service.MEMORY.socket()));
             awaitMigration("pre-switchover", tunnel);
             vm.becomes(Phase.PAUSED);
             endMirrors(false);
@@ -87,7 +87,7 @@ final class MigrationSource {
             log.info("vm sent vm={} bytes={} pause_ms={}", vm.spec().id(), tunnel.sent(), pause.toMillis());
             return new Migration(tunnel.sent(), Duration.ofNanos(end - begin), pause);
         } catch (IOException | InterruptedException e) {
-            runOn();
+            cancelAndResume();
             throw e;
         } finally {
             prepare(false);
@@ -109,14 +109,14 @@ final class MigrationSource {
         }
         vm.execute("migrate-set-capabilities", capabilities);
         vm.execute("migrate-set-parameters", Json.object().put("max-bandwidth", 1L << 40));
-        allowPause(on ? LAST_PAGES_MS : LAST_PAGES_MAX_MS);
+        setDowntimeLimit(on ? INITIAL_DOWNTIME_MS : MAX_DOWNTIME_MS);
     }
 
-    private void allowPause(long millis) throws IOException {
+    private void setDowntimeLimit(long millis) throws IOException {
         vm.execute("migrate-set-parameters", Json.object().put("downtime-limit", millis));
     }
 
-    private void mirrorDisks(Tunnel tunnel) throws IOException, InterruptedException {
+    private void mirrorDisks(MigrationTunnel tunnel) throws IOException, InterruptedException {
         endMirrors(true); // left by an attempt that could not clean up
         int mirrors = 0;
         for (int i = 0; i < vm.spec().disks().size(); i++) {
@@ -128,7 +128,7 @@ final class MigrationSource {
             String mirror = MIRROR + node;
             ObjectNode target = Json.object();
             target.put("driver", "nbd").put("node-name", mirror).put("export", node);
-            target.putObject("server").put("type", "unix").put("path", Tunnel.Service.DISKS.socket());
+            target.putObject("server").put("type", "unix").put("path", MigrationTunnel.Service.DISKS.socket());
             vm.execute("blockdev-add", target);
             ObjectNode job = Json.object();
             job.put("job-id", mirror).put("device", node).put("target", mirror).put("sync", "full");
@@ -168,7 +168,7 @@ final class MigrationSource {
                         e);
             }
         }
-        long deadline = System.nanoTime() + ANSWER.toNanos();
+        long deadline = System.nanoTime() + ANSWER_TIMEOUT.toNanos();
         while (!vm.execute("query-block-jobs", Json.object()).isEmpty()) {
             if (System.nanoTime() > deadline) {
                 throw new IOException("timed out waiting for a disk mirror to end");
@@ -183,7 +183,7 @@ final class MigrationSource {
         }
     }
 
-    private JsonNode awaitMigration(String wanted, Tunnel tunnel) throws IOException, InterruptedException {
+    private JsonNode awaitMigration(String wanted, MigrationTunnel tunnel) throws IOException, InterruptedException {
         long passes = 1;
         while (true) {
             JsonNode now = vm.execute("query-migrate", Json.object());
@@ -198,7 +198,7 @@ final class MigrationSource {
             long pass = now.path("ram").path("dirty-sync-count").asLong();
             if (pass > passes && status.equals("active")) {
                 passes = pass;
-                allowPause(Math.min(passes * LAST_PAGES_MS, LAST_PAGES_MAX_MS));
+                setDowntimeLimit(Math.min(passes * INITIAL_DOWNTIME_MS, MAX_DOWNTIME_MS));
             }
             tunnel.check();
             Thread.sleep(POLL_MS);
@@ -206,7 +206,7 @@ final class MigrationSource {
     }
 
     /** Cancels the migration at any stage and resumes the guest on this host. */
-    private void runOn() throws IOException {
+    private void cancelAndResume() throws IOException {
         if (vm.phase() == Phase.STOPPED) {
             return;
         }

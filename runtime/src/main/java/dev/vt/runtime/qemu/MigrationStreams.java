@@ -26,7 +26,7 @@ final class MigrationStreams {
     private static final Duration RESTORE_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration SAVE_TIMEOUT = Duration.ofSeconds(60);
     /** The slowest expected rate of saving or restoring memory, on a busy host. */
-    private static final long SLOWEST_BYTES_PER_SECOND = 50L << 20;
+    private static final long MIN_BYTES_PER_SECOND = 50L << 20;
 
     private static final String SAVE_SOCKET = "save";
 
@@ -47,7 +47,7 @@ final class MigrationStreams {
      */
     <T> T save(String vmId, Sink<T> sink) throws IOException, InterruptedException {
         QemuVm vm = machines.require(vmId);
-        Duration most = SAVE_TIMEOUT.plusSeconds(vm.spec().memoryBytes() / SLOWEST_BYTES_PER_SECOND);
+        Duration timeout = SAVE_TIMEOUT.plusSeconds(vm.spec().memoryBytes() / MIN_BYTES_PER_SECOND);
         try (ServerSocketChannel socket = StateFiles.listen(
                 machines.run(vmId).resolve(SAVE_SOCKET), vm.saved().uid())) {
             FutureTask<T> received = new FutureTask<>(() -> {
@@ -56,7 +56,7 @@ final class MigrationStreams {
                 }
             });
             Thread.ofVirtual().name("save " + vmId).start(received);
-            vm.save(SAVE_SOCKET, most);
+            vm.save(SAVE_SOCKET, timeout);
             return received.get(LAST_BYTES.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw new IOException("the VM's state could not be stored", e.getCause());
@@ -69,7 +69,7 @@ final class MigrationStreams {
     void restore(VmSpec spec, Accelerator accelerator, Machine machine) {
         try {
             machines.launch(spec, accelerator, machine)
-                    .awaitRestored(RESTORE_TIMEOUT.plusSeconds(spec.memoryBytes() / SLOWEST_BYTES_PER_SECOND));
+                    .awaitRestored(RESTORE_TIMEOUT.plusSeconds(spec.memoryBytes() / MIN_BYTES_PER_SECOND));
         } catch (IOException | HostException e) {
             String output = machines.output(spec.id());
             log.warn("vm could not be restored vm={} output={}", spec.id(), output, e);
@@ -83,8 +83,8 @@ final class MigrationStreams {
     }
 
     Migration send(QemuVm vm, String machineId, ByteChannelPair target) {
-        try (Tunnel tunnel =
-                new Tunnel(target, machines.run(vm.spec().id()), vm.saved().uid())) {
+        try (MigrationTunnel tunnel =
+                new MigrationTunnel(target, machines.run(vm.spec().id()), vm.saved().uid())) {
             return new MigrationSource(vm).send(machineId, tunnel);
         } catch (IOException e) {
             throw new VmDriverException(Kind.TRANSIENT, "migration", "the migration failed; the VM keeps running on the source node", e);
@@ -95,7 +95,7 @@ final class MigrationStreams {
     }
 
     void receive(VmSpec spec, TemplateShape shape, Machine machine, ByteChannelPair source) {
-        try (Tunnel tunnel = new Tunnel(source, machines.run(spec.id()), machines.uid(spec.id()))) {
+        try (MigrationTunnel tunnel = new MigrationTunnel(source, machines.run(spec.id()), machines.uid(spec.id()))) {
             MigrationTarget.expect(tunnel, shape.machineId());
             QemuVm vm = machines.launchUnsealed(spec, shape.accelerator(), machine);
             new MigrationTarget(vm, tunnel).receive();

@@ -13,16 +13,16 @@ final class MigrationTarget {
     private static final int POLL_MS = 2;
 
     private final QemuVm vm;
-    private final Tunnel tunnel;
+    private final MigrationTunnel tunnel;
 
     /** @param vm a QEMU that is waiting for an incoming migration */
-    MigrationTarget(QemuVm vm, Tunnel tunnel) {
+    MigrationTarget(QemuVm vm, MigrationTunnel tunnel) {
         this.vm = vm;
         this.tunnel = tunnel;
     }
 
     /** Waits for the source's first message, and refuses a VM from an incompatible machine. */
-    static void expect(Tunnel tunnel, String machine) throws IOException, InterruptedException {
+    static void expect(MigrationTunnel tunnel, String machine) throws IOException, InterruptedException {
         if (!tunnel.await(GREETING).path("machine").asText().equals(machine)) {
             tunnel.tell(Json.object().put("state", "other_machine"));
             throw new IOException("the source machine is incompatible: its CPU, QEMU version, memory or devices differ");
@@ -44,7 +44,7 @@ final class MigrationTarget {
                 .put("state", true);
         vm.execute("migrate-set-capabilities", late);
         ObjectNode server = Json.object();
-        server.putObject("addr").put("type", "unix").putObject("data").put("path", Tunnel.Service.DISKS.socket());
+        server.putObject("addr").put("type", "unix").putObject("data").put("path", MigrationTunnel.Service.DISKS.socket());
         vm.execute("nbd-server-start", server.put("max-connections", 0));
         for (int i = 0; i < vm.spec().disks().size(); i++) {
             if (!vm.spec().disks().get(i).readOnly()) {
@@ -54,7 +54,7 @@ final class MigrationTarget {
                 vm.execute("block-export-add", export.put("name", node).put("writable", true));
             }
         }
-        vm.execute("migrate-incoming", Json.object().put("uri", "unix:" + Tunnel.Service.MEMORY.socket()));
+        vm.execute("migrate-incoming", Json.object().put("uri", "unix:" + MigrationTunnel.Service.MEMORY.socket()));
         vm.seal();
         tunnel.tell(Json.object().put("state", "ready"));
         while (vm.execute("query-status", Json.object()).path("status").asText().equals("inmigrate")) {

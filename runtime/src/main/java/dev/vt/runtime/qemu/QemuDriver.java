@@ -321,7 +321,7 @@ public final class QemuDriver implements VmDriver {
 
     @Override
     public void growDisk(String vmId, int disk, long bytes) {
-        new HotDisks(machines, machines.require(vmId, Phase.RUNNING, Phase.PAUSED)).grow(disk, bytes);
+        new DiskHotplug(machines, machines.require(vmId, Phase.RUNNING, Phase.PAUSED)).grow(disk, bytes);
     }
 
     @Override
@@ -342,12 +342,12 @@ public final class QemuDriver implements VmDriver {
 
     @Override
     public void attachDisk(String vmId, VmSpec.Disk disk) {
-        new HotDisks(machines, requireHotDisks(vmId)).attach(disk);
+        new DiskHotplug(machines, requireHotDisks(vmId)).attach(disk);
     }
 
     @Override
     public void detachDisk(String vmId, Path disk) {
-        new HotDisks(machines, requireHotDisks(vmId)).detach(disk);
+        new DiskHotplug(machines, requireHotDisks(vmId)).detach(disk);
     }
 
     private QemuVm requireHotDisks(String vmId) {

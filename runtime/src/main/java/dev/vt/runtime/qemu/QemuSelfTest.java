@@ -97,7 +97,7 @@ final class QemuSelfTest {
                 Capability.CLONE,
                 Capability.GROW_DISK,
                 Capability.LIVE_MIGRATION);
-        if (FirmwareFiles.areHere()) {
+        if (FirmwareFiles.areInstalled()) {
             all.addAll(List.of(Capability.FIRMWARE_BOOT, Capability.HOT_DISK, Capability.POWER_BUTTON));
         }
         if (driver.hasProvenTemplate()) {

@@ -43,9 +43,9 @@ final class QemuTemplates {
     /**
      * A guest is idle if it uses no more than this CPU time in this period. It is never zero, because its clock ticks.
      */
-    private static final long REST_MILLIS = 250;
+    private static final long IDLE_MILLIS = 250;
 
-    private static final long REST_CPU_MICROS = 20_000;
+    private static final long IDLE_CPU_MICROS = 20_000;
 
     private final QemuDriver driver;
     private final MigrationStreams streams;
@@ -157,10 +157,10 @@ final class QemuTemplates {
                 // The reply proves that init has processed WELCOME.
                 channel.initLog(SETTLE);
             }
-            awaitRest(id);
+            awaitIdle(id);
             driver.pause(id);
             return streams.save(id, stream -> {
-                InputStream state = new WithoutZeroPages(Channels.newInputStream(stream));
+                InputStream state = new ZeroPageFilter(Channels.newInputStream(stream));
                 return store.receive(
                         shape.id(), Channels.newChannel(mounts ? TemplateScratch.append(state, scratch) : state));
             });
@@ -171,15 +171,15 @@ final class QemuTemplates {
     }
 
     /** Waits until the guest is idle. Every VM restored from the template would repeat any pending work. */
-    private void awaitRest(String id) throws InterruptedException {
+    private void awaitIdle(String id) throws InterruptedException {
         long deadline = System.nanoTime() + SETTLE.toNanos();
         long before;
         long now = driver.stats(id).cpuMicros();
         do {
             before = now;
-            TimeUnit.MILLISECONDS.sleep(REST_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(IDLE_MILLIS);
             now = driver.stats(id).cpuMicros();
-        } while (now - before > REST_CPU_MICROS && System.nanoTime() < deadline);
+        } while (now - before > IDLE_CPU_MICROS && System.nanoTime() < deadline);
     }
 
     /** Verifies that a guest restored from the template sends HELLO. */
@@ -207,7 +207,7 @@ final class QemuTemplates {
                                 .reduce("", (earlier, last) -> last));
             }
         }
-        awaitRest(id);
+        awaitIdle(id);
     }
 
     /** Waits for the HELLO of a restored and running guest, without assigning an identity. */

@@ -28,14 +28,14 @@ import org.slf4j.LoggerFactory;
 final class QemuVm {
     private static final Logger log = LoggerFactory.getLogger(QemuVm.class);
     private static final Duration QMP_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration LAST_WORDS = Duration.ofMillis(500);
-    private static final String WAITS_FOR_ROOM = "io-error";
+    private static final Duration CONSOLE_READ_TIMEOUT = Duration.ofMillis(500);
+    private static final String STATUS_DISK_FULL = "io-error";
 
     private volatile SavedVm saved;
     private volatile Path runDir;
     private final Optional<ProcessIdentity> process;
     private final CountDownLatch exited = new CountDownLatch(1);
-    private final FullDiskWait fullDisk = new FullDiskWait(this);
+    private final DiskFullRetrier fullDisk = new DiskFullRetrier(this);
     /**
      * Held for the owner's commands, so that none runs between the check and the resume in {@link #retryWrites}.
      * Acquired before this object's lock.
@@ -137,7 +137,7 @@ final class QemuVm {
                 phase = switch (status) {
                     case "prelaunch" -> Phase.CREATED;
                     // The owner decides whether a VM that is paused by a full disk may resume.
-                    case "paused", "inmigrate", "postmigrate", WAITS_FOR_ROOM -> Phase.PAUSED;
+                    case "paused", "inmigrate", "postmigrate", STATUS_DISK_FULL -> Phase.PAUSED;
                     default -> Phase.RUNNING;
                 };
             }
@@ -209,7 +209,7 @@ final class QemuVm {
      */
     boolean retryWrites() throws IOException {
         synchronized (commands) {
-            if (!status(QMP_TIMEOUT).equals(WAITS_FOR_ROOM)) {
+            if (!status(QMP_TIMEOUT).equals(STATUS_DISK_FULL)) {
                 return false;
             }
             controlStale = true;
@@ -258,7 +258,7 @@ final class QemuVm {
             return line.newest();
         }
         if (phase != Phase.STOPPED) {
-            drainConsole(LAST_WORDS);
+            drainConsole(CONSOLE_READ_TIMEOUT);
         }
         return lastConsole.clone();
     }
@@ -271,7 +271,7 @@ final class QemuVm {
     void kill(Duration timeout) {
         synchronized (this) {
             if (phase != Phase.STOPPED) {
-                drainConsole(LAST_WORDS);
+                drainConsole(CONSOLE_READ_TIMEOUT);
             }
         }
         process.ifPresent(ProcessIdentity::kill);
@@ -317,7 +317,7 @@ final class QemuVm {
             }
             ending = true;
             poweredOff = cause.equals("SHUTDOWN") || cause.equals("adopted_after_exit");
-            drainConsole(LAST_WORDS);
+            drainConsole(CONSOLE_READ_TIMEOUT);
         }
         QmpClient client = monitor;
         if (client != null) {

@@ -15,11 +15,11 @@ import java.util.TreeMap;
  */
 final class StandbyDisks {
     private final QemuVm vm;
-    private final OpenFiles files;
+    private final DiskDescriptors files;
 
     StandbyDisks(QemuVm vm, Path directory) {
         this.vm = vm;
-        this.files = new OpenFiles(vm.spec().id(), directory);
+        this.files = new DiskDescriptors(vm.spec().id(), directory);
     }
 
     void fill(List<VmSpec.Disk> disks) throws IOException {

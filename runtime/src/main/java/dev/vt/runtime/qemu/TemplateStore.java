@@ -173,10 +173,10 @@ final class TemplateStore {
         }
         Files.move(fresh, description(id), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         checked.put(id, Fingerprint.of(state(id)));
-        makeRoom(id);
+        evictOldest(id);
     }
 
-    private void makeRoom(String kept) throws IOException {
+    private void evictOldest(String kept) throws IOException {
         List<Path> newestFirst = files().stream()
                 .filter(file -> file.toString().endsWith(".json"))
                 .sorted(Comparator.comparing(TemplateStore::modified).reversed())

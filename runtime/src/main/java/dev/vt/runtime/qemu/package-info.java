@@ -26,7 +26,7 @@
  *
  * <pre>
  * snapshot: QMP stop ─► state to a local socket, disks copied ─► cont       restore: as above
- * migrate:  source's QEMU ─► socket ─► {@link dev.vt.runtime.qemu.Tunnel} ═══ the caller's connection ═══ Tunnel ─► socket ─► target's QEMU
+ * migrate:  source's QEMU ─► socket ─► {@link dev.vt.runtime.qemu.MigrationTunnel} ═══ the caller's connection ═══ Tunnel ─► socket ─► target's QEMU
  * </pre>
  *
  * <p>QEMU pauses instead of exiting when the guest shuts down, so that the last console output can be read; the driver,

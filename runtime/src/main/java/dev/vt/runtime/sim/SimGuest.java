@@ -37,7 +37,7 @@ final class SimGuest {
     private String instanceId;
     private String bootId;
     /** Restored from a base snapshot, and without an identity yet. */
-    private boolean nameless;
+    private boolean awaitsIdentity;
 
     /** Each new identity must be preceded by fresh entropy. */
     private boolean reseeded;
@@ -77,14 +77,14 @@ final class SimGuest {
     }
 
     synchronized void powerOn() {
-        script.hello().ifPresent(delay -> time.after(delay, this::becomeTalkative));
+        script.hello().ifPresent(delay -> time.after(delay, this::enableHello));
     }
 
     /** Puts the guest into the paused state of its template. */
     synchronized void restoreFrom(BaseSnapshot snapshot) {
         instanceId = snapshot.guestId();
         bootId = snapshot.guestBootId();
-        nameless = true;
+        awaitsIdentity = true;
         paused = true;
         helloDue = script.hello().isPresent();
     }
@@ -138,7 +138,7 @@ final class SimGuest {
             ended = true;
             ObjectNode exited = Json.object();
             exited.put("state", "exited").put("code", code);
-            tell(exited);
+            reportStatus(exited);
             time.after(Duration.ofMillis(5), powerOff);
         }
     }
@@ -174,7 +174,7 @@ final class SimGuest {
         }
     }
 
-    private synchronized void becomeTalkative() {
+    private synchronized void enableHello() {
         helloDue = true;
         greet();
     }
@@ -186,7 +186,7 @@ final class SimGuest {
         ObjectNode hello = Json.object();
         hello.put("protocol_min", 1).put("protocol_max", 1).put("init_version", "sim");
         hello.put("instance_id", instanceId).put("boot_id", bootId).put("sync", pendingSync);
-        hello.put("configured", configured).put("template", nameless).put("uptime_ms", 1);
+        hello.put("configured", configured).put("template", awaitsIdentity).put("uptime_ms", 1);
         pendingSync = "";
         nextStream = 1;
         execs.clear();
@@ -240,7 +240,7 @@ final class SimGuest {
             case "reseed" -> reseeded = true;
             case "identity" -> onIdentity(document);
             case "hold" ->
-                say(Json.object()
+                sendMessage(Json.object()
                         .put("type", "ack")
                         .put("id", document.path("id").asLong())
                         .put("ok", true));
@@ -251,15 +251,15 @@ final class SimGuest {
     }
 
     private void onIdentity(JsonNode document) {
-        boolean renewable = nameless || document.path("restored").asBoolean();
+        boolean renewable = awaitsIdentity || document.path("restored").asBoolean();
         boolean taken = renewable && reseeded && script.takesIdentity();
         if (taken) {
-            nameless = false;
+            awaitsIdentity = false;
             reseeded = false;
             instanceId = document.path("instance_id").asText();
             bootId = document.path("boot_id").asText();
         }
-        say(Json.object()
+        sendMessage(Json.object()
                 .put("type", "ack")
                 .put("id", document.path("id").asLong())
                 .put("ok", taken));
@@ -271,13 +271,13 @@ final class SimGuest {
                 .put("id", document.path("id").asLong())
                 .put("ok", script.configError().isEmpty());
         script.configError().ifPresent(text -> ack.put("message", text));
-        say(ack);
+        sendMessage(ack);
         if (script.configError().isPresent()) {
             return;
         }
         configured = true;
         ObjectNode applied = Json.object();
-        tell(applied.put("state", "config_applied"));
+        reportStatus(applied.put("state", "config_applied"));
         if (document.path("config").path("secrets").asBoolean()) {
             secret.reset();
             secretStream = open("secrets");
@@ -301,7 +301,7 @@ final class SimGuest {
         started = true;
         ObjectNode document = Json.object();
         document.put("state", "started").putObject("marks").put("network", 1).put("exec", 2);
-        tell(document);
+        reportStatus(document);
         lines.add("started");
         sendLog(lines.size());
         script.exit().ifPresent(delay -> time.after(delay, () -> exit(script.exitCode())));
@@ -311,7 +311,7 @@ final class SimGuest {
         if (!ended) {
             ended = true;
             ObjectNode failed = Json.object();
-            tell(failed.put("state", "failed").put("reason", reason).put("detail", detail));
+            reportStatus(failed.put("state", "failed").put("reason", reason).put("detail", detail));
             time.after(Duration.ofMillis(5), powerOff);
         }
     }
@@ -470,7 +470,7 @@ final class SimGuest {
         send(new Frame(Frame.RESET, stream, Json.bytes(Json.object().put("code", code))));
     }
 
-    private void tell(ObjectNode document) {
+    private void reportStatus(ObjectNode document) {
         document.put("type", "status").put("id", nextMessage++);
         status = Optional.of(document);
         resend(document);
@@ -478,11 +478,11 @@ final class SimGuest {
 
     private void resend(ObjectNode document) {
         if (hostReady) {
-            say(document);
+            sendMessage(document);
         }
     }
 
-    private void say(ObjectNode document) {
+    private void sendMessage(ObjectNode document) {
         send(new Frame(Frame.MSG, 0, Json.bytes(document)));
     }
 

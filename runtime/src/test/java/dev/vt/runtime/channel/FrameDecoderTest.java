@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** RT24: whatever happens to the bytes, a padded frame behind them is found. */
+/** The decoder finds a padded frame after any damaged bytes. */
 final class FrameDecoderTest {
     private static final Frame FIRST = new Frame(Frame.MSG, 0, "{\"type\":\"x\"}".getBytes(StandardCharsets.UTF_8));
     private static final Frame SECOND = new Frame(Frame.DATA, 2, new byte[] {1, 2, 3, 0x56, 0x54, 1});
@@ -49,7 +49,7 @@ final class FrameDecoderTest {
         return concat(new byte[FrameCodec.PADDING], FrameCodec.encode(frame));
     }
 
-    /** The bytes of a frame are part of the contract with every init in the field. */
+    /** The frame encoding is a contract with every deployed init. */
     @Test
     void theBytesOfAFrameAreFixed() {
         assertThat(HexFormat.of().formatHex(FrameCodec.encode(new Frame(Frame.PING, 0, new byte[] {1, 2}))))

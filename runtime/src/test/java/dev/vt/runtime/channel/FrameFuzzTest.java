@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 
-/** RT24: what a guest sends is hostile input. */
+/** Fuzzes the decoder with untrusted guest input. */
 class FrameFuzzTest {
     private static final Frame MARKER = new Frame(Frame.SYNC, 0, new byte[] {9, 8, 7, 6, 5, 4, 3, 2});
 
@@ -37,7 +37,7 @@ class FrameFuzzTest {
         }
     }
 
-    /** Gives the first frame the checksum it needs, or mutants would all end there. */
+    /** Fixes the first frame's checksum, so that mutated input gets past the checksum test. */
     private static void seal(byte[] input) {
         if (input.length < FrameCodec.HEADER) {
             return;

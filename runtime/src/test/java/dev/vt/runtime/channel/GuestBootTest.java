@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Init as the first process of a real guest (runtime.md §7, §9). */
+/** Init as the first process of a real guest. */
 @Tag("slow")
 final class GuestBootTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -140,7 +140,7 @@ final class GuestBootTest {
         }
     }
 
-    /** Runtime.md §9 and storage.md §10.2: a host that freezes and dies does not leave the guest so. */
+    /** A guest thaws its file system if the host crashes after freezing it. */
     @Test
     void aFrozenVolumeThawsByItself() throws Exception {
         GuestConfig plain = config("trap 'exit 0' TERM; while :; do echo x > /data/x; echo wrote; sleep 0.05; done");
@@ -169,15 +169,15 @@ final class GuestBootTest {
             assertThat(channel.freeze(GuestVm.VOLUME_UUID, Duration.ofSeconds(3), TIMEOUT))
                     .as("it is frozen already")
                     .isFalse();
-            // A few lines may still be on their way; more come only when it writes again.
+            // A few lines may still be in flight; more arrive only when the workload can write again.
             int written = events.lines(LogRecord.Stream.STDOUT).size();
             Await.until(TIMEOUT, () -> events.lines(LogRecord.Stream.STDOUT).size() > written + 10);
             assertThat(Duration.ofNanos(System.nanoTime() - before)).isGreaterThan(Duration.ofMillis(2_500));
-            // And by the host: sooner than its timer.
+            // The host can also thaw it before the timer expires.
             assertThat(channel.freeze(GuestVm.VOLUME_UUID, Duration.ofSeconds(5), TIMEOUT))
                     .isTrue();
             channel.thaw(GuestVm.VOLUME_UUID);
-            // A stop while it is frozen waits for nobody.
+            // A stop does not block on a frozen file system.
             assertThat(channel.freeze(GuestVm.VOLUME_UUID, Duration.ofSeconds(5), TIMEOUT))
                     .isTrue();
             channel.stop(Duration.ofSeconds(5));
@@ -186,7 +186,7 @@ final class GuestBootTest {
         }
     }
 
-    /** RT36, cluster.md L4: as after a restore, a guest that ran becomes another, and its workload sees nothing of the first. */
+    /** A running guest takes a new identity, as after a restore, and its workload no longer sees the old one. */
     @Test
     void aHeldWorkloadGoesOnAsAnotherGuest() throws Exception {
         GuestConfig config =
@@ -199,7 +199,7 @@ final class GuestBootTest {
             assertThat(lastLine()).startsWith("web-1 ").contains("fd00:1::5/128");
             machine = lastLine().split(" ")[1];
             assertThat(channel.hold(Duration.ofMinutes(1), TIMEOUT)).isTrue();
-            channel.initLog(TIMEOUT); // what was written before has arrived by now
+            channel.initLog(TIMEOUT); // earlier output has arrived by now
             before = events.lines(LogRecord.Stream.STDOUT).size();
             channel.initLog(TIMEOUT);
             assertThat(events.lines(LogRecord.Stream.STDOUT)).hasSize(before);
@@ -215,7 +215,7 @@ final class GuestBootTest {
         BaseSnapshot first = new BaseSnapshot("", InitProcess.INSTANCE, InitProcess.BOOT);
         try (GuestChannel channel = GuestChannel.openRestored(vm.connect(), first, other, 2, TIMEOUT, after)) {
             Await.until(TIMEOUT, () -> after.lines(LogRecord.Stream.STDOUT).size() > before + 3);
-            // The line that was being put together when all stood still may name both.
+            // The line that was being built during the hold may contain both identities.
             assertThat(after.lines(LogRecord.Stream.STDOUT))
                     .last()
                     .asString()
@@ -248,7 +248,7 @@ final class GuestBootTest {
     void execRunsAsTheUserAndLeavesNoProcessWhenItEnds() throws Exception {
         try (GuestChannel channel = configured("trap 'exit 0' TERM; while :; do sleep 0.1; done")) {
             events.await(GuestStatus.Started.class);
-            // A child that left the session with a double fork dies with the session's cgroup (EX11).
+            // A child that left the session with a double fork dies with the session's cgroup.
             ExecRequest request = new ExecRequest(
                     List.of("sh", "-c", "id; stty size; cat /proc/self/cgroup; (trap '' HUP; sleep 777) & exit 5"),
                     true,

@@ -317,7 +317,7 @@ final class GuestInitTest {
         Files.createFile(init.run().resolve("go"));
         RecordingEvents next = new RecordingEvents();
         next.logStored(stored);
-        // The workload never waits: it finishes all its lines while nobody reads.
+        // The workload never blocks: it writes all its lines while no host is reading.
         Await.until(TIMEOUT, () -> childSleeps("60"));
         try (GuestChannel second = init.open(next)) {
             next.awaitLine("done");

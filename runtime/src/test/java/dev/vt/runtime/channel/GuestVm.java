@@ -18,9 +18,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
-/** A real guest under emulation, started without the driver: a BusyBox image, an empty scratch, a volume and a network that leads nowhere. */
+/**
+ * A real guest under emulation, started without the driver, with a BusyBox image, an empty scratch disk, a volume and
+ * an unconnected network.
+ */
 final class GuestVm implements AutoCloseable {
-    /** Of an ext4 of 64 MiB on {@code vdc}. */
+    /** The UUID of the 64 MiB ext4 on {@code vdc}. */
     static final String VOLUME_UUID = "cccccccc-0000-4000-8000-000000000003";
 
     private static final List<String> APPLETS = List.of(
@@ -83,7 +86,7 @@ final class GuestVm implements AutoCloseable {
         return vm;
     }
 
-    /** BusyBox, with links that must not lead init astray. */
+    /** Builds a BusyBox image with symbolic links that must not redirect init. */
     static Path buildImage(Path directory) throws IOException, InterruptedException {
         Path tree = directory.resolve("tree");
         Files.createDirectories(tree.resolve("bin"));
@@ -96,7 +99,7 @@ final class GuestVm implements AutoCloseable {
         for (String applet : APPLETS) {
             Files.createSymbolicLink(tree.resolve("bin").resolve(applet), Path.of("busybox"));
         }
-        // Links that must not lead init astray.
+        // Links that must not redirect init.
         Files.createSymbolicLink(tree.resolve("tmp"), Path.of("/etc"));
         Files.createSymbolicLink(tree.resolve("etc/resolv.conf"), Path.of("/bin/busybox"));
         Files.writeString(tree.resolve("etc/passwd"), "db:x:999:999::/var/db:/bin/sh\n");
@@ -120,7 +123,7 @@ final class GuestVm implements AutoCloseable {
     }
 
     UnixChannel connect() throws InterruptedException {
-        // QEMU's socket is there a moment before it can be connected to.
+        // QEMU's socket file exists briefly before it accepts connections.
         AtomicReference<UnixChannel> transport = new AtomicReference<>();
         Await.until(Duration.ofSeconds(20), () -> {
             try {

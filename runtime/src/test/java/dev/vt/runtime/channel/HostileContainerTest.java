@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What root of a container can do to its host: as much as it was given, and no more. Needs root, crun or runc. */
+/** The limits on what root in a container can do to its host. Needs root, and crun or runc. */
 @Tag("slow")
 final class HostileContainerTest {
     private static final String ID = InitProcess.INSTANCE;
@@ -85,7 +85,7 @@ final class HostileContainerTest {
         return channel;
     }
 
-    /** Both outputs of a command that root runs beside the workload. */
+    /** Runs a script as root in the container and returns its stdout and stderr. */
     private static String root(GuestChannel channel, String script) throws InterruptedException {
         ExecRequest request = new ExecRequest(List.of("sh", "-c", script), false, 0, 0, Map.of(), false);
         StringBuilder out = new StringBuilder();
@@ -102,7 +102,7 @@ final class HostileContainerTest {
     @Test
     void rootReachesNoDeviceFileSocketOrSettingOfTheHost() throws Exception {
         try (GuestChannel channel = running("sleep 1000")) {
-            // Each attempt says so if it works.
+            // Each attempt prints a message if it succeeds.
             List<String> attempts = List.of(
                     "busybox mount -t tmpfs x /srv",
                     "busybox mount -o remount,rw /proc/sys",
@@ -143,7 +143,7 @@ final class HostileContainerTest {
         }
     }
 
-    /** Runtime.md §5: nobody inside is a user of the host, and nobody gains a right. */
+    /** No container user is a host user, and no process can gain privileges. */
     @Test
     void itsProcessesAreNobodyOutside() throws Exception {
         try (GuestChannel channel = running("sleep 1000")) {
@@ -176,7 +176,7 @@ final class HostileContainerTest {
         }
     }
 
-    /** RT34: what it writes is on its own disk, which ends. */
+    /** A container's writes go to its own disk, whose size is limited. */
     @Test
     void aDiskThatIsFilledIsItsOwn() throws Exception {
         try (GuestChannel channel = running("sleep 1000")) {
@@ -190,8 +190,8 @@ final class HostileContainerTest {
     }
 
     /**
-     * In one request: a program that grows little by little may first spend a minute in reading its own code again and again, because the
-     * host's kernel takes that for progress.
+     * Allocates in one request. A program that grows gradually may first thrash for a minute on its own code pages,
+     * which the host's kernel counts as progress.
      */
     @Test
     void outOfMemoryEndsTheWorkloadAndIsToldApart() throws Exception {
@@ -205,7 +205,7 @@ final class HostileContainerTest {
         }
     }
 
-    /** By the host's own count: what is in the container's control group. */
+    /** Lists the processes in the container's cgroup, as seen by the host. */
     private static List<ProcessHandle> processes() {
         List<ProcessHandle> found = new ArrayList<>();
         for (String hierarchy : List.of("pids", ".")) {
@@ -216,7 +216,7 @@ final class HostileContainerTest {
                             .forEach(
                                     pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(found::add));
                 } catch (IOException e) {
-                    return List.of(); // it went while it was read
+                    return List.of(); // the process exited during the read
                 }
             }
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** RT22 to RT25 from the host's side: what a guest can do is close its channel, and nothing more. */
+/** The host's side of the protocol: the worst that a guest can do is close its own channel. */
 final class HostileGuestTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -78,7 +78,7 @@ final class HostileGuestTest {
                 .cause()
                 .isInstanceOfSatisfying(ChannelException.class, e -> {
                     assertThat(e.kind()).isEqualTo(ChannelException.Kind.INIT_PROTOCOL);
-                    assertThat(e).hasMessageContaining("7 to 9").hasMessageContaining("this agent 1");
+                    assertThat(e).hasMessageContaining("7 to 9").hasMessageContaining("this agent uses 1");
                 });
     }
 
@@ -164,7 +164,7 @@ final class HostileGuestTest {
         }
     }
 
-    /** The guest sends damaged bytes, then asks for a new beginning as init does when it sees garbage. */
+    /** The guest sends damaged bytes, then requests a resync as init does when it receives garbage. */
     private void healsAfter(ScriptedGuest one, byte[] damaged) throws Exception {
         guest.close();
         guest = one;
@@ -264,7 +264,7 @@ final class HostileGuestTest {
             while (received + 16384 <= FrameCodec.CREDIT) {
                 received += guest.receive(Frame.DATA).payload().length;
             }
-            // Everything is used up: only a PONG comes now.
+            // All credit is used, so the next frame must be the PONG.
             guest.send(Frame.PING, 0, new byte[] {5});
             Frame next = guest.receive();
             assertThat(next.type()).isEqualTo(Frame.PONG);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** RT22 to RT25 from the guest's side: the real init against damaged bytes and a host that breaks the rules. */
+/** The guest's side of the protocol: the real init against damaged bytes and a host that violates the protocol. */
 final class HostileHostTest {
     private InitProcess init;
     private UnixChannel transport;

@@ -11,7 +11,10 @@ import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** The real init as a plain process that listens on a Unix socket, or calls one; guest/build.sh builds it if it is not there. */
+/**
+ * The real init as a plain process that listens on a Unix socket or connects to one. guest/build.sh builds it if it is
+ * missing.
+ */
 final class InitProcess implements AutoCloseable {
     static final String INSTANCE = "inst_test";
     static final String BOOT = "boot_test";
@@ -29,12 +32,12 @@ final class InitProcess implements AutoCloseable {
         return listening(false);
     }
 
-    /** Named {@link #TEMPLATE}'s until it is given an identity. */
+    /** Starts an init that has the identity of {@link #TEMPLATE} until it is assigned one. */
     static InitProcess startTemplate() throws IOException, InterruptedException {
         return listening(true);
     }
 
-    /** As where the transport is vsock: the guest calls the host. */
+    /** Starts an init that connects to the host, as over vsock. */
     static InitProcess startCalling(Path socket) throws IOException, InterruptedException {
         return start("--dial", socket, Files.createTempDirectory("vt-init"), false);
     }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * RT25: a guest says its last words and is gone in the same moment. They are handed over, whichever thread of the host runs first. The
- * tests hold the link's lock where they need the end to overtake whoever waits.
+ * A guest's final output is delivered even if it exits immediately afterwards, whichever host thread runs first. The
+ * tests hold the link's lock to make the end of the link overtake a waiting thread.
  */
 final class LinkEndTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -34,7 +34,7 @@ final class LinkEndTest {
     @BeforeEach
     void greet() throws Exception {
         guest = new ScriptedGuest();
-        Greeting greeting = new Greeting(InitProcess.INSTANCE, InitProcess.BOOT, null);
+        GuestHandshake greeting = new GuestHandshake(InitProcess.INSTANCE, InitProcess.BOOT, null);
         link = new Link(new Breakable(), greeting, 1, HostChannel.PING_PERIOD);
         link.start((stream, kind) -> {});
         guest.greet();
@@ -92,7 +92,7 @@ final class LinkEndTest {
 
         guest.send(Frame.MSG, 0, ScriptedGuest.status("exited"));
 
-        assertThat(link.messages().nextTold()).isEqualTo(ScriptedGuest.status("exited"));
+        assertThat(link.messages().nextNotification()).isEqualTo(ScriptedGuest.status("exited"));
     }
 
     @Test
@@ -106,7 +106,7 @@ final class LinkEndTest {
 
     private FutureTask<JsonNode> ask() {
         FutureTask<JsonNode> asked =
-                new FutureTask<>(() -> link.messages().ask(Json.object().put("type", "config"), TIMEOUT));
+                new FutureTask<>(() -> link.messages().request(Json.object().put("type", "config"), TIMEOUT));
         Thread.ofVirtual().start(asked);
         return asked;
     }
@@ -134,10 +134,10 @@ final class LinkEndTest {
         }
     }
 
-    /** Returns when the writer has done what it does at once about its failure. */
+    /** Fails a write and returns once the writer has reacted to it. */
     private void failAWrite() throws Exception {
         writesFail = true;
-        link.messages().say(Json.object().put("type", "release"));
+        link.messages().post(Json.object().put("type", "release"));
         Thread writer = failedWriter.get(10, TimeUnit.SECONDS);
         Await.until(TIMEOUT, () -> writer.getState() == Thread.State.TIMED_WAITING || !writer.isAlive());
     }

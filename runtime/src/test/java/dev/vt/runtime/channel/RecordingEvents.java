@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps everything a guest says; thread-safe. */
+/** Records all events of a guest. Thread-safe. */
 class RecordingEvents implements GuestEvents {
     private final List<GuestStatus> statuses = new ArrayList<>();
     private final List<LogRecord> records = new ArrayList<>();

@@ -16,7 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A guest that does exactly what a test says. Used by the test's thread. */
+/** A guest that the test controls frame by frame, from its own thread. */
 final class ScriptedGuest implements AutoCloseable {
     private final Path directory;
     private final UnixChannel hostSide;
@@ -67,7 +67,7 @@ final class ScriptedGuest implements AutoCloseable {
         }
     }
 
-    /** The next frame of that type; others are passed over. */
+    /** Returns the next frame of this type, skipping others. */
     Frame receive(int type) throws IOException {
         Frame frame = receive();
         while (frame.type() != type) {
@@ -88,7 +88,7 @@ final class ScriptedGuest implements AutoCloseable {
                 .put("uptime_ms", 1);
     }
 
-    /** Answers SYNC as init does, and takes the WELCOME. */
+    /** Answers SYNC as init does, and reads the WELCOME. */
     void greet() throws IOException {
         Frame sync = receive(Frame.SYNC);
         write(new byte[FrameCodec.PADDING]);

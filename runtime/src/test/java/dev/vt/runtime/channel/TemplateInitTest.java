@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The real init as a template, and as what was restored from one (RT36). */
+/** The real init as a template, and as a guest restored from one. */
 final class TemplateInitTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final RestoredIdentity IDENTITY =
@@ -74,7 +74,10 @@ final class TemplateInitTest {
                 .isInstanceOf(ChannelException.class);
     }
 
-    /** RT36: the keys that a rehearsal makes the kernel draw are this clone's own, and its identity gets other entropy. */
+    /**
+     * The keys that the kernel generates during a rehearsal are unique to this clone, and its identity gets fresh
+     * entropy.
+     */
     @Test
     void aRehearsalNeedsEntropyAndUsesItUp() throws Exception {
         try (ByteChannelPair transport = init.connect()) {
@@ -90,7 +93,10 @@ final class TemplateInitTest {
         }
     }
 
-    /** Two clones never share random numbers: no identity is taken before entropy, nor half an identity, nor half of the entropy. */
+    /**
+     * Two clones never share random numbers: init rejects an identity before entropy, a partial identity and
+     * insufficient entropy.
+     */
     @Test
     void refusesAnIdentityBeforeEntropy() throws Exception {
         try (ByteChannelPair transport = init.connect()) {
@@ -142,7 +148,7 @@ final class TemplateInitTest {
                 init.connect(), InitProcess.TEMPLATE.guestId(), InitProcess.TEMPLATE.guestBootId(), 1, TIMEOUT, events);
     }
 
-    /** A host that says things in an order that {@link GuestChannel} never does. */
+    /** A host that sends messages in an order that {@link GuestChannel} never uses. */
     private static final class Raw {
         private static final byte[] SYNC = {1, 2, 3, 4, 5, 6, 7, 8};
         private final ByteChannelPair transport;

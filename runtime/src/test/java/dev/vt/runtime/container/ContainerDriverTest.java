@@ -27,7 +27,7 @@ class ContainerDriverTest extends VmDriverContract {
     @TempDir
     static Path directory;
 
-    /** The container's users are nobody here, and pass through. */
+    /** The container's users have no host permissions, and must be able to traverse the directory. */
     @BeforeAll
     static void letThrough() throws IOException {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
@@ -69,7 +69,7 @@ class ContainerDriverTest extends VmDriverContract {
         return false;
     }
 
-    /** RT13: each of them runs a container here, so either will do. */
+    /** Both runtimes pass the self-test. */
     @Test
     void eitherRuntimeRunsContainers() {
         for (String runtime : List.of("crun", "runc")) {
@@ -81,7 +81,7 @@ class ContainerDriverTest extends VmDriverContract {
         }
     }
 
-    /** RT14. */
+    /** Containers run only if the operator allows weak isolation. */
     @Test
     void isUnusableWhereWeakIsolationIsNotAllowed() {
         try (VmDriver driver = new ContainerDriver(config(false, List.of("crun")))) {

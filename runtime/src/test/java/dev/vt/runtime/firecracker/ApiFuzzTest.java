@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Security.md §2: what a VMM says is hostile input. */
+/** Fuzzes the parser with untrusted VMM output. */
 class ApiFuzzTest {
     @Test
     void anyBytesAreAnAnswerWithinItsBoundsOrRefused() {
@@ -16,22 +16,22 @@ class ApiFuzzTest {
     }
 
     private static void answer(byte[] input, SplittableRandom random) {
-        Optional<ApiAnswer> whole = parse(input, input.length);
+        Optional<ApiResponse> whole = parse(input, input.length);
         if (whole.isPresent()) {
-            ApiAnswer answer = whole.get();
+            ApiResponse answer = whole.get();
             assertThat(answer.status()).isBetween(100, 599);
-            assertThat(answer.body()).hasSizeLessThanOrEqualTo(ApiAnswer.MAX_BODY);
+            assertThat(answer.body()).hasSizeLessThanOrEqualTo(ApiResponse.MAX_BODY);
             assertThat(answer.fault()).hasSizeLessThanOrEqualTo(512).matches("[\\x20-\\x7e]*");
-            // What follows is another answer's: it changes nothing.
+            // Trailing bytes belong to another response and have no effect.
             byte[] longer = java.util.Arrays.copyOf(input, input.length + random.nextInt(100));
             assertThat(parse(longer, longer.length).orElseThrow().body()).isEqualTo(answer.body());
         }
     }
 
-    /** Empty also for what is refused. */
-    private static Optional<ApiAnswer> parse(byte[] bytes, int length) {
+    /** Returns empty also for rejected input. */
+    private static Optional<ApiResponse> parse(byte[] bytes, int length) {
         try {
-            return ApiAnswer.parse(bytes, length);
+            return ApiResponse.parse(bytes, length);
         } catch (IOException refused) {
             return Optional.empty();
         }

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The contract against a double: processes, jails, uids, groups, locks and sockets are real, the guest is simulated. Needs root and a
- * kernel bundle.
+ * The contract against a fake Firecracker: processes, jails, uids, cgroups, locks and sockets are real, and the guest
+ * is simulated. Needs root and a kernel bundle.
  */
 @Tag("slow")
 class FirecrackerDriverTest extends VmDriverContract {
@@ -58,7 +58,7 @@ class FirecrackerDriverTest extends VmDriverContract {
                 bundle,
                 installed.binaries(),
                 installed.pins(),
-                // The double has no use for it, and not every machine that tests has one.
+                // The fake does not use KVM, and not every test machine has it.
                 Path.of("/dev/null"),
                 66_000,
                 CGROUPS);
@@ -88,7 +88,7 @@ class FirecrackerDriverTest extends VmDriverContract {
         return spec(id, "boot_1").withDisks(List.of(new VmSpec.Disk(disk, readOnly, null, true)));
     }
 
-    /** RT32: its own user, no capability, a filter, and in its jail nothing of another VM. */
+    /** The VMM has its own user, no capabilities and a seccomp filter, and sees nothing of other VMs in its jail. */
     @Test
     void theVmmIsConfined() throws Exception {
         Path disk = Files.write(directory.resolve("confined"), new byte[4096]);
@@ -122,7 +122,10 @@ class FirecrackerDriverTest extends VmDriverContract {
         }
     }
 
-    /** Storage.md ST6, at the last gate (docs/adr/0058): the keeper holds the lock for as long as the VMM lives. */
+    /**
+     * The disk lock is the last defence against two writers (docs/adr/0058). The keeper holds it for as long as the VMM
+     * runs.
+     */
     @Test
     void anExclusiveDiskIsOneVmsAlone() throws Exception {
         Path disk = Files.write(directory.resolve("disk"), new byte[4096]);
@@ -145,7 +148,7 @@ class FirecrackerDriverTest extends VmDriverContract {
         }
     }
 
-    /** Whatever call fails, and however: an error that names it, and nothing left behind. */
+    /** Any failed API call gives an error that names it, and leaves nothing behind. */
     @Test
     void aVmmThatFailsAtAnyCallLeavesNothingBehind() throws Exception {
         Path disk = Files.write(directory.resolve("disk"), new byte[4096]);
@@ -187,7 +190,7 @@ class FirecrackerDriverTest extends VmDriverContract {
         }
     }
 
-    /** An agent that died between two calls has left a machine that nobody can finish. */
+    /** An agent that crashes between two calls leaves a VM that cannot be completed. */
     @Test
     void aHalfMadeMachineIsNotAdopted() throws Exception {
         try (VmDriver driver = newDriver()) {
@@ -224,7 +227,7 @@ class FirecrackerDriverTest extends VmDriverContract {
         }
     }
 
-    /** A snapshot names the tap of its template, which is gone; the VM has its own. */
+    /** A snapshot names its template's tap, which no longer exists; the VM uses its own. */
     @Test
     void aRestoredVmHasItsOwnTap() throws Exception {
         String tap = "vtfc" + ProcessHandle.current().pid() % 100_000;

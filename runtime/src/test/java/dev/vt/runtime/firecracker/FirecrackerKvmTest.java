@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The contract with real guests on KVM: {@code ./dev test kvm}. Needs root, {@code /dev/kvm} that runs guests, and Firecracker installed and pinned
- * as docs/guides/firecracker.md says. Without them it fails and says what is missing: nobody asks for it by accident.
+ * The contract with real guests on KVM: {@code ./dev test kvm}. Needs root, a working {@code /dev/kvm}, and Firecracker
+ * installed and pinned as in docs/guides/firecracker.md. It only runs on request, so it fails instead of skipping if
+ * one of them is missing.
  */
 @Tag("kvm")
 class FirecrackerKvmTest extends VmDriverContract {

@@ -46,13 +46,13 @@ class PinnedBinariesTest {
     @Test
     void aMissingProgramIsNamed() throws Exception {
         Files.delete(installed.binaries().resolve("jailer"));
-        assertRefused("binaries/jailer is not there");
+        assertRefused("binaries/jailer does not exist");
     }
 
     @Test
     void withoutPinsNothingRuns() throws Exception {
         Files.delete(installed.pins());
-        assertRefused("pins is not there, so no version of Firecracker may run");
+        assertRefused("pins does not exist, so no version of Firecracker may run");
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostFactsTest {
-    /** runtime.md §13, both columns. */
+    /** The cgroup limits, for both v1 and v2. */
     @Test
     void limitsBecomeTheFilesOfEachHierarchy() {
         Cgroups.Limits limits = new Cgroups.Limits(256L << 20, 50, 512);
@@ -33,7 +33,7 @@ class HostFactsTest {
         assertThat(Cgroups.diskShare("cpu", 50)).isEmpty();
     }
 
-    /** RT35, ADR 167. */
+    /** The CPU weight of all VMs together (ADR 167). */
     @Test
     void allVmsTogetherWeighMoreThanTheHostsServices(@TempDir Path mount) throws Exception {
         Path parent = Files.createDirectory(mount.resolve("vt-test"));
@@ -66,7 +66,7 @@ class HostFactsTest {
                 .isEqualTo(OptionalLong.of(2_600_000));
     }
 
-    /** Cluster.md L3: a guest goes on where it finds the same instructions, at whatever speed. */
+    /** The CPU model id depends on the instruction set, not on the clock speed. */
     @Test
     void cpusWithTheSameInstructionsAreOneModel() {
         List<String> cpu = List.of(

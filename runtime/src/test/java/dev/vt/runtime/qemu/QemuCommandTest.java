@@ -42,7 +42,7 @@ class QemuCommandTest {
                 .isEqualTo("quiet panic=-1 console=ttyS0 reboot=t vt.id=inst_1 vt.boot=boot_1 vt.ctl=virtio");
     }
 
-    /** RT33 and the package's invariant. */
+    /** The command line enables the sandbox and contains no host paths. */
     @Test
     void noPathOfTheHostReachesTheCommandLine() {
         List<String> argv =
@@ -58,7 +58,7 @@ class QemuCommandTest {
                 .contains("tap,id=net0,fd=10");
     }
 
-    /** An image from somewhere may name any file of the host as the one beneath it. */
+    /** An untrusted image may name any host file as its backing file. */
     @Test
     void aQcow2ImageIsNeverOnTopOfAnotherFile() {
         VmSpec.Disk disk = new VmSpec.Disk(Path.of("/secret/image"), VmSpec.Format.QCOW2, false, "boot", true);

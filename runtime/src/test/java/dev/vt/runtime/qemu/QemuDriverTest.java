@@ -70,7 +70,9 @@ class QemuDriverTest extends VmDriverContract {
         return BUNDLE;
     }
 
-    /** Storage.md ST6, at the last gate: two VMs never have one disk, and the first has it for as long as its process lives. */
+    /**
+     * The disk lock is the last defence against two VMs sharing a disk, and lasts as long as the first VM's process.
+     */
     @Test
     void anExclusiveDiskIsOneVmsAlone() throws Exception {
         Path disk = Files.write(directory.resolve("disk"), new byte[4096]);
@@ -87,7 +89,7 @@ class QemuDriverTest extends VmDriverContract {
         }
         driver.close();
 
-        // Another driver, as after a restart: the lock is where it was.
+        // The lock is still held under a new driver, as after a restart.
         VmDriver next = newDriver();
         VmSpec second = withDisk(PREFIX + "second", disk, true);
         assertThatThrownBy(() -> next.create(second)).isInstanceOf(VmDriverException.class);
@@ -98,7 +100,7 @@ class QemuDriverTest extends VmDriverContract {
         next.close();
     }
 
-    /** RT32, §16.20: what somebody has who broke out of a guest. */
+    /** What an attacker who escapes from a guest into QEMU has access to. */
     @Test
     void aVmmHasAUserOfItsOwnNoRightsAndOnlyItsOwnFiles() throws Exception {
         try (VmDriver driver = newDriver()) {
@@ -124,7 +126,7 @@ class QemuDriverTest extends VmDriverContract {
         }
     }
 
-    /** RT32, ADR 168: a shell with all that QEMU has tries its luck, and prints what worked. */
+    /** A shell with QEMU's privileges tries to escape the jail and prints what succeeded (ADR 168). */
     @Test
     void whoBrokeOutOfAGuestFindsNoHostAndMisleadsNoAgent() throws Exception {
         String id = PREFIX + "broken";
@@ -164,7 +166,10 @@ class QemuDriverTest extends VmDriverContract {
         }
     }
 
-    /** A guest's kernel may hand over the first bytes of a host before it knows that there is one. A second SYNC would come after 5 s. */
+    /**
+     * A guest's kernel may deliver the host's first bytes before it reports the connection. A second SYNC would come
+     * only after 5 s.
+     */
     @Test
     void theFirstSyncOfEveryConnectionIsAnswered() throws Exception {
         String id = PREFIX + "greeted";
@@ -200,7 +205,7 @@ class QemuDriverTest extends VmDriverContract {
         return files;
     }
 
-    /** RT13, §16.21, with a QEMU whose guests on "KVM" print and die, for they have no init. */
+    /** The self-test, with a QEMU whose "KVM" guests print and then die because they have no init. */
     @Test
     void aKvmOnWhichNoGuestAnswersIsEmulationWhereThatIsAllowed(@TempDir Path own) throws Exception {
         Path qemu = Files.writeString(own.resolve("qemu"), """
@@ -235,7 +240,7 @@ class QemuDriverTest extends VmDriverContract {
         }
     }
 
-    /** A disk image brings its own kernel: here sixteen-bit code that greets over the serial line. */
+    /** A disk image boots its own kernel: here, 16-bit code that prints to the serial port. */
     @Test
     void bootsADiskByItsFirmwareAndTakesOthersWhileItRuns() throws Exception {
         Path boot = Files.write(directory.resolve("boot"), BootSector.saying("hello from the disk"));
@@ -265,7 +270,7 @@ class QemuDriverTest extends VmDriverContract {
 
         VmDriver next = newDriver();
         next.adopt();
-        // Sixteen-bit code answers no request to let go of a disk.
+        // The 16-bit code does not respond to a request to release a disk.
         assertThatThrownBy(() -> next.detachDisk(spec.id(), more))
                 .isInstanceOfSatisfying(
                         VmDriverException.class, e -> assertThat(e.detail()).isEqualTo("disk_busy"));

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Security.md §2: what a VMM says is hostile input. */
+/** Fuzzes the monitor's line reader with untrusted VMM output. */
 class QmpFuzzTest {
     @Test
     void anyBytesInAnyPiecesAreLinesOfJsonOrRefused() {

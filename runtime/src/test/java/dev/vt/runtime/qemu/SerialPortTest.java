@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test is the VMM. */
+/** The test acts as the VMM. */
 class SerialPortTest {
     @TempDir
     Path directory;
@@ -55,7 +55,7 @@ class SerialPortTest {
         assertThat(port.newest()).asString().isEqualTo("login: # ");
     }
 
-    /** Nobody reads, and the guest writes on; its last words are there when it has ended. */
+    /** The guest keeps writing without a reader, and its final output is available after it exits. */
     @Test
     void keepsTheNewestAndHoldsNoGuestUp() throws Exception {
         byte[] much = new byte[QemuCommand.CONSOLE_BYTES * 4];

@@ -41,7 +41,7 @@ class TemplateStoreTest {
         assertThat(next.find("b")).isEmpty();
     }
 
-    /** RT37: a state that changed on disk is not restored, whether or not it was found right before. */
+    /** A state file that changed on disk is not restored, even if it was verified earlier. */
     @Test
     void aChangedStateIsDropped() throws IOException {
         put("a", "state of a");
@@ -95,7 +95,7 @@ class TemplateStoreTest {
         assertThat(files()).isEmpty();
     }
 
-    /** The agent died between the two files. */
+    /** The agent crashed between writing the two files. */
     @Test
     void aStateWithoutADescriptionIsRemovedAtTheNextStart() throws IOException {
         put("a", "a");

@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
-/** runtime.md §5: 10 000 VMs on 500 nodes in one process. */
+/** Runs 10 000 VMs on 500 nodes in one process. */
 class ManyVmsTest {
     private static final int NODES = 500;
     private static final int VMS = 20;
@@ -62,7 +62,7 @@ class ManyVmsTest {
         void on(VmDriver node) throws Exception;
     }
 
-    /** Some at a time: an open channel has buffers on both sides. */
+    /** Limits concurrency, because an open channel has buffers on both sides. */
     private static void forEach(List<VmDriver> nodes, Work work) throws Exception {
         try (ExecutorService workers =
                 Executors.newFixedThreadPool(50, Thread.ofVirtual().factory())) {

@@ -14,14 +14,14 @@ public final class StandaloneGuest {
     private final String bootId;
     private boolean template;
 
-    /** @param powerOff called once, when the guest ends itself */
+    /** @param powerOff called once, when the guest powers off */
     public StandaloneGuest(String vmId, String bootId, Runnable powerOff) {
         this.vmId = vmId;
         this.bootId = bootId;
         this.guest = new SimGuest(vmId, bootId, GuestScript.healthy(), SimTime.real(), powerOff);
     }
 
-    /** @param asTemplate a guest that waits to be saved, and says so */
+    /** @param asTemplate whether the guest reports that it is a template */
     public void powerOn(boolean asTemplate) {
         template = asTemplate;
         if (asTemplate) {
@@ -40,7 +40,7 @@ public final class StandaloneGuest {
         return guest.save().put("vm", vmId).put("template", template);
     }
 
-    /** Paused, and as it was saved. */
+    /** Loads a saved state and leaves the guest paused. */
     public static StandaloneGuest load(JsonNode memory, Runnable powerOff) throws IOException {
         String vmId = memory.path("vm").asText();
         String bootId = memory.path("boot_id").asText();

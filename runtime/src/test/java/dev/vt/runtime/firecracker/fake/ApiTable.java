@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code api.table}: which calls there are, when they are allowed, and what they may say. */
+/** Validates requests against {@code api.table}, which lists the calls, their phases and their fields. */
 public final class ApiTable {
     private static final String BODY = "An error occurred when deserializing the json body of a request: ";
 
     private final List<Call> calls;
 
-    /** When a call is allowed, and what Firecracker says at any other time. */
+    /** The phase in which a call is allowed, and Firecracker's error in any other phase. */
     public enum Phase {
         FRESH,
         CONFIGURED,
@@ -56,7 +56,7 @@ public final class ApiTable {
         return new ApiTable(calls);
     }
 
-    /** Why Firecracker would refuse this; empty if it would not for its form. */
+    /** Returns the error with which Firecracker would reject this request; empty if it is well-formed. */
     public Optional<String> refusal(String method, String path, JsonNode body, Phase phase) {
         for (Call call : calls) {
             if (call.matches(method, path)) {

@@ -87,7 +87,7 @@ public final class FakeFirecracker {
                 connection.output().write(answer(words[0], words[1], body));
             }
         } catch (IOException e) {
-            // The client has what it wanted.
+            // The client has closed the connection.
             return;
         }
     }
@@ -225,7 +225,7 @@ public final class FakeFirecracker {
         startCalling(booted);
     }
 
-    /** The guest resets its machine, and that ends Firecracker. */
+    /** A guest reset makes Firecracker exit. */
     private static void reset() {
         Runtime.getRuntime().halt(0);
     }
@@ -242,7 +242,7 @@ public final class FakeFirecracker {
         devices.forEach(state.putObject("devices")::set);
         Files.write(Path.of(body.path("snapshot_path").asText()), Json.bytes(state));
         Files.write(Path.of(body.path("mem_file_path").asText()), new byte[1 << 20]);
-        // The device tells its driver that all connections are gone.
+        // The device notifies its driver that all connections are closed.
         if (line.isPresent()) {
             line.get().close();
         }
@@ -279,7 +279,7 @@ public final class FakeFirecracker {
         startCalling(loaded);
     }
 
-    // ---- vsock: the guest calls port 5161 of its host, again whenever the line is gone
+    // ---- vsock: the guest connects to port 5161 of its host, and reconnects when the connection closes
 
     private void startCalling(StandaloneGuest caller) {
         Path host = Path.of(devices.get("/vsock").path("uds_path").asText() + "_5161");

@@ -12,8 +12,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * Both programs, and the pins of them, as an operator would install them. The jailer takes the real one's arguments and does what it does;
- * besides, it mounts a JVM into the jail, for its Firecracker.
+ * Fake Firecracker and jailer binaries with their pins file, installed as an operator would. The jailer behaves like
+ * the real one, and also mounts a JVM into the jail for the fake Firecracker.
  */
 public final class FakeInstallation {
     private static final String FIRECRACKER = """
@@ -108,7 +108,7 @@ public final class FakeInstallation {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** What {@link FakeFirecracker} needs, where a user without rights can read it. */
+    /** Copies the classes of {@link FakeFirecracker} to where an unprivileged user can read them. */
     private static void copyClasses(Path target) throws IOException {
         // Surefire's own property: its class path is one jar that only names the others.
         String path = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
@@ -148,7 +148,7 @@ public final class FakeInstallation {
         return directory.resolve("pins");
     }
 
-    /** From now on, for every VM: see {@link FakeFirecracker}. */
+    /** Sets the faults for all later calls of every VM: see {@link FakeFirecracker}. */
     public void misbehave(String... faults) throws IOException {
         Path fresh = shared().resolve("faults.new");
         Files.write(fresh, String.join("\n", faults).getBytes(StandardCharsets.UTF_8));

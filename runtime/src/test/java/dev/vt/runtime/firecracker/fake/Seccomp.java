@@ -7,7 +7,10 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/** Puts every thread of this process under a filter, seccomp(2), that allows everything: what counts is that there is one. */
+/**
+ * Installs a seccomp(2) filter that allows everything on every thread of this process. The driver only checks that one
+ * is present.
+ */
 final class Seccomp {
     private static final long PRCTL = 157;
     private static final long SET_NO_NEW_PRIVS = 38;

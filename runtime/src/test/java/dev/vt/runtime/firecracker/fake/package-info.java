@@ -1,6 +1,6 @@
 /**
- * A program that answers Firecracker's API as the real one does, with a simulated guest behind its vsock: started by the driver like the real
- * one, through a jailer, in a jail, under a uid. It runs no guest code; what it proves is the driver.
+ * A fake Firecracker that implements the API, with a simulated guest behind its vsock. The driver starts it like the
+ * real one: through a jailer, in a jail and under its own uid. It runs no guest code and tests only the driver.
  */
 @NullUnmarked
 package dev.vt.runtime.firecracker.fake;

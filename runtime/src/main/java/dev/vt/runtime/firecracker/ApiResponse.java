@@ -11,7 +11,7 @@ import java.util.Optional;
  * An HTTP/1.1 response (RFC 9112) in the subset that Firecracker sends: a status line, header fields and a body with a
  * Content-Length. Anything else is rejected, because a guest may have compromised the process.
  */
-record ApiAnswer(int status, byte[] body) {
+record ApiResponse(int status, byte[] body) {
     static final int MAX_HEAD = 8 << 10;
     static final int MAX_BODY = 64 << 10;
     private static final int MAX_FAULT = 512;
@@ -24,7 +24,7 @@ record ApiAnswer(int status, byte[] body) {
      * @return empty if more bytes are needed
      * @throws IOException if the response is malformed or exceeds the limits
      */
-    static Optional<ApiAnswer> parse(byte[] bytes, int length) throws IOException {
+    static Optional<ApiResponse> parse(byte[] bytes, int length) throws IOException {
         int end = endOfHead(bytes, Math.min(length, MAX_HEAD));
         if (end < 0) {
             if (length >= MAX_HEAD) {
@@ -51,7 +51,7 @@ record ApiAnswer(int status, byte[] body) {
         int from = end + END_OF_HEAD.length;
         return length - from < size
                 ? Optional.empty()
-                : Optional.of(new ApiAnswer(status, Arrays.copyOfRange(bytes, from, from + size)));
+                : Optional.of(new ApiResponse(status, Arrays.copyOfRange(bytes, from, from + size)));
     }
 
     private static int endOfHead(byte[] bytes, int limit) {

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>Format: QEMU's {@code docs/devel/migration}, "Stream structure"; the flags are those of {@code migration/ram.c}.
  */
-final class WithoutZeroPages extends InputStream {
+final class ZeroPageFilter extends InputStream {
     /** "QEVM", version 3. */
     private static final long MAGIC = 0x5145564d_00000003L;
 
@@ -50,7 +50,7 @@ final class WithoutZeroPages extends InputStream {
     private String block = "";
     private long unlistedBytes;
 
-    WithoutZeroPages(InputStream stream) {
+    ZeroPageFilter(InputStream stream) {
         this.in = new BufferedInputStream(stream, 1 << 16);
     }
 

@@ -20,14 +20,14 @@ import java.util.concurrent.FutureTask;
  * Passes open and locked disk files to a running QEMU, never their paths. It uses a separate monitor, because a
  * descriptor must be sent together with the command that accepts it.
  */
-final class OpenFiles {
+final class DiskDescriptors {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final String vmId;
     private final Path directory;
 
     /** @param directory of the VM's sockets */
-    OpenFiles(String vmId, Path directory) {
+    DiskDescriptors(String vmId, Path directory) {
         this.vmId = vmId;
         this.directory = directory;
     }

@@ -20,10 +20,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Resizes, attaches and detaches the disks of a running VM. Only a {@code q35} supports hot-plugging; its files are
- * passed by {@link OpenFiles}. QEMU tracks which slots are in use, and the VM's saved spec lists its disks.
+ * passed by {@link DiskDescriptors}. QEMU tracks which slots are in use, and the VM's saved spec lists its disks.
  */
-final class HotDisks {
-    private static final Logger log = LoggerFactory.getLogger(HotDisks.class);
+final class DiskHotplug {
+    private static final Logger log = LoggerFactory.getLogger(DiskHotplug.class);
     /** A guest's kernel responds to an eject promptly or not at all. */
     private static final Duration RELEASE = Duration.ofSeconds(10);
 
@@ -32,7 +32,7 @@ final class HotDisks {
     private final QemuVm vm;
     private final Machines machines;
 
-    HotDisks(Machines machines, QemuVm vm) {
+    DiskHotplug(Machines machines, QemuVm vm) {
         this.machines = machines;
         this.vm = vm;
     }
@@ -83,7 +83,7 @@ final class HotDisks {
             int slot = freeSlot();
             int index = index(slot);
             String node = QemuCommand.diskNode(index);
-            new OpenFiles(vm.spec().id(), machines.run(vm.spec().id())).hand(Map.of(index + 1, disk));
+            new DiskDescriptors(vm.spec().id(), machines.run(vm.spec().id())).hand(Map.of(index + 1, disk));
             vm.execute("blockdev-add", QemuCommand.blockNode(index, disk));
             ObjectNode device = Json.object();
             device.put("driver", "virtio-blk-pci")

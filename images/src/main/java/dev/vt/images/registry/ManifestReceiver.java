@@ -20,14 +20,14 @@ import java.util.Set;
  * Accepts a pushed manifest. Its blobs are located, fetched to this server and replicated to a majority of servers
  * before the manifest is added to the catalog. Runs on the request thread of the leader.
  */
-final class ManifestIntake {
+final class ManifestReceiver {
     /**
      * An accepted manifest.
      *
      * @param subject the manifest that it refers to, if any
      * @param event the id of the event that makes it visible
      */
-    record Taken(OciDigest digest, Optional<OciDigest> subject, long event) {}
+    record Accepted(OciDigest digest, Optional<OciDigest> subject, long event) {}
 
     private record Parts(Set<OciDigest> blobs, Set<OciDigest> manifests, Optional<OciDigest> subject) {}
 
@@ -35,7 +35,7 @@ final class ManifestIntake {
     private final RegistryCatalog catalog;
     private final BlobPeers peers;
 
-    ManifestIntake(RegistryStore store, RegistryCatalog catalog, BlobPeers peers) {
+    ManifestReceiver(RegistryStore store, RegistryCatalog catalog, BlobPeers peers) {
         this.store = store;
         this.catalog = catalog;
         this.peers = peers;
@@ -45,7 +45,7 @@ final class ManifestIntake {
      * @param reference a tag, or the digest of the content
      * @throws RegistryException if the manifest is invalid, or {@code UNAVAILABLE} if the client should retry
      */
-    Taken take(RegistryAccess.Author author, String repository, String reference, String mediaType, byte[] content)
+    Accepted take(RegistryAccess.Author author, String repository, String reference, String mediaType, byte[] content)
             throws IOException {
         OciDigest digest = OciDigest.of(content);
         boolean byDigest = OciDigest.isValid(reference);
@@ -79,7 +79,7 @@ final class ManifestIntake {
         peers.secure(all);
         Optional<String> tag = byDigest ? Optional.empty() : Optional.of(reference);
         RegistryCatalog.Push push = new RegistryCatalog.Push(manifest, tag, blobs, parts.subject());
-        return new Taken(digest, parts.subject(), catalog.push(author, repository, push));
+        return new Accepted(digest, parts.subject(), catalog.push(author, repository, push));
     }
 
     /** Returns the blobs with their actual sizes, ignoring the sizes in the manifest. */

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param restoredFrom the saved identity that HELLO may also report until the restored guest has its own; otherwise
  *     null
  */
-record Greeting(String instanceId, String bootId, @Nullable SavedGuest restoredFrom) {
+record GuestHandshake(String instanceId, String bootId, @Nullable SavedGuest restoredFrom) {
     private static final int PROTOCOL = GuestChannel.PROTOCOL;
 
     /** Returns a copy that accepts only the guest's own identity. */
-    Greeting named() {
-        return new Greeting(instanceId, bootId, null);
+    GuestHandshake named() {
+        return new GuestHandshake(instanceId, bootId, null);
     }
 
     /** @throws ChannelException {@code HANDSHAKE} or {@code INIT_PROTOCOL} */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class MachineTest {
+class MachineRequestsTest {
     private static final KernelBundle BUNDLE = new KernelBundle(
             Path.of("bundle"),
             "hash",
@@ -35,21 +35,21 @@ class MachineTest {
                 Map.of());
     }
 
-    /** Against the published description: form, order and phase of every call. */
+    /** Checks the form, order and phase of every call against Firecracker's published API. */
     @Test
     void everyCallIsAllowedWhereItIsMade() throws Exception {
         ApiTable table = ApiTable.load();
         VmSpec spec = spec(2);
-        for (ApiRequest call : Machine.boot(spec, "quiet")) {
+        for (ApiRequest call : MachineRequests.boot(spec, "quiet")) {
             assertThat(table.refusal(call.method(), call.path(), call.body(), Phase.CONFIGURED))
                     .as("%s %s", call, call.body())
                     .isEmpty();
         }
-        assertAllowed(table, Machine.start(), Phase.CONFIGURED);
-        assertAllowed(table, Machine.run(false), Phase.RUNNING);
-        assertAllowed(table, Machine.save(), Phase.PAUSED);
+        assertAllowed(table, MachineRequests.start(), Phase.CONFIGURED);
+        assertAllowed(table, MachineRequests.run(false), Phase.RUNNING);
+        assertAllowed(table, MachineRequests.save(), Phase.PAUSED);
         Phase phase = Phase.FRESH;
-        for (ApiRequest call : Machine.restore(spec)) {
+        for (ApiRequest call : MachineRequests.restore(spec)) {
             assertAllowed(table, call, phase);
             phase = call.path().equals("/snapshot/load") ? Phase.PAUSED : phase;
         }
@@ -62,24 +62,24 @@ class MachineTest {
                 .isEmpty();
     }
 
-    /** The table itself: what it is for is to say no. */
+    /** The API table itself rejects invalid calls. */
     @Test
     void theTableRefusesWhatFirecrackerRefuses() throws Exception {
         ApiTable table = ApiTable.load();
-        ApiRequest start = Machine.start();
+        ApiRequest start = MachineRequests.start();
         assertThat(table.refusal("PUT", "/actions", start.body(), Phase.RUNNING))
                 .isPresent();
         assertThat(table.refusal("PUT", "/machine-config", Json.object().put("vcpu_count", 2), Phase.FRESH))
                 .hasValueSatisfying(fault -> assertThat(fault).contains("missing field `mem_size_mib`"));
         assertThat(table.refusal("PUT", "/entropy", Json.object().put("x", 1), Phase.FRESH))
                 .hasValueSatisfying(fault -> assertThat(fault).contains("unknown field `x`"));
-        ApiRequest tooMany = Machine.boot(spec(33), "").get(2);
+        ApiRequest tooMany = MachineRequests.boot(spec(33), "").get(2);
         assertThat(table.refusal("PUT", tooMany.path(), tooMany.body(), Phase.FRESH))
                 .isPresent();
-        ApiRequest drive = Machine.boot(spec(1), "").get(4);
+        ApiRequest drive = MachineRequests.boot(spec(1), "").get(4);
         assertThat(table.refusal("PUT", "/drives/other", drive.body(), Phase.FRESH))
                 .hasValueSatisfying(fault -> assertThat(fault).contains("does not match"));
-        ApiRequest load = Machine.restore(spec(1)).get(2);
+        ApiRequest load = MachineRequests.restore(spec(1)).get(2);
         assertThat(table.refusal("PUT", load.path(), load.body(), Phase.CONFIGURED))
                 .isPresent();
         assertThat(table.refusal("GET", "/mmds", Json.object(), Phase.FRESH)).isPresent();
@@ -87,20 +87,20 @@ class MachineTest {
 
     @Test
     void theGuestIsToldToCallAndToEndByAReset() {
-        assertThat(Machine.kernelLine(spec(1), BUNDLE, false))
+        assertThat(MachineRequests.kernelLine(spec(1), BUNDLE, false))
                 .isEqualTo("quiet console=ttyS0 reboot=k vt.id=inst_1 vt.boot=boot_1 vt.ctl=vsock");
-        assertThat(Machine.kernelLine(spec(1), BUNDLE, true)).endsWith("vt.ctl=vsock vt.template=1");
+        assertThat(MachineRequests.kernelLine(spec(1), BUNDLE, true)).endsWith("vt.ctl=vsock vt.template=1");
     }
 
     @Test
     void oneShapeIsEverythingTheMachineIsMadeOf() {
-        String shape = Machine.shape(spec(1), BUNDLE, "1.17.0 cpu");
-        assertThat(Machine.shape(spec(1), BUNDLE, "1.17.0 cpu"))
+        String shape = MachineRequests.shape(spec(1), BUNDLE, "1.17.0 cpu");
+        assertThat(MachineRequests.shape(spec(1), BUNDLE, "1.17.0 cpu"))
                 .isEqualTo(shape)
                 .matches("[0-9a-f]{16}");
-        assertThat(Machine.shape(spec(2), BUNDLE, "1.17.0 cpu")).isNotEqualTo(shape);
-        assertThat(Machine.shape(spec(1), BUNDLE, "1.18.0 cpu")).isNotEqualTo(shape);
-        assertThat(Machine.shape(spec(1).withDisks(List.of()), BUNDLE, "1.17.0 cpu"))
+        assertThat(MachineRequests.shape(spec(2), BUNDLE, "1.17.0 cpu")).isNotEqualTo(shape);
+        assertThat(MachineRequests.shape(spec(1), BUNDLE, "1.18.0 cpu")).isNotEqualTo(shape);
+        assertThat(MachineRequests.shape(spec(1).withDisks(List.of()), BUNDLE, "1.17.0 cpu"))
                 .isNotEqualTo(shape);
     }
 }

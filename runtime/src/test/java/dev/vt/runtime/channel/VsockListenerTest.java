@@ -11,8 +11,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The real init where it has to call, as over vsock (runtime.md §8), and the socket it reaches. */
-final class CallingGuestTest {
+/** The real init connecting to the host, as it does over vsock, and the socket that accepts it. */
+final class VsockListenerTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @TempDir
@@ -28,12 +28,12 @@ final class CallingGuestTest {
             assertThat(init.awaitExit(Duration.ofMillis(50)))
                     .as("nobody listens yet")
                     .isFalse();
-            try (CallingGuest guest = CallingGuest.listen(socket())) {
+            try (VsockListener guest = VsockListener.listen(socket())) {
                 greet(guest).close();
                 greet(guest).close();
             }
-            // Another agent, after the first one's death.
-            try (CallingGuest guest = CallingGuest.listen(socket())) {
+            // A new agent, after the first has crashed.
+            try (VsockListener guest = VsockListener.listen(socket())) {
                 greet(guest).close();
                 RecordingEvents events = new RecordingEvents();
                 try (GuestChannel last = GuestChannel.open(
@@ -47,7 +47,7 @@ final class CallingGuestTest {
 
     @Test
     void aStreamWaitsForTheCallAndItsEndEndsTheWait() throws Exception {
-        try (CallingGuest guest = CallingGuest.listen(socket())) {
+        try (VsockListener guest = VsockListener.listen(socket())) {
             ByteChannelPair stream = guest.transport();
             Thread.ofVirtual().start(() -> {
                 try {
@@ -62,7 +62,7 @@ final class CallingGuestTest {
 
     @Test
     void onlyTheNewestCallCounts() throws Exception {
-        try (CallingGuest guest = CallingGuest.listen(socket())) {
+        try (VsockListener guest = VsockListener.listen(socket())) {
             try (UnixChannel first = UnixChannel.connect(socket());
                     UnixChannel second = UnixChannel.connect(socket())) {
                 assertThat(first.input().read()).as("hung up").isEqualTo(-1);
@@ -77,7 +77,7 @@ final class CallingGuestTest {
 
     @Test
     void aCallThatHasEndedIsNotGivenOut() throws Exception {
-        try (CallingGuest guest = CallingGuest.listen(socket());
+        try (VsockListener guest = VsockListener.listen(socket());
                 UnixChannel first = UnixChannel.connect(socket())) {
             try (UnixChannel ended = UnixChannel.connect(socket())) {
                 assertThat(first.input().read()).as("the next call was taken").isEqualTo(-1);
@@ -91,7 +91,7 @@ final class CallingGuestTest {
         }
     }
 
-    private static GuestChannel greet(CallingGuest guest) throws InterruptedException {
+    private static GuestChannel greet(VsockListener guest) throws InterruptedException {
         return GuestChannel.open(
                 guest.transport(), InitProcess.INSTANCE, InitProcess.BOOT, 1, TIMEOUT, new RecordingEvents());
     }

@@ -24,16 +24,16 @@ import org.slf4j.LoggerFactory;
  * Accepts a guest's vsock control connections on the Unix socket that the VMM forwards them to. Only the newest
  * connection is kept, so a guest that connects repeatedly uses one descriptor. A virtual thread accepts; thread-safe.
  */
-public final class CallingGuest implements Closeable {
-    private static final Logger log = LoggerFactory.getLogger(CallingGuest.class);
+public final class VsockListener implements Closeable {
+    private static final Logger log = LoggerFactory.getLogger(VsockListener.class);
     private static final int BACKLOG = 8;
 
     private final ServerSocketChannel server;
     private @Nullable SocketChannel waiting;
-    private @Nullable Line line;
+    private @Nullable Transport line;
     private boolean closed;
 
-    private CallingGuest(ServerSocketChannel server) {
+    private VsockListener(ServerSocketChannel server) {
         this.server = server;
     }
 
@@ -42,7 +42,7 @@ public final class CallingGuest implements Closeable {
      *
      * @param socket a path of at most 107 bytes; an existing socket file is replaced
      */
-    public static CallingGuest listen(Path socket) throws IOException {
+    public static VsockListener listen(Path socket) throws IOException {
         Files.deleteIfExists(socket);
         ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
@@ -51,7 +51,7 @@ public final class CallingGuest implements Closeable {
             server.close();
             throw e;
         }
-        CallingGuest guest = new CallingGuest(server);
+        VsockListener guest = new VsockListener(server);
         Thread.ofVirtual().name("guest-calls " + socket).start(guest::accept);
         return guest;
     }
@@ -60,8 +60,8 @@ public final class CallingGuest implements Closeable {
      * Returns a new stream to the guest and closes the previous one. Reads and writes block until the guest connects.
      */
     public ByteChannelPair transport() {
-        Line fresh = new Line();
-        Line before;
+        Transport fresh = new Transport();
+        Transport before;
         synchronized (this) {
             before = line;
             line = fresh;
@@ -69,10 +69,10 @@ public final class CallingGuest implements Closeable {
             waiting = null;
             if (closed) {
                 fresh.close();
-            } else if (call != null && isQuiet(call)) {
+            } else if (call != null && isIdle(call)) {
                 fresh.answer(call);
             } else {
-                hangUp(call);
+                closeQuietly(call);
             }
         }
         if (before != null) {
@@ -84,10 +84,10 @@ public final class CallingGuest implements Closeable {
     /** Stops listening and closes the current stream. Later streams are already closed. */
     @Override
     public void close() {
-        Line open;
+        Transport open;
         synchronized (this) {
             closed = true;
-            hangUp(waiting);
+            closeQuietly(waiting);
             waiting = null;
             open = line;
         }
@@ -113,9 +113,9 @@ public final class CallingGuest implements Closeable {
 
     private synchronized void take(SocketChannel call) {
         if (closed) {
-            hangUp(call);
+            closeQuietly(call);
         } else if (line == null || !line.answer(call)) {
-            hangUp(waiting);
+            closeQuietly(waiting);
             waiting = call;
         }
     }
@@ -124,7 +124,7 @@ public final class CallingGuest implements Closeable {
      * Whether the connection is open and idle. A guest sends nothing before SYNC, so any read result means that it is
      * unusable.
      */
-    private static boolean isQuiet(SocketChannel call) {
+    private static boolean isIdle(SocketChannel call) {
         try {
             call.configureBlocking(false);
             boolean quiet = call.read(ByteBuffer.allocate(1)) == 0;
@@ -135,7 +135,7 @@ public final class CallingGuest implements Closeable {
         }
     }
 
-    private static void hangUp(@Nullable SocketChannel call) {
+    private static void closeQuietly(@Nullable SocketChannel call) {
         if (call == null) {
             return;
         }
@@ -147,7 +147,7 @@ public final class CallingGuest implements Closeable {
     }
 
     /** A stream to the guest that may still be waiting for its connection. */
-    private static final class Line implements ByteChannelPair {
+    private static final class Transport implements ByteChannelPair {
         private final CompletableFuture<UnixChannel> connection = new CompletableFuture<>();
         private final InputStream input = new Input();
         private final OutputStream output = new Output();

@@ -13,7 +13,7 @@ import java.util.List;
  * Builds the API requests that configure a VM, in the order that Firecracker requires. Pure. Paths are relative to the
  * {@link Jail} and are the same for every VM.
  */
-final class Machine {
+final class MachineRequests {
     /** The vsock path. Guest connections to port P arrive at {@code ctl_P}. */
     static final String VSOCK = "/v/ctl";
 
@@ -24,7 +24,7 @@ final class Machine {
 
     private static final int MIB_SHIFT = 20;
 
-    private Machine() {}
+    private MachineRequests() {}
 
     /** Returns the requests for a VM that boots at {@link #start}. */
     static List<ApiRequest> boot(VmSpec spec, String kernelLine) {

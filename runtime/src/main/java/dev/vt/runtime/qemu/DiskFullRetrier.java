@@ -11,15 +11,15 @@ import org.slf4j.LoggerFactory;
  * {@code werror=enospc}), and a virtual thread retries it each second until there is free space or the VM has exited
  * (ADR 169).
  */
-final class FullDiskWait {
-    private static final Logger log = LoggerFactory.getLogger(FullDiskWait.class);
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+final class DiskFullRetrier {
+    private static final Logger log = LoggerFactory.getLogger(DiskFullRetrier.class);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final QemuVm vm;
     /** The number of errors since the thread started; zero while there is no thread. */
     private final AtomicInteger errors = new AtomicInteger();
 
-    FullDiskWait(QemuVm vm) {
+    DiskFullRetrier(QemuVm vm) {
         this.vm = vm;
     }
 
@@ -35,8 +35,8 @@ final class FullDiskWait {
         try {
             while (vm.isMonitored()) {
                 int seen = errors.get();
-                Thread.sleep(AGAIN);
-                if (stillWaits()) {
+                Thread.sleep(RETRY_INTERVAL);
+                if (isStillBlocked()) {
                     if (!waited) {
                         log.warn(
                                 "vm is paused until the host's disk has free space vm={}",
@@ -53,7 +53,7 @@ final class FullDiskWait {
         }
     }
 
-    private boolean stillWaits() {
+    private boolean isStillBlocked() {
         try {
             return vm.retryWrites();
         } catch (IOException e) {

@@ -35,11 +35,11 @@ import org.slf4j.LoggerFactory;
  * frame: type u8 | connection u8 | length u32 ≤ 1 MiB | payload
  * </pre>
  */
-final class Tunnel implements Closeable {
-    private static final Logger log = LoggerFactory.getLogger(Tunnel.class);
+final class MigrationTunnel implements Closeable {
+    private static final Logger log = LoggerFactory.getLogger(MigrationTunnel.class);
     private static final int CHUNK = 1 << 18;
-    private static final int MOST = 1 << 20;
-    private static final int CONNECTIONS = 64;
+    private static final int MAX_PAYLOAD = 1 << 20;
+    private static final int MAX_CONNECTIONS = 64;
 
     private static final int MESSAGE = 0;
     private static final int OPEN = 1;
@@ -89,7 +89,7 @@ final class Tunnel implements Closeable {
      * @param directory holds the sockets of both QEMU and the tunnel
      * @param uid QEMU's uid; −1 if it runs as this process's user
      */
-    Tunnel(ByteChannelPair peer, Path directory, int uid) {
+    MigrationTunnel(ByteChannelPair peer, Path directory, int uid) {
         this.peer = peer;
         this.out = new DataOutputStream(peer.output());
         this.directory = directory;
@@ -144,7 +144,7 @@ final class Tunnel implements Closeable {
                 int type = in.readUnsignedByte();
                 int id = in.readUnsignedByte();
                 int length = in.readInt();
-                if (length < 0 || length > MOST) {
+                if (length < 0 || length > MAX_PAYLOAD) {
                     throw new IOException("a frame of " + length + " bytes");
                 }
                 on(type, id, in.readNBytes(length));
@@ -163,7 +163,7 @@ final class Tunnel implements Closeable {
             }
             case OPEN -> {
                 Service service = Service.of(payload);
-                if (id >= CONNECTIONS) {
+                if (id >= MAX_CONNECTIONS) {
                     throw new IOException("too many connections");
                 }
                 SocketChannel socket = SocketChannel.open(StandardProtocolFamily.UNIX);
@@ -239,9 +239,9 @@ final class Tunnel implements Closeable {
 
     private void closeSockets() {
         synchronized (listeners) {
-            listeners.forEach(Tunnel::close);
+            listeners.forEach(MigrationTunnel::close);
         }
-        connections.values().forEach(Tunnel::close);
+        connections.values().forEach(MigrationTunnel::close);
     }
 
     private static void close(Closeable socket) {

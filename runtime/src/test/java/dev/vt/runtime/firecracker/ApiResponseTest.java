@@ -10,19 +10,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ApiAnswerTest {
-    private static Optional<ApiAnswer> parse(String text) throws IOException {
+class ApiResponseTest {
+    private static Optional<ApiResponse> parse(String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        return ApiAnswer.parse(bytes, bytes.length);
+        return ApiResponse.parse(bytes, bytes.length);
     }
 
     @Test
     void readsWhatFirecrackerSends() throws Exception {
-        ApiAnswer done = parse("HTTP/1.1 204 \r\nServer: Firecracker API\r\nConnection: keep-alive\r\n\r\n")
+        ApiResponse done = parse("HTTP/1.1 204 \r\nServer: Firecracker API\r\nConnection: keep-alive\r\n\r\n")
                 .orElseThrow();
         assertThat(done.isSuccess()).isTrue();
         assertThat(done.body()).isEmpty();
-        ApiAnswer refused = refusal("{\"fault_message\":\"no\\u001b!\"}");
+        ApiResponse refused = refusal("{\"fault_message\":\"no\\u001b!\"}");
         assertThat(refused.isSuccess()).isFalse();
         assertThat(refused.fault()).isEqualTo("no?!");
         assertThat(refusal("{\"fault_message\":").fault()).isEqualTo("no reason given");
@@ -30,7 +30,7 @@ class ApiAnswerTest {
                 .hasSize(512);
     }
 
-    private static ApiAnswer refusal(String body) throws IOException {
+    private static ApiResponse refusal(String body) throws IOException {
         return parse("HTTP/1.1 400 Bad Request\r\ncontent-length: " + body.length() + "\r\n\r\n" + body)
                 .orElseThrow();
     }

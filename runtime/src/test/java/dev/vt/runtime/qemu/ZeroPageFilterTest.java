@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Streams are written in hexadecimal. That QEMU takes the result, every test that starts from a template shows. */
-class WithoutZeroPagesTest {
+/** Streams are written in hexadecimal. The tests that restore a template show that QEMU accepts the result. */
+class ZeroPageFilterTest {
     private static final HexFormat HEX = HexFormat.of();
     private static final String ZERO = number(0x1022) + "00";
     private static final String END = number(0x10) + "7e00000002";
@@ -57,13 +57,13 @@ class WithoutZeroPagesTest {
                         .as(harmed)
                         .isIn(0, ZERO.length(), 2 * ZERO.length());
             } catch (EOFException e) {
-                assertThat(e).hasMessageContaining("ends inside");
+                assertThat(e).hasMessageContaining("is truncated");
             }
         }
     }
 
     private static String filtered(String stream) throws IOException {
-        return HEX.formatHex(new WithoutZeroPages(new ByteArrayInputStream(HEX.parseHex(stream))).readAllBytes());
+        return HEX.formatHex(new ZeroPageFilter(new ByteArrayInputStream(HEX.parseHex(stream))).readAllBytes());
     }
 
     private static String number(long value) {

@@ -3,11 +3,11 @@ package dev.vt.runtime.firecracker;
 import java.util.Arrays;
 
 /** A ring buffer that retains the newest bytes of a stream. Not thread-safe. */
-final class Tail {
+final class RingBuffer {
     private final byte[] ring;
     private long total;
 
-    Tail(int limit) {
+    RingBuffer(int limit) {
         this.ring = new byte[limit];
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TunnelTest {
+class MigrationTunnelTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @TempDir
@@ -31,10 +31,10 @@ class TunnelTest {
         byte[] sent = new byte[3 << 20];
         new Random(7).nextBytes(sent);
         try (Connections connection = Connections.open();
-                Tunnel near = new Tunnel(connection.near(), here, -1);
-                Tunnel far = new Tunnel(connection.far(), there, -1);
+                MigrationTunnel near = new MigrationTunnel(connection.near(), here, -1);
+                MigrationTunnel far = new MigrationTunnel(connection.far(), there, -1);
                 ServerSocketChannel qemu = StateFiles.listen(there.resolve("memory"), -1)) {
-            near.offer(Tunnel.Service.MEMORY);
+            near.offer(MigrationTunnel.Service.MEMORY);
             try (UnixChannel client = UnixChannel.connect(here.resolve("memory"));
                     UnixChannel server = new UnixChannel(qemu.accept())) {
                 Thread.ofVirtual().start(() -> {
@@ -54,7 +54,7 @@ class TunnelTest {
         }
     }
 
-    /** Too long, negative, no JSON, no such service, no such type, and the end in the middle. */
+    /** Malformed frames: too long, negative length, invalid JSON, unknown service, unknown type, and truncated. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -69,7 +69,7 @@ class TunnelTest {
             })
     void whatIsNoFrameEndsIt(String hex) throws Exception {
         try (Connections connection = Connections.open();
-                Tunnel tunnel = new Tunnel(connection.near(), directory, -1)) {
+                MigrationTunnel tunnel = new MigrationTunnel(connection.near(), directory, -1)) {
             connection.far().output().write(HexFormat.of().parseHex(hex));
             connection.far().close();
             assertThatThrownBy(() -> tunnel.await(TIMEOUT)).isInstanceOf(IOException.class);

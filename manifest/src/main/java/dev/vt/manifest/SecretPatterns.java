@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Recognises values that are certainly credentials, and names that usually hold one. */
-final class SecretForms {
+final class SecretPatterns {
     private record Form(String what, Pattern pattern) {}
 
     private static final List<Form> FORMS = List.of(
@@ -27,7 +27,7 @@ final class SecretForms {
     private static final Pattern CREDENTIAL_NAME = Pattern.compile(
             "(?i)(?:^|.*[_.-])(?:PASSWORD|PASSWD|PASSPHRASE|SECRET|TOKEN|APIKEY|API_KEY|ACCESS_KEY|PRIVATE_KEY|SECRET_KEY|CREDENTIALS?|PWD)(?:[_.-].*|$)");
 
-    private SecretForms() {}
+    private SecretPatterns() {}
 
     private static Form form(String what, String pattern) {
         return new Form(what, Pattern.compile(pattern));
