@@ -86,10 +86,11 @@ final class RouteRules {
                 .ifPresent(prefix -> findings.add(E_VALUE, prefix.at(), "must not have . or .. as a segment"));
         route.text("proxy_protocol")
                 .filter(value -> !value.value().equals("off"))
-                .ifPresent(value -> findings.add(
-                        E_VALUE,
-                        value.at(),
-                        "does not apply to http routes, which pass the client's address in X-Forwarded-For; remove it"));
+                .ifPresent(
+                        value -> findings.add(
+                                E_VALUE,
+                                value.at(),
+                                "does not apply to http routes, which pass the client's address in X-Forwarded-For; remove it"));
         route.text("ipv4")
                 .filter(value -> !value.value().equals("off"))
                 .ifPresent(

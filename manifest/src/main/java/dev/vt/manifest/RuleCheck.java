@@ -57,7 +57,10 @@ final class RuleCheck {
         root.sub("image").text("ref").ifPresent(ref -> {
             if (ManifestSchema.IMAGE_REF.matcher(ref.value()).matches()
                     && !ref.value().contains("@")) {
-                findings.add(W_TAG, ref.at(), "tags can change; the release is pinned to the digest that this tag currently points to");
+                findings.add(
+                        W_TAG,
+                        ref.at(),
+                        "tags can change; the release is pinned to the digest that this tag currently points to");
             }
         });
     }
@@ -69,9 +72,13 @@ final class RuleCheck {
                 findings.add(
                         E_SECRET_VALUE,
                         value.at(),
-                        "contains " + secret.get() + "; manifests are stored permanently, so use vt secrets set instead");
+                        "contains " + secret.get()
+                                + "; manifests are stored permanently, so use vt secrets set instead");
             } else if (SecretPatterns.isCredentialName(name)) {
-                findings.add(W_SECRET_NAME, value.at(), "is named like a credential; if it is one, use vt secrets set instead");
+                findings.add(
+                        W_SECRET_NAME,
+                        value.at(),
+                        "is named like a credential; if it is one, use vt secrets set instead");
             }
         });
     }
@@ -81,8 +88,8 @@ final class RuleCheck {
         Fields restart = process.sub("restart");
         if (!restart.text("policy").map(Text::value).orElse("always").equals("on-failure")) {
             restart.any("max_retries")
-                    .ifPresent(retries -> findings.add(
-                            E_RESTART_RETRIES, retries.at(), "applies only with policy = \"on-failure\""));
+                    .ifPresent(retries ->
+                            findings.add(E_RESTART_RETRIES, retries.at(), "applies only with policy = \"on-failure\""));
         }
         ports(process);
         health(process);
@@ -156,8 +163,7 @@ final class RuleCheck {
                             health.at().column()),
                     "path is required for an http check");
         } else if (!http) {
-            health.any("path")
-                    .ifPresent(path -> findings.add(E_VALUE, path.at(), "applies only with type = \"http\""));
+            health.any("path").ifPresent(path -> findings.add(E_VALUE, path.at(), "applies only with type = \"http\""));
         }
         long interval = health.whole("interval_seconds").map(Whole::value).orElse(10L);
         long timeout = health.whole("timeout_seconds").map(Whole::value).orElse(2L);

@@ -78,10 +78,7 @@ public record KernelBundle(Path directory, String hash, Path kernel, Path initra
         }
         if (!HexFormat.of().formatHex(hash.digest()).equals(wanted)) {
             throw new VmDriverException(
-                    Kind.PERMANENT,
-                    "kernel_bundle",
-                    name + " does not match its hash in the kernel bundle",
-                    null);
+                    Kind.PERMANENT, "kernel_bundle", name + " does not match its hash in the kernel bundle", null);
         }
         return file;
     }

@@ -110,7 +110,7 @@ class NodeBundlesTest {
     @Test
     void aFileThatIsNotTheSignedOneIsFoundByItsHash() throws Exception {
         Path bundle = signed("vtk-2", trusted, 1);
-        assertThatThrownBy(() -> KernelBundle.open(bundle)).hasMessageContaining("vmlinux does not have the hash");
+        assertThatThrownBy(() -> KernelBundle.open(bundle)).hasMessageContaining("vmlinux does not match its hash");
     }
 
     @Test

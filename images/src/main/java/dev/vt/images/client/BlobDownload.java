@@ -90,7 +90,8 @@ final class BlobDownload {
             }
             if (size + n > blob.size()) {
                 restart();
-                throw new ImageException(ImageFailure.DIGEST_MISMATCH, "a blob is larger than the size in its manifest");
+                throw new ImageException(
+                        ImageFailure.DIGEST_MISMATCH, "a blob is larger than the size in its manifest");
             }
             try {
                 file.write(buffer, 0, n);

@@ -25,10 +25,10 @@ public interface BlobPeers {
         }
 
         @Override
-        public void secure(List<BlobRef> blobs) {}
+        public void replicate(List<BlobRef> blobs) {}
 
         @Override
-        public void spread(BlobRef blob) {}
+        public void startReplication(BlobRef blob) {}
     };
 
     /** Returns the sizes of the blobs that were uploaded to the repository on another server. */
@@ -41,11 +41,11 @@ public interface BlobPeers {
     boolean fetch(List<BlobRef> blobs);
 
     /** Returns once a majority of the voters, including this server, has all the blobs on disk. */
-    void secure(List<BlobRef> blobs);
+    void replicate(List<BlobRef> blobs);
 
     /**
-     * Starts replicating a blob in the background, so that {@link #secure} does not have to wait. May be skipped under
+     * Starts replicating a blob in the background, so that {@link #replicate} does not have to wait. May be skipped under
      * load.
      */
-    void spread(BlobRef blob);
+    void startReplication(BlobRef blob);
 }

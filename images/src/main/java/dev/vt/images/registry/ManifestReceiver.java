@@ -58,7 +58,8 @@ final class ManifestReceiver {
         Parts parts = parts(mediaType, content);
         for (OciDigest child : parts.manifests()) {
             if (catalog.byDigest(repository, child, false).isEmpty()) {
-                throw new RegistryException(Code.MANIFEST_BLOB_UNKNOWN, "index references the unknown manifest " + child);
+                throw new RegistryException(
+                        Code.MANIFEST_BLOB_UNKNOWN, "index references the unknown manifest " + child);
             }
         }
         List<BlobRef> blobs = locate(repository, parts.blobs());
@@ -76,7 +77,7 @@ final class ManifestReceiver {
         RegistryCatalog.Manifest manifest = new RegistryCatalog.Manifest(digest, mediaType, content.length);
         List<BlobRef> all = new ArrayList<>(blobs);
         all.add(manifest.content());
-        peers.secure(all);
+        peers.replicate(all);
         Optional<String> tag = byDigest ? Optional.empty() : Optional.of(reference);
         RegistryCatalog.Push push = new RegistryCatalog.Push(manifest, tag, blobs, parts.subject());
         return new Accepted(digest, parts.subject(), catalog.push(author, repository, push));
@@ -141,7 +142,8 @@ final class ManifestReceiver {
         }
         if (blobs.size() > RegistryCatalog.MAX_BLOBS || manifests.size() > RegistryCatalog.MAX_BLOBS) {
             throw new RegistryException(
-                    Code.MANIFEST_INVALID, "manifest references more than " + RegistryCatalog.MAX_BLOBS + " blobs or manifests");
+                    Code.MANIFEST_INVALID,
+                    "manifest references more than " + RegistryCatalog.MAX_BLOBS + " blobs or manifests");
         }
         JsonNode subject = manifest.path("subject");
         return new Parts(blobs, manifests, subject.isObject() ? Optional.of(digestOf(subject)) : Optional.empty());

@@ -64,7 +64,7 @@ public final class RegistryService implements HttpService {
     private final UploadRequests uploads;
     private final ReferrerList referrers;
 
-    /** A registry of its own, whose catalogue nobody shares. */
+    /** Creates a standalone registry with an in-memory catalog. */
     public RegistryService(RegistryStore store, RegistryAuth auth) {
         this(store, new MemoryCatalog(), BlobPeers.NONE, RegistryLeader.HERE, auth);
     }
@@ -135,7 +135,8 @@ public final class RegistryService implements HttpService {
                     case "DELETE" -> {
                         require(access, repository, Action.DELETE);
                         if (catalog.blob(repository, digest, false).isPresent()) {
-                            throw new RegistryException(Code.UNSUPPORTED, "a manifest references the blob; delete the manifest instead");
+                            throw new RegistryException(
+                                    Code.UNSUPPORTED, "a manifest references the blob; delete the manifest instead");
                         }
                         store.deleteUpload(repository, digest);
                         response.status(202).send();

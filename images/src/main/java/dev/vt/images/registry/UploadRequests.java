@@ -91,7 +91,7 @@ final class UploadRequests {
 
     private void finish(String repository, String id, long offset, InputStream body, OciDigest expected)
             throws IOException {
-        peers.spread(new BlobRef(expected, store.finish(repository, id, offset, body, expected)));
+        peers.startReplication(new BlobRef(expected, store.finish(repository, id, offset, body, expected)));
     }
 
     /** The start of {@code Content-Range: <start>-<end>}; −1 without the header. */

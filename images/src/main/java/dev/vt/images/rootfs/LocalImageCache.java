@@ -275,7 +275,8 @@ public final class LocalImageCache implements ImageCache {
             diffIds.add(OciDigest.parse(diffId.asText()));
         }
         if (diffIds.size() != manifest.layers().size()) {
-            throw new ImageException(ImageFailure.UNSUPPORTED, "the image configuration and manifest list different numbers of layers");
+            throw new ImageException(
+                    ImageFailure.UNSUPPORTED, "the image configuration and manifest list different numbers of layers");
         }
         List<Future<Path>> files = new ArrayList<>();
         try (ExecutorService downloads = Executors.newVirtualThreadPerTaskExecutor()) {

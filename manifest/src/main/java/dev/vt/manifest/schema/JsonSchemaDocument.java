@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.schema.Shape.ChoiceShape;
 import dev.vt.manifest.schema.Shape.FlagShape;
+import dev.vt.manifest.schema.Shape.IntegerShape;
 import dev.vt.manifest.schema.Shape.KnownKey;
 import dev.vt.manifest.schema.Shape.ListShape;
 import dev.vt.manifest.schema.Shape.MapShape;
@@ -16,7 +17,6 @@ import dev.vt.manifest.schema.Shape.PortShape;
 import dev.vt.manifest.schema.Shape.SizeShape;
 import dev.vt.manifest.schema.Shape.TableShape;
 import dev.vt.manifest.schema.Shape.TextShape;
-import dev.vt.manifest.schema.Shape.IntegerShape;
 import java.math.BigDecimal;
 import java.util.Collection;
 

@@ -2,6 +2,7 @@ package dev.vt.manifest.schema;
 
 import dev.vt.manifest.schema.Shape.ChoiceShape;
 import dev.vt.manifest.schema.Shape.FlagShape;
+import dev.vt.manifest.schema.Shape.IntegerShape;
 import dev.vt.manifest.schema.Shape.KnownKey;
 import dev.vt.manifest.schema.Shape.ListShape;
 import dev.vt.manifest.schema.Shape.MapShape;
@@ -10,7 +11,6 @@ import dev.vt.manifest.schema.Shape.PortShape;
 import dev.vt.manifest.schema.Shape.SizeShape;
 import dev.vt.manifest.schema.Shape.TableShape;
 import dev.vt.manifest.schema.Shape.TextShape;
-import dev.vt.manifest.schema.Shape.IntegerShape;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,10 @@ public final class ManifestSchema {
     private static final KnownKey APP = key(
             "app",
             table(
-                    key("name", text(1, 64), "Name used to look up the app. The app is identified by its id, not by this name."),
+                    key(
+                            "name",
+                            text(1, 64),
+                            "Name used to look up the app. The app is identified by its id, not by this name."),
                     key("project", text(1, 64), "Name of the project that contains the app."),
                     key("description", text(0, 256), "Free-form description of the app.")),
             "The app that this manifest belongs to.");
@@ -71,15 +74,20 @@ public final class ManifestSchema {
                                             "E_IMAGE_REF",
                                             "an OCI reference with a tag or a sha256 digest"),
                                     "OCI image reference. May be given on the command line instead."),
-                            key("pull_policy", choice("if_not_present", "always"), "When to pull the image from the registry.")
+                            key(
+                                            "pull_policy",
+                                            choice("if_not_present", "always"),
+                                            "When to pull the image from the registry.")
                                     .or("if_not_present")),
                     "The image to run.")
             .or(Map.of());
 
-    private static final KnownKey VARS_KEY =
-            key("vars", VARS, "Environment variables. Must not contain secrets.").or(Map.of());
-    private static final KnownKey WORKDIR_KEY = key("workdir", WORKDIR, "Working directory. Defaults to that of the image.");
-    private static final KnownKey USER_KEY = key("user", USER, "User that runs the command. Defaults to that of the image.");
+    private static final KnownKey VARS_KEY = key("vars", VARS, "Environment variables. Must not contain secrets.")
+            .or(Map.of());
+    private static final KnownKey WORKDIR_KEY =
+            key("workdir", WORKDIR, "Working directory. Defaults to that of the image.");
+    private static final KnownKey USER_KEY =
+            key("user", USER, "User that runs the command. Defaults to that of the image.");
     private static final KnownKey PRESTART_KEY =
             key("prestart", ARGV, "Command to run in the guest before the process starts.");
 
@@ -98,30 +106,51 @@ public final class ManifestSchema {
     private static final KnownKey RESOURCES = key(
                     "resources",
                     table(
-                            key("memory", new SizeShape(64 * MIB), "Hard memory limit.").mandatory(),
-                            key("cpu", new MillisShape(new BigDecimal("0.05"), new BigDecimal(64)), "Soft CPU share, in cores.")
+                            key("memory", new SizeShape(64 * MIB), "Hard memory limit.")
+                                    .mandatory(),
+                            key(
+                                            "cpu",
+                                            new MillisShape(new BigDecimal("0.05"), new BigDecimal(64)),
+                                            "Soft CPU share, in cores.")
                                     .or(1000),
-                            key("disk", new SizeShape(GIB), "Size of the scratch disk.").or(4 * GIB)),
+                            key("disk", new SizeShape(GIB), "Size of the scratch disk.")
+                                    .or(4 * GIB)),
                     "Resources of each instance.")
             .mandatory();
 
     private static final KnownKey SCALING = key(
                     "scaling",
                     table(
-                            key("min", new IntegerShape(0, 100), "Minimum number of replicas, and the number that runs until vt scale changes it.")
+                            key(
+                                            "min",
+                                            new IntegerShape(0, 100),
+                                            "Minimum number of replicas, and the number that runs until vt scale changes it.")
                                     .or(1),
-                            key("max", new IntegerShape(0, 1000), "Maximum number of replicas that vt scale may set. Defaults to 100, or 1 with mounts."),
-                            unsupported("autoscale", "set scaling.min, and use vt scale to change the number of replicas")),
+                            key(
+                                    "max",
+                                    new IntegerShape(0, 1000),
+                                    "Maximum number of replicas that vt scale may set. Defaults to 100, or 1 with mounts."),
+                            unsupported(
+                                    "autoscale", "set scaling.min, and use vt scale to change the number of replicas")),
                     "Bounds on the number of replicas.")
             .or(Map.of());
 
     private static final KnownKey RESTART = key(
                     "restart",
                     table(
-                            key("policy", choice("always", "on-failure", "never"), "When to restart the command after it exits.")
+                            key(
+                                            "policy",
+                                            choice("always", "on-failure", "never"),
+                                            "When to restart the command after it exits.")
                                     .or("always"),
-                            key("max_retries", new IntegerShape(0, 100), "Maximum number of restarts. Applies only to on-failure. Defaults to 3."),
-                            key("backoff_seconds", new IntegerShape(0, 300), "Initial delay before a restart. Doubles each time, up to 300 seconds.")
+                            key(
+                                    "max_retries",
+                                    new IntegerShape(0, 100),
+                                    "Maximum number of restarts. Applies only to on-failure. Defaults to 3."),
+                            key(
+                                            "backoff_seconds",
+                                            new IntegerShape(0, 300),
+                                            "Initial delay before a restart. Doubles each time, up to 300 seconds.")
                                     .or(2)),
                     "Restart behaviour when the command exits.")
             .or(Map.of());
@@ -130,14 +159,19 @@ public final class ManifestSchema {
                     "ports",
                     new ListShape(
                             table(
-                                    key("name", formed(1, 32, NAME.pattern(), "a name"), "Name of the port. Defaults to p<internal>."),
+                                    key(
+                                            "name",
+                                            formed(1, 32, NAME.pattern(), "a name"),
+                                            "Name of the port. Defaults to p<internal>."),
                                     key("internal", new IntegerShape(1, 65_535), "Port number in the guest.")
                                             .mandatory(),
                                     key(
                                                     "protocol",
                                                     new ChoiceShape(
                                                             List.of("tcp"),
-                                                            Map.of("udp", "only tcp ports are available; remove the port")),
+                                                            Map.of(
+                                                                    "udp",
+                                                                    "only tcp ports are available; remove the port")),
                                                     "Transport protocol.")
                                             .or("tcp")),
                             0,
@@ -154,13 +188,25 @@ public final class ManifestSchema {
                     key("path", formed(1, 1024, "/.*", "a path that starts with /"), "Request path of an http check."),
                     key("interval_seconds", new IntegerShape(1, 3600), "Time between checks.")
                             .or(10),
-                    key("timeout_seconds", new IntegerShape(1, 3600), "Time limit of one check. Must not exceed the interval.")
+                    key(
+                                    "timeout_seconds",
+                                    new IntegerShape(1, 3600),
+                                    "Time limit of one check. Must not exceed the interval.")
                             .or(2),
-                    key("grace_period_seconds", new IntegerShape(0, 3600), "Time after start-up during which failed checks are ignored.")
+                    key(
+                                    "grace_period_seconds",
+                                    new IntegerShape(0, 3600),
+                                    "Time after start-up during which failed checks are ignored.")
                             .or(10),
-                    key("success_threshold", new IntegerShape(1, 100), "Number of successful checks after which the instance is ready.")
+                    key(
+                                    "success_threshold",
+                                    new IntegerShape(1, 100),
+                                    "Number of successful checks after which the instance is ready.")
                             .or(1),
-                    key("failure_threshold", new IntegerShape(1, 100), "Number of failed checks after which the instance is not ready.")
+                    key(
+                                    "failure_threshold",
+                                    new IntegerShape(1, 100),
+                                    "Number of failed checks after which the instance is not ready.")
                             .or(3)),
             "Readiness check. Without one, an instance is ready when it has run for 2 s and its ports accept connections.");
 
@@ -168,7 +214,10 @@ public final class ManifestSchema {
                     "mounts",
                     new ListShape(
                             table(
-                                    key("volume", formed(1, 32, NAME.pattern(), "a name"), "Name of a volume declared in this manifest.")
+                                    key(
+                                                    "volume",
+                                                    formed(1, 32, NAME.pattern(), "a name"),
+                                                    "Name of a volume declared in this manifest.")
                                             .mandatory(),
                                     key("path", text(1, 1024), "Absolute path in the guest.")
                                             .mandatory(),
@@ -185,12 +234,16 @@ public final class ManifestSchema {
     private static final KnownKey SECRETS = key(
                     "secrets",
                     table(
-                            key("required", new FlagShape(), "Do not start the process unless the environment has secrets.")
+                            key(
+                                            "required",
+                                            new FlagShape(),
+                                            "Do not start the process unless the environment has secrets.")
                                     .or(false),
                             key("env", new FlagShape(), "Also pass each secret as an environment variable."),
                             key("files", new FlagShape(), "Also write each secret to /run/secrets/NAME."),
                             unsupported(
-                                    "path", "the secrets file is always /run/secrets/platform.env; create a symbolic link to it if another path is needed")),
+                                    "path",
+                                    "the secrets file is always /run/secrets/platform.env; create a symbolic link to it if another path is needed")),
                     "How the process receives secrets.")
             .or(Map.of());
 
@@ -202,7 +255,10 @@ public final class ManifestSchema {
                                             choice("TERM", "INT", "QUIT", "HUP"),
                                             "Signal that stops the command. If not set, the image's STOPSIGNAL is used when it has one.")
                                     .or("TERM"),
-                            key("grace_seconds", new IntegerShape(0, 300), "Time to wait after the signal before the command is killed.")
+                            key(
+                                            "grace_seconds",
+                                            new IntegerShape(0, 300),
+                                            "Time to wait after the signal before the command is killed.")
                                     .or(10)),
                     "How the command is stopped.")
             .or(Map.of());
@@ -218,30 +274,55 @@ public final class ManifestSchema {
                                                     table(
                                                             key("term", LABEL_TERM, "Label term.")
                                                                     .mandatory(),
-                                                            key("weight", new IntegerShape(1, 100), "Weight of this preference.")
+                                                            key(
+                                                                            "weight",
+                                                                            new IntegerShape(1, 100),
+                                                                            "Weight of this preference.")
                                                                     .or(10)),
                                                     0,
                                                     32),
                                             "Labels of preferred nodes.")
                                     .or(List.of()),
-                            key("apart", new ListShape(PROCESS_NAME, 0, 16), "Prefer nodes that do not run these processes.")
+                            key(
+                                            "apart",
+                                            new ListShape(PROCESS_NAME, 0, 16),
+                                            "Prefer nodes that do not run these processes.")
                                     .or(List.of()),
-                            key("together", new ListShape(PROCESS_NAME, 0, 16), "Prefer nodes that run these processes.")
+                            key(
+                                            "together",
+                                            new ListShape(PROCESS_NAME, 0, 16),
+                                            "Prefer nodes that run these processes.")
                                     .or(List.of()),
-                            key("spread_by", formed(1, 63, LABEL_KEY, "a label key"), "Node label across whose values the replicas are spread.")
+                            key(
+                                            "spread_by",
+                                            formed(1, 63, LABEL_KEY, "a label key"),
+                                            "Node label across whose values the replicas are spread.")
                                     .or("zone")),
                     "Constraints and preferences for choosing nodes.")
             .or(Map.of());
 
     private static final TableShape ROLLOUT = table(
-            key("max_surge", new IntegerShape(0, 10), "Maximum number of instances above the desired count during a rollout.")
+            key(
+                            "max_surge",
+                            new IntegerShape(0, 10),
+                            "Maximum number of instances above the desired count during a rollout.")
                     .or(1),
-            key("max_unavailable", new IntegerShape(0, 10), "Maximum number of instances below the desired count during a rollout.").or(0),
+            key(
+                            "max_unavailable",
+                            new IntegerShape(0, 10),
+                            "Maximum number of instances below the desired count during a rollout.")
+                    .or(0),
             key("startup_timeout_seconds", new IntegerShape(5, 1800), "Time limit for a new instance to become ready.")
                     .or(120),
-            key("progress_timeout_seconds", new IntegerShape(30, 7200), "The deploy fails if it makes no progress for this long.")
+            key(
+                            "progress_timeout_seconds",
+                            new IntegerShape(30, 7200),
+                            "The deploy fails if it makes no progress for this long.")
                     .or(600),
-            key("min_ready_seconds", new IntegerShape(0, 600), "Time that a new instance must stay ready before it counts as available.")
+            key(
+                            "min_ready_seconds",
+                            new IntegerShape(0, 600),
+                            "Time that a new instance must stay ready before it counts as available.")
                     .or(0),
             key("auto_rollback", new FlagShape(), "Roll back automatically when a deploy fails.")
                     .or(false));
@@ -257,11 +338,15 @@ public final class ManifestSchema {
                                     "release_process",
                                     PROCESS_NAME,
                                     "Process whose settings release_command uses. Defaults to web, or else the first process by name."),
-                            key("release_timeout_seconds", TASK_SECONDS, "Time limit of release_command. Defaults to 600.")),
+                            key(
+                                    "release_timeout_seconds",
+                                    TASK_SECONDS,
+                                    "Time limit of release_command. Defaults to 600.")),
                     "Rollout settings and the release command.")
             .or(Map.of());
-    private static final KnownKey PROCESS_DEPLOY =
-            key("deploy", ROLLOUT, "Rollout settings of this process. They override those in [deploy].").partial();
+    private static final KnownKey PROCESS_DEPLOY = key(
+                    "deploy", ROLLOUT, "Rollout settings of this process. They override those in [deploy].")
+            .partial();
 
     private static final KnownKey SCHEDULE =
             key("schedule", text(1, 256), "Cron expression, in UTC; the process then runs as a task at these times.");
@@ -274,7 +359,10 @@ public final class ManifestSchema {
                             "process",
                             NAME,
                             table(
-                                    key("command", ARGV, "Command and its arguments. Defaults to the image's ENTRYPOINT and CMD."),
+                                    key(
+                                            "command",
+                                            ARGV,
+                                            "Command and its arguments. Defaults to the image's ENTRYPOINT and CMD."),
                                     key(
                                             "args",
                                             ARGUMENTS,
@@ -285,7 +373,10 @@ public final class ManifestSchema {
                                     USER_KEY,
                                     VARS_KEY,
                                     PRESTART_KEY,
-                                    key("prestart_timeout_seconds", SECONDS_600, "Time limit of the prestart command. Defaults to the value in [env]."),
+                                    key(
+                                            "prestart_timeout_seconds",
+                                            SECONDS_600,
+                                            "Time limit of the prestart command. Defaults to the value in [env]."),
                                     RESOURCES,
                                     SCALING,
                                     RESTART,
@@ -302,16 +393,21 @@ public final class ManifestSchema {
                     "One table per process type.")
             .mandatory("E_NO_PROCESS");
 
-    private static final KnownKey VOLUME_SIZE =
-            key("size", new SizeShape(GIB), "Size of the volume. It can only be increased.").mandatory();
-    private static final KnownKey BACKUP_ENABLED =
-            key("backup_enabled", new FlagShape(), "Whether the volume is backed up.").or(true);
+    private static final KnownKey VOLUME_SIZE = key(
+                    "size", new SizeShape(GIB), "Size of the volume. It can only be increased.")
+            .mandatory();
+    private static final KnownKey BACKUP_ENABLED = key(
+                    "backup_enabled", new FlagShape(), "Whether the volume is backed up.")
+            .or(true);
 
     private static final KnownKey VOLUMES = key(
                     "volumes",
                     new ListShape(
                             table(
-                                    key("name", formed(1, 32, NAME.pattern(), "a name"), "Name of the volume, unique in this manifest.")
+                                    key(
+                                                    "name",
+                                                    formed(1, 32, NAME.pattern(), "a name"),
+                                                    "Name of the volume, unique in this manifest.")
                                             .mandatory(),
                                     VOLUME_SIZE,
                                     key(
@@ -343,7 +439,8 @@ public final class ManifestSchema {
                                     "For http routes only: matches this path and the paths below it."),
                             key("listen_port", new IntegerShape(1, 65_535), "Port that the edge listens on.")
                                     .or(443),
-                            key("process", PROCESS_NAME, "Process that receives the traffic.").mandatory(),
+                            key("process", PROCESS_NAME, "Process that receives the traffic.")
+                                    .mandatory(),
                             key("port", new PortShape(), "Name or number of a port the process declares.")
                                     .mandatory(),
                             key(
@@ -355,9 +452,15 @@ public final class ManifestSchema {
                                     .or("tls_passthrough"),
                             key("proxy_protocol", choice("off", "v2"), "PROXY protocol header to send to the process.")
                                     .or("off"),
-                            key("backend_expects_proxy_protocol", new FlagShape(), "Confirms that the process expects the PROXY header. Required with proxy_protocol v2.")
+                            key(
+                                            "backend_expects_proxy_protocol",
+                                            new FlagShape(),
+                                            "Confirms that the process expects the PROXY header. Required with proxy_protocol v2.")
                                     .or(false),
-                            key("ipv4", choice("off", "also", "required"), "Whether the route is served on the environment's IPv4 address.")
+                            key(
+                                            "ipv4",
+                                            choice("off", "also", "required"),
+                                            "Whether the route is served on the environment's IPv4 address.")
                                     .or("off"),
                             key("allow_no_sni", new FlagShape(), "Accept TLS clients that send no server name (SNI).")
                                     .or(false)),

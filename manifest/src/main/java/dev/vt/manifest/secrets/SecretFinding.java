@@ -42,7 +42,8 @@ public record SecretFinding(Code code, int line, @Nullable String key) {
             case DUPLICATE_KEY -> "has a duplicate key";
             case CONTROL_CHAR -> "has a control character; write the value as base64:";
             case BASE64 -> "is not canonical base64 (RFC 4648 §4)";
-            case TOO_LARGE -> "is too large (limits: 8 KiB per plain value, 64 KiB per decoded value, 256 KiB in total)";
+            case TOO_LARGE ->
+                "is too large (limits: 8 KiB per plain value, 64 KiB per decoded value, 256 KiB in total)";
             case TOO_MANY_KEYS -> "has more than 256 keys";
         };
     }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param restoredFrom the saved identity that HELLO may also report until the restored guest has its own; otherwise
  *     null
  */
-record GuestHandshake(String instanceId, String bootId, @Nullable SavedGuest restoredFrom) {
+record GuestHandshake(
+        String instanceId, String bootId, @Nullable SavedGuest restoredFrom) {
     private static final int PROTOCOL = GuestChannel.PROTOCOL;
 
     /** Returns a copy that accepts only the guest's own identity. */

@@ -156,7 +156,8 @@ final class HostStream {
         try {
             if (failure == null && !(endSent && endReceived)) {
                 link.resetStream(this, code);
-                fail(new ChannelException(ChannelException.Kind.STREAM_RESET, code, "the stream was closed by the host"));
+                fail(new ChannelException(
+                        ChannelException.Kind.STREAM_RESET, code, "the stream was closed by the host"));
             }
         } finally {
             link.lock.unlock();

@@ -350,7 +350,8 @@ final class Link {
     }
 
     static ChannelException violation(String detail) {
-        return new ChannelException(ChannelException.Kind.VIOLATION, detail, "the guest violated the protocol: " + detail);
+        return new ChannelException(
+                ChannelException.Kind.VIOLATION, detail, "the guest violated the protocol: " + detail);
     }
 
     static JsonNode document(byte[] payload) {
@@ -527,7 +528,8 @@ final class Link {
         long left = leftNanos;
         while (state == State.GREETING) {
             if (left <= 0) {
-                throw new ChannelException(ChannelException.Kind.LOST, "resync", "the guest did not complete the resync handshake");
+                throw new ChannelException(
+                        ChannelException.Kind.LOST, "resync", "the guest did not complete the resync handshake");
             }
             left = changed.awaitNanos(left);
         }
@@ -569,7 +571,8 @@ final class Link {
                     continue;
                 }
                 if (unansweredPings >= PINGS_MISSED) {
-                    fail(new ChannelException(ChannelException.Kind.LOST, "ping", "the guest does not respond to pings"));
+                    fail(new ChannelException(
+                            ChannelException.Kind.LOST, "ping", "the guest does not respond to pings"));
                     return;
                 }
                 unansweredPings++;

@@ -118,7 +118,8 @@ public final class ContainerDriver implements VmDriver {
             if (known.spec().equals(spec)) {
                 return;
             }
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
         if (spec.disks().size() > MAX_DISKS || spec.nics().size() > 1) {
             throw new VmDriverException(Kind.UNSUPPORTED, "device", "containers do not support volumes", null);
@@ -417,7 +418,8 @@ public final class ContainerDriver implements VmDriver {
     private ContainerVm requirePhase(String vmId, Phase... allowed) {
         ContainerVm vm = require(vmId);
         if (!List.of(allowed).contains(vm.phase())) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
         }
         return vm;
     }

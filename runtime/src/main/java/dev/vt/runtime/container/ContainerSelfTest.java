@@ -79,8 +79,9 @@ final class ContainerSelfTest {
         lock.lock();
         try {
             Result known = result;
-            boolean stale =
-                    known != null && known.runtime().isEmpty() && System.nanoTime() - measuredAt > RETEST_INTERVAL.toNanos();
+            boolean stale = known != null
+                    && known.runtime().isEmpty()
+                    && System.nanoTime() - measuredAt > RETEST_INTERVAL.toNanos();
             if (known == null || stale) {
                 known = measure();
                 result = known;

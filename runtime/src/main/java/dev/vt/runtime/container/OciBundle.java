@@ -25,8 +25,9 @@ final class OciBundle {
     private static final String INIT = "/run/vt/init";
 
     /**
-     * What container engines give by default, and {@code CAP_SYS_PTRACE}, which reaches only the container's own processes. Init needs it
-     * to read the address of a {@code bind} call, and root can open {@code /proc/1/fd/1} only with every capability that init has.
+     * The default capabilities of container engines, plus {@code CAP_SYS_PTRACE}, which reaches only the container's
+     * own processes. Init needs it to read the address of a {@code bind} call, and root can open {@code /proc/1/fd/1}
+     * only if it has every capability that init has.
      */
     private static final List<String> CAPABILITIES = List.of(
             "CAP_AUDIT_WRITE",

@@ -28,7 +28,7 @@ public record FirecrackerConfig(
         Path kvm,
         int firstUid,
         String cgroupParent) {
-    /** Where packages and operators put the two programs. */
+    /** The default directory of the Firecracker and jailer binaries. */
     public static final Path BINARIES = Path.of("/usr/lib/vt/firecracker");
 
     public static final Path PINS = Path.of("/etc/vt/firecracker.pins");

@@ -115,7 +115,11 @@ public final class FirecrackerDriver implements VmDriver {
         KernelBundle bundle = bundle(spec.kernel());
         Jail.Source source = Jail.Source.boot(bundle.kernel(), bundle.initramfs());
         try {
-            make(spec, binaries, source, MachineRequests.boot(spec, MachineRequests.kernelLine(spec, bundle, template)));
+            make(
+                    spec,
+                    binaries,
+                    source,
+                    MachineRequests.boot(spec, MachineRequests.kernelLine(spec, bundle, template)));
         } catch (VmDriverException e) {
             remove(spec.id());
             throw e;
@@ -128,7 +132,8 @@ public final class FirecrackerDriver implements VmDriver {
             if (known.spec().equals(spec)) {
                 return true;
             }
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
         if (spec.disks().size() > MAX_DISKS
                 || spec.disks().size() + spec.nics().size() > MAX_DISKS + 1
@@ -201,7 +206,8 @@ public final class FirecrackerDriver implements VmDriver {
         if (snapshot.contents() != VmSnapshot.Contents.FULL
                 || !snapshot.driver().equals(name())
                 || !snapshot.machine().equals(shape(spec))) {
-            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot was taken on an incompatible machine", null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "snapshot", "the snapshot was taken on an incompatible machine", null);
         }
         load(snapshot, spec);
     }
@@ -497,7 +503,8 @@ public final class FirecrackerDriver implements VmDriver {
 
     private static void requirePhase(FirecrackerVm vm, Phase... allowed) {
         if (!List.of(allowed).contains(vm.phase())) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
         }
     }
 

@@ -37,7 +37,8 @@ final class Jail {
     Jail(Path jailDir, String vmId) {
         this.id = vmId.replace('_', '-');
         if (!id.matches("[A-Za-z0-9-]{1,64}")) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM id is not a valid jail id: " + vmId, null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "config_invalid", "the VM id is not a valid jail id: " + vmId, null);
         }
         this.home = jailDir.resolve(PROGRAM).resolve(id);
     }

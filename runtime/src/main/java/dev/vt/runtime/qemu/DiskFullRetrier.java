@@ -64,7 +64,8 @@ final class DiskFullRetrier {
 
     private void ended(boolean waited) {
         if (waited) {
-            log.info("vm resumed after the host's disk was full vm={}", vm.spec().id());
+            log.info(
+                    "vm resumed after the host's disk was full vm={}", vm.spec().id());
         } else {
             log.warn("a guest's disk read or write failed vm={}", vm.spec().id());
         }

@@ -66,7 +66,8 @@ final class Machines {
     QemuVm require(String id, Phase... allowed) {
         QemuVm vm = require(id);
         if (!List.of(allowed).contains(vm.phase())) {
-            throw new VmDriverException(Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
         }
         return vm;
     }

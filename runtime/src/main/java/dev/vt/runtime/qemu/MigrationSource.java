@@ -68,7 +68,7 @@ final class MigrationSource {
     Migration send(String machine, MigrationTunnel tunnel) throws IOException, InterruptedException {
         long begin = System.nanoTime();
         try {
-            tunnel.tell(Json.object().put("machine", machine));
+            tunnel.sendMessage(Json.object().put("machine", machine));
             MigrationTarget.require(tunnel.await(ANSWER_TIMEOUT), "ready");
             tunnel.offer(MigrationTunnel.Service.DISKS);
             tunnel.offer(MigrationTunnel.Service.MEMORY);

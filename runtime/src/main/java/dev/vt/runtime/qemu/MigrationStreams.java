@@ -83,14 +83,19 @@ final class MigrationStreams {
     }
 
     Migration send(QemuVm vm, String machineId, ByteChannelPair target) {
-        try (MigrationTunnel tunnel =
-                new MigrationTunnel(target, machines.run(vm.spec().id()), vm.saved().uid())) {
+        try (MigrationTunnel tunnel = new MigrationTunnel(
+                target, machines.run(vm.spec().id()), vm.saved().uid())) {
             return new MigrationSource(vm).send(machineId, tunnel);
         } catch (IOException e) {
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "the migration failed; the VM keeps running on the source node", e);
+            throw new VmDriverException(
+                    Kind.TRANSIENT, "migration", "the migration failed; the VM keeps running on the source node", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new VmDriverException(Kind.TRANSIENT, "migration", "the migration was interrupted; the VM keeps running on the source node", e);
+            throw new VmDriverException(
+                    Kind.TRANSIENT,
+                    "migration",
+                    "the migration was interrupted; the VM keeps running on the source node",
+                    e);
         }
     }
 

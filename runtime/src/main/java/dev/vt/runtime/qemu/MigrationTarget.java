@@ -24,8 +24,9 @@ final class MigrationTarget {
     /** Waits for the source's first message, and refuses a VM from an incompatible machine. */
     static void expect(MigrationTunnel tunnel, String machine) throws IOException, InterruptedException {
         if (!tunnel.await(GREETING).path("machine").asText().equals(machine)) {
-            tunnel.tell(Json.object().put("state", "other_machine"));
-            throw new IOException("the source machine is incompatible: its CPU, QEMU version, memory or devices differ");
+            tunnel.sendMessage(Json.object().put("state", "other_machine"));
+            throw new IOException(
+                    "the source machine is incompatible: its CPU, QEMU version, memory or devices differ");
         }
     }
 
@@ -44,7 +45,10 @@ final class MigrationTarget {
                 .put("state", true);
         vm.execute("migrate-set-capabilities", late);
         ObjectNode server = Json.object();
-        server.putObject("addr").put("type", "unix").putObject("data").put("path", MigrationTunnel.Service.DISKS.socket());
+        server.putObject("addr")
+                .put("type", "unix")
+                .putObject("data")
+                .put("path", MigrationTunnel.Service.DISKS.socket());
         vm.execute("nbd-server-start", server.put("max-connections", 0));
         for (int i = 0; i < vm.spec().disks().size(); i++) {
             if (!vm.spec().disks().get(i).readOnly()) {
@@ -56,7 +60,7 @@ final class MigrationTarget {
         }
         vm.execute("migrate-incoming", Json.object().put("uri", "unix:" + MigrationTunnel.Service.MEMORY.socket()));
         vm.seal();
-        tunnel.tell(Json.object().put("state", "ready"));
+        tunnel.sendMessage(Json.object().put("state", "ready"));
         while (vm.execute("query-status", Json.object()).path("status").asText().equals("inmigrate")) {
             tunnel.check();
             Thread.sleep(POLL_MS);
@@ -66,6 +70,6 @@ final class MigrationTarget {
         if (vm.phase() != Phase.PAUSED) {
             throw new IOException("the VMM exited while reading the migration stream");
         }
-        tunnel.tell(Json.object().put("state", "taken"));
+        tunnel.sendMessage(Json.object().put("state", "taken"));
     }
 }

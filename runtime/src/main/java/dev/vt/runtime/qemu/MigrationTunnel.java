@@ -199,7 +199,7 @@ final class MigrationTunnel implements Closeable {
         sent.addAndGet(length);
     }
 
-    void tell(Object message) throws IOException {
+    void sendMessage(Object message) throws IOException {
         byte[] bytes = Json.bytes(message);
         send(MESSAGE, 0, bytes, bytes.length);
     }

@@ -141,7 +141,8 @@ public final class QemuDriver implements VmDriver {
             if (known.get().spec().equals(spec)) {
                 return true;
             }
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
         if (spec.disks().size() > QemuCommand.MAX_DISKS
                 || spec.disks().size() + spec.nics().size() > QemuCommand.MAX_DISKS + 1) {
@@ -354,7 +355,10 @@ public final class QemuDriver implements VmDriver {
         QemuVm vm = machines.require(vmId);
         if (!(vm.spec().boot() instanceof VmSpec.Firmware)) {
             throw new VmDriverException(
-                    Kind.UNSUPPORTED, Capability.HOT_DISK.word(), "a microvm does not support hot-plugging disks", null);
+                    Kind.UNSUPPORTED,
+                    Capability.HOT_DISK.word(),
+                    "a microvm does not support hot-plugging disks",
+                    null);
         }
         machines.require(vmId, Phase.RUNNING, Phase.PAUSED);
         return vm;

@@ -152,7 +152,8 @@ final class QemuTemplates {
                     shape.accelerator().helloDeadline(),
                     new NoGuestEvents("no_workload"))) {
                 if (!channel.hello().template()) {
-                    throw new VmDriverException(Kind.UNSUPPORTED, "snapshot", "the kernel bundle's init does not support templates", null);
+                    throw new VmDriverException(
+                            Kind.UNSUPPORTED, "snapshot", "the kernel bundle's init does not support templates", null);
                 }
                 // The reply proves that init has processed WELCOME.
                 channel.initLog(SETTLE);

@@ -150,7 +150,7 @@ final class TemplateStore {
         return HexFormat.of().formatHex(hash.digest());
     }
 
-    /** Where {@link #receive} put the stream. */
+    /** Returns the file that {@link #receive} writes. */
     Path unproven(String id) {
         return directory.resolve(id + ".state.new");
     }

@@ -69,7 +69,8 @@ public final class SimDriver implements VmDriver {
         SimVm fresh = new SimVm(spec, host.script().guest(spec.id()), host.time());
         SimVm known = host.vms().putIfAbsent(spec.id(), fresh);
         if (known != null && !known.spec().equals(spec)) {
-            throw new VmDriverException(Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "config_invalid", "the VM already exists with a different spec", null);
         }
     }
 
@@ -184,7 +185,8 @@ public final class SimDriver implements VmDriver {
         host.script().play("restore", spec.id());
         if (snapshot.contents() != VmSnapshot.Contents.FULL
                 || !snapshot.machine().equals(shapeOf(spec))) {
-            throw new VmDriverException(Kind.PERMANENT, "snapshot", "the snapshot was taken on an incompatible machine", null);
+            throw new VmDriverException(
+                    Kind.PERMANENT, "snapshot", "the snapshot was taken on an incompatible machine", null);
         }
         try {
             load(spec, Json.parse(Files.readAllBytes(snapshot.directory().resolve(MEMORY))));
@@ -409,6 +411,7 @@ public final class SimDriver implements VmDriver {
     }
 
     private static VmDriverException wrongPhase(SimVm vm) {
-        return new VmDriverException(Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
+        return new VmDriverException(
+                Kind.PERMANENT, "api", "the operation is not possible while the VM is " + vm.phase(), null);
     }
 }

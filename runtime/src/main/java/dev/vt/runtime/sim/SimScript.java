@@ -68,7 +68,7 @@ public final class SimScript {
         }
     }
 
-    /** How many times a call was made for a VM. */
+    /** Returns how many times a call was made for a VM. */
     public int count(String call, String vmId) {
         synchronized (calls) {
             return calls.getOrDefault(call + " " + vmId, 0);

@@ -48,7 +48,7 @@ class MigrationTunnelTest {
                 server.output().write(new byte[] {1, 2});
                 assertThat(client.input().readNBytes(2)).containsExactly(1, 2);
             }
-            far.tell(Json.object().put("state", "ready"));
+            far.sendMessage(Json.object().put("state", "ready"));
             assertThat(near.await(TIMEOUT).path("state").asText()).isEqualTo("ready");
             assertThat(near.sent()).isGreaterThanOrEqualTo(sent.length);
         }

@@ -150,7 +150,7 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
     }
 
     @Override
-    public void secure(List<BlobRef> blobs) {
+    public void replicate(List<BlobRef> blobs) {
         Set<String> voters = group.voters().get();
         int needed = voters.size() / 2 + 1;
         int have = voters.contains(group.self()) ? 1 : 0;
@@ -175,7 +175,7 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
     }
 
     @Override
-    public void spread(BlobRef blob) {
+    public void startReplication(BlobRef blob) {
         for (Server server : group.others()) {
             if (!spreading.tryAcquire()) {
                 return;

@@ -265,10 +265,10 @@ class BlobFetchTest {
         peers.sources.put("one", GOOD);
         peers.sources.put("two", GOOD);
         peers.keepers.add("two");
-        blobs.secure(List.of(BLOB));
+        blobs.replicate(List.of(BLOB));
 
         peers.keepers.clear();
-        assertThatThrownBy(() -> blobs.secure(List.of(BLOB)))
+        assertThatThrownBy(() -> blobs.replicate(List.of(BLOB)))
                 .isInstanceOfSatisfying(RegistryException.class, refused -> {
                     assertThat(refused.code()).isEqualTo(RegistryException.Code.UNAVAILABLE);
                     assertThat(refused).hasMessage("1 of 3 servers have the content, 2 must; try again");
@@ -280,7 +280,7 @@ class BlobFetchTest {
     void observersDoNotCount() {
         peers.sources.put("observer", GOOD);
         peers.keepers.add("observer");
-        assertThatThrownBy(() -> blobs.secure(List.of(BLOB))).isInstanceOf(RegistryException.class);
+        assertThatThrownBy(() -> blobs.replicate(List.of(BLOB))).isInstanceOf(RegistryException.class);
     }
 
     @Test
@@ -291,7 +291,7 @@ class BlobFetchTest {
                 new ReplicatedBlobs.Group("self", () -> Set.of("self"), peers::servers),
                 peers,
                 ReplicatedBlobs.Patience.DEFAULT);
-        alone.secure(List.of(BLOB));
+        alone.replicate(List.of(BLOB));
     }
 
     @Test
