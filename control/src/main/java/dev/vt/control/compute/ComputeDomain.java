@@ -50,7 +50,7 @@ public final class ComputeDomain {
     public final Tasks tasks;
     public final VmReports vmReports;
     public final ExecFeature exec;
-    /** Not among {@link #features}: its views read those of the domains above, so it is registered last. */
+    /** Not among {@link #features}: its projections read the views of later domains, so it is registered last. */
     public final PlacementFeature placement;
 
     private final ClusterDomain cluster;

@@ -87,7 +87,7 @@ public final class StorageDomain {
                         clock));
     }
 
-    /** @param role every server receives every report; only the one that executes writes records it */
+    /** @param role every server receives every report; only the one that executes writes stores it */
     public TransportDomain.StorageSources sources(ClusterRole role) {
         return new TransportDomain.StorageSources(
                 new NodeStorage(context.state(), jobs),

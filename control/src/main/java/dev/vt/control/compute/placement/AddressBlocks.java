@@ -6,8 +6,8 @@ import java.net.UnknownHostException;
 import java.util.List;
 
 /**
- * The division of the cluster's prefix (network.md A2): a node's own address {@code S:0::<ordinal>} gives its block {@code
- * S:<0x100 + ordinal>::/80}, and each instance takes the next number of it.
+ * Divides the cluster's IPv6 prefix into one block per node. The node with the address {@code S:0::<ordinal>} owns the
+ * block {@code S:<0x100 + ordinal>::/80}, and each instance takes the next number in that block.
  */
 final class AddressBlocks {
     private static final int FIRST_BLOCK = 0x100;
@@ -31,11 +31,11 @@ final class AddressBlocks {
         try {
             return InetAddress.getByAddress(address).getHostAddress() + "/80";
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("16 bytes are an address", e);
+            throw new IllegalStateException("16 bytes are always a valid IPv6 address", e);
         }
     }
 
-    /** The last 48 bits. */
+    /** Returns the address's number within its block: the last 48 bits. */
     static long number(String overlayIpv6) {
         byte[] address = InetAddress.ofLiteral(overlayIpv6).getAddress();
         long number = 0;
@@ -45,7 +45,7 @@ final class AddressBlocks {
         return number;
     }
 
-    /** Numbers are given out in sequence and none twice, which is more than the cooldown asks for (A6). */
+    /** Numbers are allocated in sequence and never reused, so the address cooldown always holds. */
     static FreeAddresses from(String nodeOverlayIpv6, long next) {
         List<FreeAddresses.Range> ranges =
                 next > LAST_NUMBER ? List.of() : List.of(new FreeAddresses.Range(next, LAST_NUMBER));

@@ -19,20 +19,24 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the books and the nodes disagree about overlay addresses (network.md A8): a leak is allocated to an instance that ended or is
- * not known, a stray is on a node and allocated to nobody. Thread-safe.
+ * Finds overlay addresses on which the IPAM table and the nodes disagree. A leak is allocated to an instance that has
+ * stopped or is unknown. A stray is configured on a node but not allocated. Thread-safe.
  */
 final class AddressLeaks {
     static final String LEAK = "leak";
     private static final String STRAY = "stray";
     private static final Duration ENDED_FOR = Duration.ofMinutes(10);
-    /** What a node said longer ago says nothing of now. */
+    /** Heartbeats older than this are ignored. */
     private static final Duration STALE = Duration.ofMinutes(2);
 
     private final StateReader state;
     private final Heartbeats heartbeats;
 
-    /** @param since when its owner came to its end */
+    /**
+     * A leaked or stray address.
+     *
+     * @param since when its owner stopped
+     */
     record Leak(
             String address,
             String kind,
@@ -40,7 +44,7 @@ final class AddressLeaks {
             String nodeId,
             @Nullable Instant since) {}
 
-    /** @param lastEventId of the row that says so */
+    /** The IPAM row of an address. */
     record Allocation(String ownerId, boolean released, long lastEventId) {}
 
     AddressLeaks(StateReader state, Heartbeats heartbeats) {
@@ -48,7 +52,7 @@ final class AddressLeaks {
         this.heartbeats = heartbeats;
     }
 
-    /** By address. */
+    /** Returns all leaks and strays, sorted by address. */
     List<Leak> all(Instant now) {
         return state.read(handle -> {
             List<Leak> out = new ArrayList<>(leaks(handle, now));
@@ -91,7 +95,7 @@ final class AddressLeaks {
                 .findOne());
     }
 
-    /** Nodes that say they have the address. */
+    /** Returns the nodes whose latest heartbeat lists the address. */
     List<String> reporting(String address, Instant now) {
         return state.read(Nodes::all).stream()
                 .map(Node::id)

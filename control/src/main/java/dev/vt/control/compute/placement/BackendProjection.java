@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Where a route's connections may go: the core view {@code route_backends}, the ready and not draining instances of the
- * route's target (ingress.md B1). Reads the instances; remembers each route's target in {@code route_targets}.
+ * Maintains the core view {@code route_backends}: for each route, the instances of its target that are ready and not
+ * draining. Reads the instance tables, and stores each route's target in {@code route_targets}.
  */
 final class BackendProjection implements Projection {
     private static final Set<String> ROUTE_EVENTS = Set.of("route.created", "route.updated", "route.deleted");

@@ -6,16 +6,20 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
-/** Which instances may receive a route's connections now (ingress.md B1). */
+/** Queries the instances that may currently receive a route's connections. */
 public final class Backends {
-    /** @param address IPv6 of the instance */
+    /**
+     * One destination of a route.
+     *
+     * @param address the IPv6 address of the instance
+     */
     public record Backend(String instanceId, String address, int port) {}
 
     private record Row(String routeId, Backend backend) {}
 
     private Backends() {}
 
-    /** Of every route that has any, sorted by instance id; within the caller's read. */
+    /** Returns the backends of every route that has any, sorted by instance id. */
     public static Map<String, List<Backend>> byRoute(Handle handle) {
         return handle
                 .createQuery("SELECT * FROM route_backends ORDER BY route_id, instance_id")
@@ -28,7 +32,7 @@ public final class Backends {
                         Row::routeId, TreeMap::new, Collectors.mapping(Row::backend, Collectors.toList())));
     }
 
-    /** How many one route has; within the caller's read. */
+    /** Returns the number of backends of one route. */
     public static int count(Handle handle, String routeId) {
         return handle.createQuery("SELECT count(*) FROM route_backends WHERE route_id = :route")
                 .bind("route", routeId)
@@ -36,7 +40,7 @@ public final class Backends {
                 .one();
     }
 
-    /** Whether an event of this type may change what {@link #byRoute} answers. */
+    /** Whether an event of this type can change the result of {@link #byRoute}. */
     public static boolean changesOn(String eventType) {
         return eventType.startsWith("route.")
                 || eventType.equals(InstanceEventCodec.STATUS_CHANGED)

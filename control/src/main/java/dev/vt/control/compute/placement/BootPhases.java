@@ -9,10 +9,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long the phases of one boot took (runtime.md §14): each from the mark before it to its own.
+ * The durations of the phases of one boot. Each phase lasts from the previous mark to its own.
  *
  * @param start {@code cold}, {@code snapshot} or {@code standby}
- * @param volumes the part of {@code devices} that went to volumes; null if the boot had none, or did not come so far
+ * @param volumes the part of {@code devices} spent attaching volumes; null if the boot had no volumes or did not reach
+ *     that phase
  */
 record BootPhases(
         String start, Map<String, Duration> took, @Nullable Duration volumes) {
@@ -20,8 +21,11 @@ record BootPhases(
             List.of("image", "rootfs", "devices", "vmm", "hello", "config", "started", "ready");
 
     /**
-     * @param timings as a node sends them: milliseconds since the plan, by mark; from the first that is missing or out of order none counts
-     * @throws IllegalArgumentException if they are no JSON
+     * Parses the timings that a node reports.
+     *
+     * @param timings milliseconds since the node received the plan, by mark; marks are ignored from the first that is
+     *     missing or out of order
+     * @throws IllegalArgumentException if the timings are not JSON
      */
     static BootPhases parse(byte[] timings) {
         JsonNode marks = Json.parse(timings);

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves deploys through their states as their groups move (scheduler.md §7). It changes nothing else: a failed deploy leaves
- * the desired releases as they are. Runs on its reconciler thread only.
+ * Advances the status of each deploy as its groups roll out. It changes nothing else: a failed deploy leaves the
+ * desired releases unchanged. Runs on its reconciler thread only.
  */
 final class DeployController implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(DeployController.class);
@@ -53,7 +53,7 @@ final class DeployController implements Reconciler {
     private final LongSupplier passedEventId;
     private volatile Duration untilNext = PERIOD;
 
-    /** @param passedEventId the newest event that the scheduler has planned for */
+    /** @param passedEventId the newest event that a completed scheduler pass has seen */
     DeployController(
             StateReader state,
             SnapshotReader snapshots,
@@ -133,14 +133,14 @@ final class DeployController implements Reconciler {
         return new ReconcileReport(open.size(), changed, problems);
     }
 
-    /** A queued deploy waits for the scheduler's pass, which may append nothing that would wake this one. */
+    /** Polls while a deploy is queued, because the scheduler pass that it waits for may append no event. */
     private static Duration untilNext(List<Open> open, Optional<Instant> wakeAt, Instant now) {
         if (open.stream().anyMatch(deploy -> deploy.status() == DeployStatus.QUEUED)) {
             return Duration.ofMillis(200);
         }
         Duration wait =
                 wakeAt.map(at -> Duration.between(now, at).plusMillis(1)).orElse(PERIOD);
-        // min_ready_seconds and the grace periods of a start pass without an event.
+        // No event marks the end of min_ready_seconds or of a start-up grace period.
         Duration most = open.isEmpty() ? PERIOD : Duration.ofSeconds(2);
         return wait.isNegative() || wait.isZero() ? Duration.ofMillis(200) : wait.compareTo(most) < 0 ? wait : most;
     }
@@ -230,7 +230,7 @@ final class DeployController implements Reconciler {
                 .orElse(Reasons.STARTUP_TIMEOUT);
     }
 
-    /** When a matching instance last became ready, or an old one stopped. */
+    /** Returns when an instance of the desired spec last became ready, or an old instance last stopped. */
     private static Optional<Instant> lastProgress(Handle handle, GroupView group) {
         String hash = group.spec() == null ? "" : group.spec().hash();
         return handle.createQuery("""

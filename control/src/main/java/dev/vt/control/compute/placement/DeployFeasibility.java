@@ -26,8 +26,10 @@ public final class DeployFeasibility {
     }
 
     /**
-     * @param processes that will have instances
-     * @param architectures of the image
+     * Checks that some node could run each process.
+     *
+     * @param processes the processes that will have instances
+     * @param architectures the architectures of the image
      * @throws ProblemException {@code node_not_eligible}, with the cause
      */
     public void require(List<ProcessSpec> processes, List<String> architectures) {

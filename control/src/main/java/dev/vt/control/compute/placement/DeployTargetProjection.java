@@ -9,9 +9,9 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What the deploy controller needs of deploys: the core view {@code deploy_targets}. What people see of a deploy is the view
- * of the deploy package. A deploy that waits for its release command is {@code gated} here, so the controller ignores it until
- * it has set its desired releases.
+ * Maintains the core view {@code deploy_targets}, the input of the deploy controller. The API shows deploys from a
+ * separate view in the deploy package. A deploy that waits for its release command is {@code gated} here, so the
+ * controller ignores it until it has set its desired releases.
  */
 final class DeployTargetProjection implements Projection {
     private static final String TARGETS = """

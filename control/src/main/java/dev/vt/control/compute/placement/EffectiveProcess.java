@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What a release says about one process type in an environment of a name. Releases never change, so what was read once is
- * kept. Thread-safe; the cache is bounded.
+ * Looks up a release's settings for one process type, with the overrides for an environment name applied. Releases are
+ * immutable, so results are cached. Thread-safe; the cache is bounded.
  */
 final class EffectiveProcess {
     private static final int CACHED = 2048;
@@ -28,8 +28,10 @@ final class EffectiveProcess {
     private record Key(String releaseId, String envName, String processType) {}
 
     /**
-     * @param platforms with a manifest of their own in the image
-     * @param manifestHash of the release
+     * The settings and image of a process.
+     *
+     * @param platforms the platforms for which the image has a manifest
+     * @param manifestHash the hash of the release's manifest
      */
     record Found(
             ProcessSpec process,
@@ -55,10 +57,14 @@ final class EffectiveProcess {
         }
     }
 
-    /** @param digest the only thing a node pulls */
+    /**
+     * One platform of an image.
+     *
+     * @param digest the digest that a node of this platform pulls
+     */
     record Platform(String os, String arch, String digest) {}
 
-    /** Empty if there is no such release, or it has no such process type. */
+    /** Returns empty if the release does not exist or has no such process type. */
     Optional<Found> find(Handle handle, String releaseId, String envName, String processType) {
         Key key = new Key(releaseId, envName, processType);
         Optional<Found> known = cache.get(key);
@@ -71,7 +77,7 @@ final class EffectiveProcess {
         return known;
     }
 
-    /** As {@link #find}, without any memory: for projections. */
+    /** Like {@link #find}, but bypasses the cache. For projections. */
     static Optional<Found> read(Handle handle, String releaseId, String envName, String processType) {
         return handle.createQuery("SELECT image_ref, image_digest, resolved_digests, manifest_hash, manifest"
                         + " FROM releases WHERE id = :id")

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jdbi.v3.core.Handle;
 
-/** The unfinished instances of environments, on whatever node: for whoever must know all of an environment. Thread-safe. */
+/** Queries the unfinished instances of environments across all nodes, for planning the overlay network. Thread-safe. */
 public final class EnvMembers {
     private final EffectiveProcess processes;
 
@@ -18,8 +18,10 @@ public final class EnvMembers {
     }
 
     /**
-     * @param ready it is wanted and answers
-     * @param ports that its process type names
+     * An instance with its address.
+     *
+     * @param ready whether it is desired running and reported ready
+     * @param ports the ports that its process type declares
      */
     public record Placed(
             String instanceId, String envId, String processType, String address, boolean ready, List<Integer> ports) {
@@ -28,7 +30,7 @@ public final class EnvMembers {
         }
     }
 
-    /** Environments with an unfinished instance on this node, by id; within the caller's read. */
+    /** Returns the ids of the environments with an unfinished instance on this node, sorted. */
     public List<String> envsOf(Handle handle, String nodeId) {
         return handle.createQuery("SELECT DISTINCT env_id FROM instances_desired"
                         + " WHERE node_id = :node AND NOT finished ORDER BY env_id")
@@ -37,7 +39,7 @@ public final class EnvMembers {
                 .list();
     }
 
-    /** By instance id; within the caller's read. */
+    /** Returns the unfinished instances of the environments, sorted by id. */
     public List<Placed> of(Handle handle, List<String> envIds) {
         return envIds.isEmpty()
                 ? List.of()
@@ -49,7 +51,7 @@ public final class EnvMembers {
                         .list();
     }
 
-    /** Whose an instance is; within the caller's read. */
+    /** Returns the environment of an instance. */
     public Optional<String> envOf(Handle handle, String instanceId) {
         return handle.createQuery("SELECT env_id FROM instances_desired WHERE id = :id")
                 .bind("id", instanceId)
@@ -57,7 +59,7 @@ public final class EnvMembers {
                 .findOne();
     }
 
-    /** The nodes that have an unfinished instance in one of these environments; within the caller's read. */
+    /** Returns the nodes that have an unfinished instance in one of these environments. */
     public Set<String> nodesOf(Handle handle, List<String> envIds) {
         return envIds.isEmpty()
                 ? Set.of()
@@ -71,7 +73,7 @@ public final class EnvMembers {
     private Placed placed(Handle handle, ResultSet row) throws SQLException {
         String taskId = row.getString("task_id");
         if (taskId != null) {
-            // Under a process type of its own, so that no name, route or policy of the real one includes it.
+            // A task gets its own process type, so that no DNS name, route or policy of the real process includes it.
             return new Placed(
                     row.getString("id"),
                     row.getString("env_id"),

@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a row of {@code groups} says beside what the planner sees.
+ * The parts of a {@code groups} row that the planner does not see but that appending its actions requires.
  *
- * @param mounts of its process type, by ascending volume id
+ * @param mounts the mounts of the process type, by ascending volume id
  */
 record GroupFacts(
         GroupKey key,
@@ -29,7 +29,7 @@ record GroupFacts(
         return new AggregateKey("env", key.envId());
     }
 
-    /** Nothing happened to the group or its instances since it was read. */
+    /** Returns the precondition that neither the group nor its instances have changed since the row was read. */
     Precondition unchanged() {
         return new Precondition.Row("groups", key.envId() + "/" + key.processType(), lastEventId);
     }

@@ -15,8 +15,9 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each group should be: the rows of {@code env_placement} (per environment) and {@code groups} (per process type). A
- * group's row also moves with every event of its instances, so that a pass planned before is rejected (state.md §4, row).
+ * Writes the desired state of groups: the rows of {@code env_placement} (one per environment) and {@code groups} (one
+ * per process type). Every event of an instance also advances its group's {@code last_event_id}, so that a scheduler
+ * pass planned before that event is rejected.
  */
 final class GroupRows {
     private static final Set<String> ENV_EVENTS = Set.of(
@@ -111,11 +112,11 @@ final class GroupRows {
                 processType(event, tx).ifPresent(processType -> rehash(event, tx, processType));
             case "attachment.held", "attachment.released" ->
                 processType(event, tx).ifPresent(processType -> touch(event, tx, processType));
-            default -> throw new IllegalArgumentException("not a group's event: " + event.type());
+            default -> throw new IllegalArgumentException("not a group event: " + event.type());
         }
     }
 
-    /** Of an attachment. */
+    /** Returns the process type of the attachment that the event belongs to. */
     private static Optional<String> processType(StoredEvent event, Handle tx) {
         return tx.createQuery("SELECT process_type FROM attachments WHERE id = :id")
                 .bind("id", event.aggregate().id())
@@ -183,7 +184,7 @@ final class GroupRows {
                 .add();
     }
 
-    /** Something happened to an instance of the group. */
+    /** Records that an instance or attachment of the group changed. */
     static void touch(StoredEvent event, Handle tx, String processType) {
         ViewWrites.of(tx)
                 .update("UPDATE groups SET last_event_id = :event WHERE env_id = :env AND process_type = :process")
@@ -193,7 +194,7 @@ final class GroupRows {
                 .add();
     }
 
-    /** The row of a group that was not mentioned before. */
+    /** Inserts the group's row unless it exists. */
     private static void ensure(StoredEvent event, Handle tx, String processType) {
         ViewWrites.of(tx)
                 .update("""
@@ -211,7 +212,7 @@ final class GroupRows {
         JsonNode payload = event.payload();
         String processType = payload.path("process_type").asText();
         ensure(event, tx, processType);
-        // The environment's name at deploy time decides which overrides hold; renaming it later restarts nothing.
+        // The environment's name at deploy time selects the overrides, so a later rename restarts nothing.
         group(event, tx, processType, """
                         release_id = :release, deploy_id = :deploy, deploy_event_id = :event, effective_hash = :hash,
                         env_name = (SELECT name FROM env_placement WHERE env_id = :env)""")
@@ -274,7 +275,7 @@ final class GroupRows {
             @Nullable String secretsVersionId,
             String envName) {}
 
-    /** Computes the group's spec hash anew (scheduler.md §1). */
+    /** Recomputes the group's spec hash. Instances with a different hash are replaced. */
     private static void rehash(StoredEvent event, Handle tx, String processType) {
         Optional<Inputs> inputs = tx.createQuery("""
                         SELECT g.release_id, g.restart_id, e.secrets_version_id, g.env_name

@@ -9,15 +9,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Desired and actual of one group, and why they differ (DECISIONS 6).
+ * The desired and actual state of one group, and the reason for any difference.
  *
- * @param wanted replicas
- * @param ready matching instances that count as ready
- * @param completed matching instances that exited with code 0 and that the restart policy does not restart
- * @param old instances with another spec that are not stopped; of a group that wants none, all that are not
- * @param starting matching instances that are not ready
- * @param releaseId null: none is desired
- * @param gap empty: nothing is missing
+ * @param wanted the desired number of replicas
+ * @param ready instances of the desired spec that count as ready
+ * @param completed instances of the desired spec that exited with code 0 and that the restart policy does not restart
+ * @param old instances of another spec that have not stopped; if no replicas are desired, all instances that have not
+ *     stopped
+ * @param starting instances of the desired spec that are not ready
+ * @param releaseId null if no release is desired
+ * @param gap empty if no instance is missing
  * @param failure evidence that the process does not start, or that it exited with an error and is not restarted
  */
 public record GroupStatus(

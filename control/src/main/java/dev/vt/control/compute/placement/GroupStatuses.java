@@ -24,11 +24,11 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Desired and actual per process, with the reason of each gap. It asks the planner what it would do now and throws the
- * actions away, so what people read is what the scheduler thinks. Thread-safe.
+ * Computes the {@link GroupStatus} of each process. It runs the planner and discards the actions, so users see the same
+ * reasons as the scheduler. Thread-safe.
  */
 public final class GroupStatuses {
-    /** The actions are dropped; their ids need not be unique. */
+    /** The actions are discarded, so their ids need not be unique. */
     private static final IdSource THROWN_AWAY = prefix -> prefix + "_none";
 
     private final StateReader state;
@@ -44,7 +44,7 @@ public final class GroupStatuses {
         this.settings = settings;
     }
 
-    /** By process type; groups that are gone for good are left out. */
+    /** Returns the statuses sorted by process type. Omits groups that have neither a spec nor instances. */
     public List<GroupStatus> ofEnv(String envId) {
         return state.read(handle -> of(handle, snapshots.env(handle, envId)));
     }
@@ -119,7 +119,10 @@ public final class GroupStatuses {
                         .isAfter(now);
     }
 
-    /** What a lost node may still run cannot be waited for (K13). */
+    /**
+     * Whether the instance still counts as running. One that was told to stop on a lost node does not: that node may
+     * never report.
+     */
     private static boolean stillThere(Reading reading, InstanceView instance) {
         boolean lost = reading.snapshot()
                 .node(instance.nodeId())

@@ -11,12 +11,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance as the views show it.
+ * An instance: one running copy of a process, with its desired state and reported status.
  *
- * @param row with the version of the aggregate
+ * @param row carries the version of the aggregate
  * @param generation the version of the desired state
- * @param statusReason of the newest report
- * @param taskId null: it belongs to the group of its process type
+ * @param statusReason the reason code of the latest report
+ * @param taskId null if the instance belongs to the group of its process type
  */
 public record Instance(
         AggregateRow row,
@@ -87,12 +87,12 @@ public record Instance(
         return new Owner(row.orgId(), row.projectId(), row.appId(), row.envId());
     }
 
-    /** Told to run, and said to be ready: may be entered and receives traffic. */
+    /** Whether it is desired running and reported ready, and so accepts exec sessions and traffic. */
     public boolean ready() {
         return desired == DesiredState.RUNNING && status == InstanceStatus.READY;
     }
 
-    /** What stands between it and others on its node (runtime.md §5). */
+    /** Describes how the driver isolates the instance from others on its node. */
     private String isolation() {
         return switch (driver) {
             case "container" -> "namespaces (weak)";
@@ -143,7 +143,7 @@ public record Instance(
         return out;
     }
 
-    /** Why it is not simply running: the node's reason, else the scheduler's. */
+    /** Returns the node's reason code, or the scheduler's if the node gave none. */
     private @Nullable String reasonCode() {
         return statusReason != null ? statusReason : desiredReason;
     }

@@ -7,12 +7,14 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to an instance (state.md §3). */
+/** The events of an instance. */
 sealed interface InstanceEvent {
     /**
-     * @param overheadBytes memory beside the cap, for the driver
+     * The instance was assigned to a node.
+     *
+     * @param overheadBytes memory reserved for the driver in addition to the memory limit
      * @param mounts its volumes, by ascending volume id
-     * @param task null: the instance belongs to the group of its process type
+     * @param task null if the instance belongs to the group of its process type
      */
     record Allocated(
             String processType,
@@ -35,14 +37,26 @@ sealed interface InstanceEvent {
         }
     }
 
-    /** @param envName selects the manifest's overrides */
+    /**
+     * The task that an instance runs.
+     *
+     * @param envName selects the manifest's overrides
+     */
     record OfTask(String id, String envName) {}
 
-    /** @param drainGraceSeconds only with draining */
+    /**
+     * The instance was told to drain or stop.
+     *
+     * @param drainGraceSeconds set only for draining
+     */
     record DesiredStateChanged(
             DesiredState desired, @Nullable Integer drainGraceSeconds, String reasonCode) implements InstanceEvent {}
 
-    /** @param bootId empty while nothing has booted */
+    /**
+     * The node reported a new status.
+     *
+     * @param bootId empty until the first boot
+     */
     record StatusChanged(
             InstanceStatus status,
             @Nullable String reasonCode,

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Event types, versions and payloads; every form ever written has a golden file. */
+/** Converts instance events to and from their stored form. Every form ever written has a golden file. */
 final class InstanceEventCodec {
     static final String ALLOCATED = "instance.allocated";
     static final String DESIRED_STATE_CHANGED = "instance.desired_state_changed";
@@ -46,7 +46,7 @@ final class InstanceEventCodec {
                         .put("memory_bytes", a.memoryBytes())
                         .put("overhead_bytes", a.overheadBytes())
                         .put("disk_bytes", a.diskBytes());
-                // As before there were volumes, where there is none.
+                // Omitted when empty, so that the payload equals that of servers without volume support.
                 if (!a.mounts().isEmpty()) {
                     out.set("mounts", mounts(a.mounts()));
                 }
@@ -91,7 +91,7 @@ final class InstanceEventCodec {
         }
     }
 
-    /** @throws IllegalArgumentException on a type that is not an instance's */
+    /** @throws IllegalArgumentException if the type is not an instance event */
     static InstanceEvent parse(String type, JsonNode payload) {
         return switch (type) {
             case ALLOCATED ->

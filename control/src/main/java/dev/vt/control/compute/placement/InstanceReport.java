@@ -5,11 +5,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node says of one instance (node.proto, InstanceStatus).
+ * A node's status report for one instance ({@code InstanceStatus} in node.proto).
  *
- * @param reasonCode of scheduler.md §5; empty is null
- * @param detail shortened to 512 characters; empty is null
- * @param bootId empty while nothing has booted
+ * @param reasonCode an empty string becomes null
+ * @param detail truncated to 512 characters when stored; an empty string becomes null
+ * @param bootId empty until the first boot
  */
 public record InstanceReport(
         String instanceId,

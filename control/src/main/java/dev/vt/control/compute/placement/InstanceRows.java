@@ -18,8 +18,9 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of {@code instances_desired}, whose version moves with the desired state only, and {@code instances_status}, whose
- * version is the aggregate's. {@code finished}: reported stopped, and nobody wants it running.
+ * Writes the rows of {@code instances_desired} and {@code instances_status}. The version of the first changes only with
+ * the desired state; the version of the second is the aggregate's. An instance is {@code finished} when it is reported
+ * stopped and no longer desired running.
  */
 final class InstanceRows {
     private static final AggregateTable DESIRED = AggregateTable.of(
@@ -77,7 +78,7 @@ final class InstanceRows {
         return List.of(DESIRED.view(), STATUS.view());
     }
 
-    /** Answers the process type of the instance. */
+    /** Applies the event and returns the process type of the instance. */
     static String apply(StoredEvent event, Handle tx) {
         return switch (InstanceEventCodec.parse(event.type(), event.payload())) {
             case InstanceEvent.Allocated allocated -> {
@@ -186,7 +187,7 @@ final class InstanceRows {
         }
         STATUS.update(tx, event, row);
         if (changed.status() == InstanceStatus.STOPPED) {
-            // The version stays: it is the generation of the desired state.
+            // Leave the version unchanged: it is the generation of the desired state.
             ViewWrites.of(tx)
                     .update("UPDATE instances_desired SET finished = (desired_state <> 'running') WHERE id = :id")
                     .bind("id", event.aggregate().id())

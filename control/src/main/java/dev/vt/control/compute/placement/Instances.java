@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What other nouns may know of instances, and how nodes report. Thread-safe. */
+/** The facade for instances: queries for other packages, and the intake of node reports. Thread-safe. */
 public final class Instances implements InstanceDirectory {
     static final String ADDRESS_SCOPE = "overlay_address";
 
@@ -40,14 +40,14 @@ public final class Instances implements InstanceDirectory {
         return new AggregateKey("instance", id);
     }
 
-    /** What became of a report; only {@code REFUSED} is to be sent again. */
+    /** The outcome of a report. The node must resend only a {@code REFUSED} one. */
     public enum Reported {
         APPENDED,
-        /** It says what is known. */
+        /** The report matches the stored status. */
         KNOWN,
-        /** Not an instance of this node, or one that is stopped for good. */
+        /** The instance is not on this node, or has already stopped. */
         IGNORED,
-        /** Nothing could be appended now. */
+        /** The event could not be appended. */
         REFUSED
     }
 
@@ -58,7 +58,7 @@ public final class Instances implements InstanceDirectory {
                 .findOne());
     }
 
-    /** @throws ProblemException {@code not_found} if the org has none with this id */
+    /** @throws ProblemException {@code not_found} if the org has no instance with this id */
     public Instance require(OrgScope org, String id) {
         return find(id).filter(instance -> org.orgId().equals(instance.row().orgId()))
                 .orElseThrow(Refusals::notFound);
@@ -102,7 +102,7 @@ public final class Instances implements InstanceDirectory {
                 instance.status().word());
     }
 
-    /** Those of an environment that are not finished, by process type and id. */
+    /** Returns the environment's instances that have not stopped, sorted by process type and id. */
     public List<Instance> live(String envId) {
         return state.read(handle -> handle.createQuery("SELECT * FROM " + Instance.FROM
                         + " WHERE env_id = :env AND status <> 'stopped' ORDER BY process_type, id")
@@ -111,7 +111,7 @@ public final class Instances implements InstanceDirectory {
                 .list());
     }
 
-    /** The newest of an environment, finished ones too, by id. */
+    /** Returns the environment's newest instances, including finished ones, sorted by id. */
     private List<Instance> recent(String envId, boolean ofTasks) {
         return state.read(handle -> handle.createQuery(
                                 "SELECT * FROM " + Instance.FROM
@@ -124,7 +124,7 @@ public final class Instances implements InstanceDirectory {
                 .reversed();
     }
 
-    /** Whether the node holds an instance that uses the secrets version now (secrets.md §5). */
+    /** Whether the instance is on this node, has not stopped and uses this version of the secrets. */
     public boolean holdsSecrets(String nodeId, String instanceId, String versionId) {
         return find(instanceId)
                 .filter(instance -> instance.nodeId().equals(nodeId)
@@ -134,8 +134,8 @@ public final class Instances implements InstanceDirectory {
     }
 
     /**
-     * An instance that may use a volume: it was allocated with it, and neither did its node report it stopped nor was the node
-     * fenced (ST6).
+     * Returns an instance that may still be using the volume: it was allocated with the volume, its node has not
+     * reported it stopped, and that node is not fenced.
      */
     public Optional<String> holding(String volumeId) {
         return state.read(handle -> handle.createQuery("""
@@ -152,7 +152,7 @@ public final class Instances implements InstanceDirectory {
                 .findOne());
     }
 
-    /** The row of a process type as it is now: required, nothing happens to its instances meanwhile. */
+    /** Returns the precondition that neither the group nor its instances change before the append. */
     public Precondition unchanged(String envId, String processType) {
         long eventId = state.read(handle -> handle.createQuery(
                         "SELECT last_event_id FROM groups WHERE env_id = :env AND process_type = :process")
@@ -164,14 +164,17 @@ public final class Instances implements InstanceDirectory {
         return new Precondition.Row("groups", envId + "/" + processType, eventId);
     }
 
-    /** Whether the views say already what a node reports. */
+    /** Whether the views already contain what the node reports. */
     boolean isKnown(String nodeId, InstanceReport report) {
         return find(report.instanceId())
                 .filter(instance -> instance.nodeId().equals(nodeId) && says(instance, report))
                 .isPresent();
     }
 
-    /** Takes a report of a node: appends {@code instance.status_changed} once per change (S21). */
+    /**
+     * Records a node's report. Appends {@code instance.status_changed} once per change, however often the report is
+     * sent.
+     */
     public Reported report(String nodeId, InstanceReport report) {
         Reported[] outcome = {Reported.KNOWN};
         SystemMutations.Outcome appended = mutations.run(new Actor("node", nodeId), draft -> {
@@ -222,7 +225,7 @@ public final class Instances implements InstanceDirectory {
             case SystemMutations.Outcome.Unchanged unchanged -> outcome[0];
             case SystemMutations.Outcome.Refused(Problem problem) -> {
                 log.warn(
-                        "report not appended, the node sends it again instance={} node={} code={}",
+                        "status report not stored, the node will resend it instance={} node={} code={}",
                         report.instanceId(),
                         nodeId,
                         problem.code().code());
@@ -243,7 +246,7 @@ public final class Instances implements InstanceDirectory {
         return detail == null || detail.length() <= MAX_DETAIL ? detail : detail.substring(0, MAX_DETAIL);
     }
 
-    /** Empty if there is none, or it has been ready. */
+    /** Returns the instance if it exists and has never been ready. */
     Optional<Instance> neverReady(String id) {
         return state.read(handle -> handle.createQuery(
                                 "SELECT id FROM instances_status WHERE id = :id AND first_ready_at IS NULL")

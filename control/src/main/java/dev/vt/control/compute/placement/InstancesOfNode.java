@@ -11,9 +11,9 @@ import dev.vt.scheduler.view.InstanceStatus;
 import dev.vt.scheduler.view.Reasons;
 import java.util.List;
 
-/** The instances of a node that is to be deleted. Thread-safe. */
+/** Lists and stops the instances of a node that is being deleted. Thread-safe. */
 final class InstancesOfNode implements NodeTenants {
-    /** What fits into one batch with what else is in it. */
+    /** Leaves space in the batch for the other events of the deletion. */
     private static final int MOST = 120;
 
     private final StateReader state;
@@ -30,7 +30,7 @@ final class InstancesOfNode implements NodeTenants {
                         .mapTo(Long.class)
                         .findOne()
                         .orElse(0L));
-        // What is allocated meanwhile changes this row.
+        // A concurrent allocation changes this row.
         draft.require(new Precondition.Row("node_reservations", nodeId, reservation));
         return live(nodeId).stream().map(Instance::id).toList();
     }
@@ -44,7 +44,7 @@ final class InstancesOfNode implements NodeTenants {
                 .list());
     }
 
-    /** Nobody is left who could report them stopped. */
+    /** Records the instances as stopped, because the deleted node can no longer report that. */
     @Override
     public void lose(Draft draft, String nodeId) {
         List<Instance> lost = live(nodeId);

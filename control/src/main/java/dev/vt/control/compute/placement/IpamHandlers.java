@@ -30,10 +30,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** HTTP: who has or had which overlay address (network.md A9), for operators. */
+/** HTTP endpoints for operators to list overlay address allocations and to reclaim leaked addresses. */
 final class IpamHandlers {
     private static final String PATH = "/v1/ipam";
-    /** An address that nobody may have to wait for is free, and not listed. */
+    /** An address whose cooldown has ended is free and is not listed. */
     private static final String ADDRESSES =
             "(SELECT address AS id, * FROM ipam WHERE released_at IS NULL OR cooldown_until > :now) AS addresses";
 
@@ -76,7 +76,7 @@ final class IpamHandlers {
         return Reply.ok(out);
     }
 
-    /** A8. What somebody still has is not taken; what is free already stays so. */
+    /** Releases a leaked address. Refuses an address that is in use, and does nothing if it is already released. */
     private Reply reclaim(Call call) {
         String address = normalized(call.pathParameter("address"));
         return mutations.run(
@@ -106,7 +106,7 @@ final class IpamHandlers {
                                     ReservationProjection.RECLAIMED,
                                     Owner.NONE,
                                     Json.object().put("owner_id", held.ownerId())))
-                            .change(Change.update("address", address, address, "cools down"));
+                            .change(Change.update("address", address, address, "in cooldown"));
                     Audit.allowed(draft, call, "ipam.reclaim", address);
                 },
                 id -> Optional.empty());

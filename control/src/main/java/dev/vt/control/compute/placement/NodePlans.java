@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node should run: every instance of it that is not finished, those to be stopped included until the node says they
- * are. Thread-safe.
+ * Builds the instance assignments of a node plan: every unfinished instance on the node. An instance that is told to
+ * stop stays in the plan until the node reports it stopped. Thread-safe.
  */
 public final class NodePlans implements Sources.Assignments {
     private static final Logger log = LoggerFactory.getLogger(NodePlans.class);
@@ -37,7 +37,7 @@ public final class NodePlans implements Sources.Assignments {
         this.processes = processes;
     }
 
-    /** By instance id. */
+    /** Returns the assignments sorted by instance id. */
     @Override
     public List<NodePlan.Assignment> of(String nodeId) {
         List<Row> rows = state.read(handle ->
@@ -96,9 +96,9 @@ public final class NodePlans implements Sources.Assignments {
         Optional<EffectiveProcess.Found> found =
                 processes.find(handle, instance.releaseId(), row.getString("env_name"), instance.processType());
         if (found.isEmpty()) {
-            // Without its release it cannot be described; leaving it out stops it, which is what its absence asks for.
+            // The workload cannot be built without its release. Omitting it from the plan stops the instance.
             log.error(
-                    "instance without release left out of the plan instance={} release={}",
+                    "instance omitted from the node plan because its release is missing instance={} release={}",
                     instance.instanceId(),
                     instance.releaseId());
             return Optional.empty();

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Registers groups, instances and the two controllers. Comes after releases, secrets and nodes, whose views it reads. */
+/**
+ * Registers groups, instances, the scheduler and the deploy controller. Must be registered after the features whose
+ * views its projections read: releases, secrets, nodes, VMs and volumes.
+ */
 public final class PlacementFeature implements Feature {
     private final NodePlans nodePlans;
     private final EnvMembers members;
@@ -61,22 +64,18 @@ public final class PlacementFeature implements Feature {
         this.deploys = new DeployController(state, snapshots, statuses, system, clock, scheduler::passedEventId);
     }
 
-    /** What nodes should run; for the node plane. */
     public NodePlans nodePlans() {
         return nodePlans;
     }
 
-    /** All instances of environments; for whoever plans the network between them. */
     public EnvMembers members() {
         return members;
     }
 
-    /** Nodes for VMs; for whoever starts them. */
     public VmPlacements vms() {
         return vms;
     }
 
-    /** Whether any node could run a process; for planning deploys. */
     public DeployFeasibility feasibility() {
         return feasibility;
     }
@@ -89,12 +88,10 @@ public final class PlacementFeature implements Feature {
         return scheduled;
     }
 
-    /** The instances of nodes; for whoever deletes a node. */
     public NodeTenants tenants() {
         return tenants;
     }
 
-    /** Desired and actual per process; for whoever shows it. */
     public GroupStatuses statuses() {
         return statuses;
     }

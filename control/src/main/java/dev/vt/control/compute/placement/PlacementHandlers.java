@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** HTTP: what runs, what should, and why they differ. */
+/** HTTP endpoints for instances and for the status of processes and environments. */
 final class PlacementHandlers {
     private static final String ENV = "/v1/orgs/{org_id}/envs/{env_id}";
     private static final String INSTANCE = "/v1/orgs/{org_id}/instances/{instance_id}";
@@ -85,7 +85,7 @@ final class PlacementHandlers {
                 instances.require(call.org(), call.pathParameter("instance_id")).json());
     }
 
-    /** At most sixteen process types and those on their way out: always one page. */
+    /** Always returns one page: an environment has at most sixteen process types, plus those being removed. */
     private Reply processes(Call call) {
         Env env = envs.require(call.org(), call.pathParameter("env_id"));
         call.page();
@@ -129,7 +129,7 @@ final class PlacementHandlers {
         return Reply.resource(out);
     }
 
-    /** Drains this one instance; the scheduler starts another in its place. */
+    /** Drains the instance; the scheduler then starts a replacement. */
     private Reply restart(Call call) {
         return mutations.run(
                 call,
@@ -148,7 +148,7 @@ final class PlacementHandlers {
                     if (instance.desired() != DesiredState.RUNNING || instance.status() == InstanceStatus.STOPPED) {
                         draft.refuse(Problem.of(
                                 ErrorCode.INSTANCE_NOT_RUNNING,
-                                "the instance is already told to stop, or has stopped"));
+                                "the instance is already stopping or has stopped"));
                         return;
                     }
                     InstanceEvent event = new InstanceEvent.DesiredStateChanged(

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
-/** Groups and their instances, in one projection because each reads the other's rows. Reads {@code releases}, {@code volumes}. */
+/**
+ * Maintains the views of groups and instances. They share one projection because each reads the other's rows. Also
+ * reads releases and volume attachments.
+ */
 final class PlacementProjection implements Projection {
     @Override
     public String name() {

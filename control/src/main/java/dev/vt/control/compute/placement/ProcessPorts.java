@@ -10,11 +10,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the declared ports of a process mean for its start. Pure.
+ * The main port of a process, and whether start-up waits for its ports. Pure.
  *
  * @param main the value of {@code PORT}; null if the process declares no port
- * @param awaited whether readiness waits for the ports when there is no health check. It does not for releases stored before that rule
- *     existed: they may declare a port and never listen, and their replacement instances must still become ready.
+ * @param awaited whether readiness waits for the ports when there is no health check. It does not for releases stored
+ *     before that rule existed: they may declare a port and never listen, and their replacement instances must still
+ *     become ready.
  */
 record ProcessPorts(@Nullable Integer main, boolean awaited) {
     static final ProcessPorts NONE = new ProcessPorts(null, false);

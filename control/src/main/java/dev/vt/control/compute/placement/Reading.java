@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * A snapshot for the planner, read in one transaction.
+ * A snapshot for the planner, with the row versions and log position of the transaction that read it.
  *
- * @param logTime the running maximum of proposed times
- * @param eventId the newest event it reflects
+ * @param logTime the running maximum of proposed event times
+ * @param eventId the newest event that the snapshot reflects
  */
 record Reading(Snapshot snapshot, Map<GroupKey, GroupFacts> groups, Instant logTime, long eventId) {
     Reading {

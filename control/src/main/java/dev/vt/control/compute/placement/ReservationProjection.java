@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What is taken of each node: the core views {@code node_reservations}, which the capacity precondition asks, and {@code ipam}.
- * Reads the instances and the VMs. Each counts until it is reported stopped (scheduler.md §2); the disk of a VM as long as it is there.
+ * Maintains the core views {@code node_reservations}, which the capacity precondition checks, and {@code ipam}. Reads
+ * the instances and the VMs. Each reserves resources until it is reported stopped; a VM's disk is reserved until the VM
+ * is deleted.
  */
 final class ReservationProjection implements Projection {
     private static final String CONFIG = "config.";
@@ -96,7 +97,7 @@ final class ReservationProjection implements Projection {
             return;
         }
         if (event.type().equals(NODE_DELETED)) {
-            // A row that is not there has no capacity: nothing is allocated on it any more.
+            // A node without a row has no capacity, so nothing more is allocated on it.
             ViewWrites.of(tx)
                     .update("DELETE FROM node_reservations WHERE node_id = :node")
                     .bind("node", event.aggregate().id())
@@ -183,7 +184,7 @@ final class ReservationProjection implements Projection {
                 .add();
     }
 
-    /** Another reserve for the system is another limit on every node. */
+    /** Recomputes every node's allocatable memory, because the configured system reserve may have changed. */
     private static void reserveAnew(StoredEvent event, Handle tx) {
         ClusterConfig config = ConfigWatch.asOf(tx);
         record Machine(String id, Resources physical) {}

@@ -14,6 +14,8 @@ import java.util.Optional;
 /** Finds the processes whose desired release gives them a {@code schedule}. Thread-safe. */
 public final class ScheduledProcesses {
     /**
+     * A process with a schedule.
+     *
      * @param envName selects the manifest's overrides
      * @param deployedAt when the release became the desired one
      */

@@ -34,17 +34,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the planner on the leader and appends what it decides, one batch per group. A batch that is rejected is dropped: the
- * event that overtook it, or the period, plans the group again. Runs on its reconciler thread only.
+ * Runs the planner on the leader and appends its actions, one batch per group. A rejected batch is dropped; the
+ * conflicting event or the next period triggers a new pass. Runs on its reconciler thread only.
  */
 final class SchedulerReconciler implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(SchedulerReconciler.class);
     private static final Duration PERIOD = Duration.ofSeconds(30);
 
-    /** K1: what comes within this time after a pass is planned together. */
+    /** The minimum time between passes, so that a burst of events is planned together. */
     private static final Duration COALESCE = Duration.ofMillis(50);
 
-    /** Leaves room below the limits of a batch; the rest comes with the next pass. */
+    /** Stays below the batch size limit; the next pass handles the remaining actions. */
     private static final int MAX_ACTIONS = 150;
 
     private final StateReader state;
@@ -78,7 +78,7 @@ final class SchedulerReconciler implements Reconciler {
         return "scheduler";
     }
 
-    /** Shorter than usual when the plan waits for a moment: a timeout, a backoff, the end of a grace. */
+    /** Shortened when the plan waits for a timeout, a backoff or the end of a grace period. */
     @Override
     public Duration period() {
         return untilNext;
@@ -145,7 +145,7 @@ final class SchedulerReconciler implements Reconciler {
         lastPass = clock.instant();
     }
 
-    /** Log time only moves with appends; timeouts must end without one. */
+    /** Log time advances only with appends, but timeouts must expire without one. */
     private Instant now(Reading reading) {
         Instant now = clock.instant();
         return now.isAfter(reading.logTime()) ? now : reading.logTime();
@@ -162,7 +162,7 @@ final class SchedulerReconciler implements Reconciler {
         int[] attempts = {0};
         return mutations.asSystem("scheduler", draft -> {
             if (attempts[0]++ > 0) {
-                draft.refuse(Problem.of(ErrorCode.CONCURRENT_UPDATE, "the group changed while it was planned"));
+                draft.refuse(Problem.of(ErrorCode.CONCURRENT_UPDATE, "the group changed while it was being scheduled"));
                 return;
             }
             draft.require(facts.unchanged());
@@ -171,7 +171,10 @@ final class SchedulerReconciler implements Reconciler {
         });
     }
 
-    /** K18: what the plan saw may have been taken meanwhile; the next pass says so as the group's reason. */
+    /**
+     * Checks the quota again at append time, because usage may have grown since the snapshot. If the check fails, the
+     * next pass reports the quota as the reason that the group is blocked.
+     */
     private static void requireQuota(Draft draft, GroupFacts facts, List<Action> actions) {
         long instances = 0;
         long memory = 0;
@@ -203,7 +206,7 @@ final class SchedulerReconciler implements Reconciler {
                         .require(
                                 new Precondition.Claim(Instances.ADDRESS_SCOPE, allocate.overlayIpv6(), instance),
                                 ErrorCode.ADDRESS_IN_USE,
-                                "the address was taken meanwhile");
+                                "another instance took the address");
                 draft.append(event(instance, facts, allocated(allocate, facts), allocate.deployId()));
             }
             case Action.SetDesiredState change -> {
@@ -273,7 +276,7 @@ final class SchedulerReconciler implements Reconciler {
                             a.overlayIpv6());
                 case Action.SetDesiredState s ->
                     log.info(
-                            "instance leaves instance={} group={} desired={} reason={}",
+                            "instance desired state changed instance={} group={} desired={} reason={}",
                             s.instanceId(),
                             s.group(),
                             s.desired().word(),

@@ -7,7 +7,7 @@ import dev.vt.scheduler.view.Strategy;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The planner's numbers, from the cluster's configuration. Asked anew for each pass. Thread-safe. */
+/** Derives the planner's settings from the cluster configuration. Read again for each pass. Thread-safe. */
 final class SchedulerSettings implements Supplier<SchedulerConfig> {
     private final Supplier<ClusterConfig> config;
 
@@ -42,7 +42,7 @@ final class SchedulerSettings implements Supplier<SchedulerConfig> {
                 rules.maxEvictionsPerNode());
     }
 
-    /** Of instances that name no other. */
+    /** Returns the default placement strategy. */
     Strategy strategy() {
         return switch (config.get().scheduler().strategy()) {
             case "binpack" -> Strategy.BINPACK;
@@ -51,12 +51,14 @@ final class SchedulerSettings implements Supplier<SchedulerConfig> {
         };
     }
 
-    /** More nodes than this silent at once: nobody is replaced for silence (cluster.md D3). */
+    /** If more than this percentage of nodes is suspect, no instance is replaced because of missed heartbeats. */
     int massSuspicionPercent() {
         return config.get().detection().massSuspicionPercent();
     }
 
-    /** Memory of a node that instances may take, at the moment of an event (S14). */
+    /**
+     * Returns the memory that instances may reserve on a node. Projections pass the configuration as of their event.
+     */
     static long allocatableMemory(ClusterConfig config, Resources physical) {
         return of(config).allocatable(physical).memoryBytes();
     }

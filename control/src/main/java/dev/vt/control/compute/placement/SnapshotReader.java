@@ -46,7 +46,7 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Turns core views into what the planner sees. Thread-safe. */
+/** Reads the planner's snapshot from the core views. Thread-safe. */
 final class SnapshotReader {
     private static final Duration BOOT_FAILURE_WINDOW = Duration.ofMinutes(10);
 
@@ -58,12 +58,12 @@ final class SnapshotReader {
         this.settings = settings;
     }
 
-    /** Every group of the cluster. */
+    /** Reads every group of the cluster. */
     Reading all(Handle handle) {
         return read(handle, "");
     }
 
-    /** The groups of one environment, among all nodes. */
+    /** Reads the groups of one environment, and all nodes. */
     Reading env(Handle handle, String envId) {
         return read(handle, envId);
     }
@@ -111,7 +111,10 @@ final class SnapshotReader {
                 head.eventId());
     }
 
-    /** Those that the groups need; with who holds them outside of the environment, if only one is read. */
+    /**
+     * Returns the attached volumes, if any group needs them. When only one environment is read, each volume also names
+     * the instance of another environment that holds it.
+     */
     private static List<VolumeView> volumes(Handle handle, List<GroupView> groups, String envId) {
         if (groups.stream()
                 .noneMatch(group -> group.spec() != null && group.spec().inPlace())) {
@@ -149,7 +152,9 @@ final class SnapshotReader {
                 .toList();
     }
 
-    /** More nodes than configured, and more than one, fell silent (cluster.md D3). */
+    /**
+     * Whether more than one node, and more than the configured percentage, is suspect. That suggests a network fault.
+     */
     private boolean massSuspicion(List<NodeView> nodes) {
         long silent = nodes.stream()
                 .filter(node -> node.health() == NodeHealth.SUSPECT)
@@ -337,7 +342,7 @@ final class SnapshotReader {
         return out;
     }
 
-    /** All, with what is taken of them; within the caller's transaction. */
+    /** Returns all nodes with their reserved resources. */
     List<NodeView> nodes(Handle handle, Instant now) {
         return handle.createQuery("""
                         SELECT n.id, n.state, n.health, n.labels, n.inventory, n.overlay_ipv6, r.reserved_cpu_millis,
@@ -354,12 +359,12 @@ final class SnapshotReader {
     private static NodeView.DriverView driver(JsonNode said) {
         String name = said.isTextual() ? said.asText() : said.path("name").asText();
         int disks = said.path("max_disks").asInt();
-        // Every instance has a root image and a scratch disk; who says nothing of disks is not held to it.
+        // The root image and the scratch disk take two slots. A driver that reports no disk limit has none.
         return new NodeView.DriverView(
                 name, said.path("overhead_bytes").asLong(), disks == 0 ? Integer.MAX_VALUE : disks - 2);
     }
 
-    /** What at least one of its drivers can do. */
+    /** Returns the capabilities that at least one of the node's drivers has. */
     private static List<String> capabilities(JsonNode inventory) {
         return inventory
                 .path("drivers")

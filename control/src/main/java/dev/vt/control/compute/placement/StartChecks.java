@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** Reads the instances that {@link StartCheck} judges. */
+/** Reads the instances that {@link StartCheck} evaluates. */
 final class StartChecks {
     /** Above any number of replicas; bounds the history of a process that has been failing for weeks. */
     private static final int MAX_INSTANCES = 2000;

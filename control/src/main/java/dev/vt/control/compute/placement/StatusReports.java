@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reports as they come over the node plane. Thread-safe. */
+/** Receives the instance status reports that nodes send over gRPC. Thread-safe. */
 public final class StatusReports implements Sources.StatusIntake {
     private static final Logger log = LoggerFactory.getLogger(StatusReports.class);
 
@@ -21,7 +21,10 @@ public final class StatusReports implements Sources.StatusIntake {
     private final ServerMetrics metrics;
     private final Clock clock;
 
-    /** @param leads whether this server appends by itself; every server hears every node, and one is enough to write it down */
+    /**
+     * @param leads whether this server is the leader; every server receives every node's reports, and only one needs to
+     *     store them
+     */
     public StatusReports(Instances instances, BooleanSupplier leads, ServerMetrics metrics, Clock clock) {
         this.instances = instances;
         this.leads = leads;
@@ -30,8 +33,9 @@ public final class StatusReports implements Sources.StatusIntake {
     }
 
     /**
-     * A server that does not lead leaves it to the leader, who has heard it too; told again, it takes it there, because then the
-     * node has no link to the leader. It does not judge what its views, which may be behind, do not know.
+     * A follower leaves a first report to the leader, which received it too. It forwards a repeated report, because the
+     * node then has no link to the leader. A follower never discards a report for an unknown instance, because its
+     * views may lag.
      */
     @Override
     public Taken report(String nodeId, dev.vt.api.proto.InstanceStatus status, boolean again) {
@@ -39,11 +43,11 @@ public final class StatusReports implements Sources.StatusIntake {
         try {
             word = InstanceStatus.of(status.getStatus());
             if (word == InstanceStatus.ALLOCATED) {
-                throw new IllegalArgumentException("no node reports this");
+                throw new IllegalArgumentException("nodes never report the status allocated");
             }
         } catch (IllegalArgumentException e) {
-            // Sending it again would not help.
-            log.warn("unknown status from a node node={} instance={}", nodeId, status.getInstanceId());
+            // Acknowledge it: resending would not help.
+            log.warn("node reported an unknown instance status node={} instance={}", nodeId, status.getInstanceId());
             return Taken.YES;
         }
         InstanceReport report = new InstanceReport(
@@ -59,7 +63,7 @@ public final class StatusReports implements Sources.StatusIntake {
         if (!leader && !again) {
             return instances.isKnown(nodeId, report) ? Taken.YES : Taken.LATER;
         }
-        // Once: what is ready again after failed probes has the same marks.
+        // Measure a boot only once: an instance that recovers from failed probes reports the same timings.
         Optional<Instance> booted =
                 word == InstanceStatus.READY ? instances.neverReady(status.getInstanceId()) : Optional.empty();
         return switch (instances.report(nodeId, report)) {
@@ -97,7 +101,7 @@ public final class StatusReports implements Sources.StatusIntake {
         try {
             return Optional.of(BootPhases.parse(status.getTimingsJson().toByteArray()));
         } catch (IllegalArgumentException e) {
-            log.warn("timings from a node are not readable node={} instance={}", nodeId, status.getInstanceId(), e);
+            log.warn("cannot parse the boot timings from a node node={} instance={}", nodeId, status.getInstanceId(), e);
             return Optional.empty();
         }
     }

@@ -45,7 +45,7 @@ public final class TaskInstances {
      */
     public record Wanted(String taskId, Owner owner, String releaseId, String envName, String processType) {}
 
-    /** A place for a task, with the version of the secrets that was current when it was found. */
+    /** A placement for a task, with the version of the secrets that was current when it was computed. */
     public record Offer(Placement placement, @Nullable String secretsVersionId) {}
 
     private final StateReader state;

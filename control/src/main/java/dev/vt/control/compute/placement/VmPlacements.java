@@ -24,12 +24,15 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds nodes for VMs that people own, each a group of one, by the filters and the score of instances (K3). Thread-safe. */
+/**
+ * Chooses nodes for standalone VMs. Each VM is placed as a group of one, with the same filters and scoring as
+ * instances. Thread-safe.
+ */
 public final class VmPlacements {
-    /** Of a VM whose disk is on a node that takes no work (cluster.md L2). */
+    /** The reason code for a VM whose disk is on a node that accepts no workloads. */
     public static final String HOME_OFFLINE = "disk_home_node_offline";
 
-    /** Only of the snapshots made here. */
+    /** A synthetic label that pins a VM to its home node. It exists only in the snapshots built here. */
     private static final String NODE_LABEL = "vt/node";
 
     private static final Set<String> NOT_THE_HOME =
@@ -46,9 +49,11 @@ public final class VmPlacements {
     }
 
     /**
-     * @param architectures of its image; empty: any
-     * @param capabilities that a driver of its node must have
-     * @param homeNodeId that has its disk; null: it has none yet
+     * A VM that needs a node.
+     *
+     * @param architectures the architectures of its image; empty for any
+     * @param capabilities the capabilities that a driver of the node must have
+     * @param homeNodeId the node that has its disk; null if it has no disk yet
      */
     public record Wanted(
             String vmId,
@@ -63,7 +68,9 @@ public final class VmPlacements {
         }
     }
 
-    /** By VM id, in the order given; what one gets the next does not. */
+    /**
+     * Places the VMs in the given order, each reducing the capacity left for the next. Returns the results by VM id.
+     */
     public Map<String, Placement> place(List<Wanted> all) {
         List<NodeView> nodes = state.read(
                 handle -> snapshots.nodes(handle, LogHead.read(handle).logTime()).stream()
@@ -83,7 +90,7 @@ public final class VmPlacements {
                         && found instanceof Placement.Blocked(String reason, String detail)
                         && NOT_THE_HOME.contains(reason)
                 ? new Placement.Blocked(
-                        HOME_OFFLINE, wanted.homeNodeId() + " has the VM's disk, and takes no work at the moment")
+                        HOME_OFFLINE, wanted.homeNodeId() + " has the VM's disk but currently accepts no workloads")
                 : found;
     }
 
@@ -127,7 +134,7 @@ public final class VmPlacements {
                 node.drainForced(),
                 labels,
                 node.arch(),
-                // A container has no disk of its own to keep.
+                // The container driver has no persistent disk.
                 node.drivers().stream()
                         .filter(driver -> !driver.name().equals("container"))
                         .toList(),

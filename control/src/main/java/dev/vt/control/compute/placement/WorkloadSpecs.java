@@ -9,7 +9,10 @@ import dev.vt.manifest.ProcessSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an instance is, in the words of an agent (runtime.md §2). Pure: the same instance gives the same bytes for ever. */
+/**
+ * Builds the {@link WorkloadSpec} that an agent receives for an instance. Pure: the same instance must always give the
+ * same bytes.
+ */
 final class WorkloadSpecs {
     private static final String GATEWAY = "fe80::1";
     private static final int MTU = 1420;
@@ -20,9 +23,9 @@ final class WorkloadSpecs {
     /**
      * An allocated instance.
      *
-     * @param resolver answers names on its node (network.md A2)
-     * @param searchDomain completes short names (network.md D1)
-     * @param arch of its node
+     * @param resolver the address of the DNS resolver on its node
+     * @param searchDomain the DNS search domain
+     * @param arch the architecture of its node
      */
     record Allocated(
             String orgId,

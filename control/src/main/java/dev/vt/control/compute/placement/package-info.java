@@ -1,5 +1,7 @@
 /**
- * What runs where: groups (process types of environments), their instances, and the two controllers that move them.
+ * Placement of instances on nodes: groups (one per process type of an environment), their instances, the scheduler and
+ * the
+ * deploy controller.
  *
  * <pre>
  * env.*, release.*, secret_bundle.*, node.* ──► groups, env_placement, node_reservations
@@ -13,13 +15,17 @@
  *                        DeployController: groups → deploy.status_changed
  * </pre>
  *
- * <p>An instance is desired {@code running → draining → stopped} and reported {@code allocated → booting ⇄ ready → … →
- * stopped}; {@code stopped} is final in both. What it runs never changes (scheduler.md K2): everything that decides it is in
- * {@code instance.allocated} or named by it.
+ * <p>The desired state of an instance goes {@code running → draining → stopped}, and its reported status
+ * {@code allocated →
+ * booting ⇄ ready → … → stopped}. {@code stopped} is final in both. An instance's workload is immutable: {@code
+ * instance.allocated} contains or references all of its inputs.
  *
- * <p><b>Architecture Invariant:</b> the planner decides, this package reads and appends; nothing is remembered between passes.
- * <b>Architecture Invariant:</b> every batch of a pass names the {@code groups} row it was planned from, so a stale pass is
- * rejected whole.
+ * <p><b>Architecture Invariant:</b> the planner makes all decisions; this package only reads and appends, and holds no
+ * state
+ * between passes.
+ * <b>Architecture Invariant:</b> every batch requires the version of the {@code groups} row that it was planned from,
+ * so a stale
+ * batch is rejected as a whole.
  */
 @NullMarked
 package dev.vt.control.compute.placement;

@@ -20,11 +20,14 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for templates: VMs that never run, and of which others are made ({@code docs/adr/0101}). */
+/**
+ * HTTP endpoints for templates. A template is a VM that never runs and from which other VMs are created
+ * ({@code docs/adr/0101}).
+ */
 final class TemplateHandlers {
     record Body(@Nullable String name, @Nullable String vmId) {}
 
-    /** JSON Merge Patch, so null removes a label. */
+    /** The body of an update, as a JSON Merge Patch: null removes a label. */
     record Update(
             @Nullable String name,
             @Nullable Map<String, @Nullable String> labels,
@@ -77,7 +80,7 @@ final class TemplateHandlers {
                     Vm vm = vms.find(Objects.requireNonNull(body.vmId()))
                             .filter(found -> found.status() != VmStatus.DELETED)
                             .orElseThrow(
-                                    () -> new ProblemException(Problem.of(ErrorCode.NOT_FOUND, "there is no such VM")));
+                                    () -> new ProblemException(Problem.of(ErrorCode.NOT_FOUND, "the VM does not exist")));
                     String id = draft.newId(VmOperation.TEMPLATE);
                     String operation = draft.newId("op");
                     draft.expect(vm.key(), vm.row().resourceVersion())
@@ -118,7 +121,7 @@ final class TemplateHandlers {
     private Reply delete(Call call) {
         List<String> users = operations.madeOf(changes.find(call).id());
         if (!users.isEmpty()) {
-            throw new ProblemException(Problem.of(ErrorCode.IN_USE, "VMs are being made of the template")
+            throw new ProblemException(Problem.of(ErrorCode.IN_USE, "the template is in use: VMs are being created from it")
                     .withDetails(Map.of("users", users)));
         }
         return changes.delete(call, false);

@@ -15,13 +15,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VM as the view shows it.
+ * A standalone VM or template, as stored in the view.
  *
- * @param runEpoch of its newest start; 0: it was never started
- * @param place null: it was never started
- * @param diskMade whether its node ever had it running
- * @param generation the version of what is wanted of it: reports of its node do not move it
- * @param operation what it is busy with
+ * @param runEpoch the epoch of its latest start; 0 if it was never started
+ * @param place null if it was never started
+ * @param diskMade whether its disk exists: the VM has run, or its disk was copied from another
+ * @param generation the version of the desired state; node reports do not change it
+ * @param operation the disk operation in progress, if any
  */
 public record Vm(
         AggregateRow row,
@@ -103,7 +103,10 @@ public record Vm(
         };
     }
 
-    /** What is appended if the command is accepted; the state is then what it returns, else the same. */
+    /**
+     * Adds the command's events to the draft and returns the resulting state. If the command is refused, returns the
+     * state unchanged.
+     */
     static VmState decide(Draft draft, String id, VmState before, VmCommand command) {
         VmState[] after = {before};
         draft.decided(VmDecider.decide(before, command), event -> {
@@ -113,7 +116,7 @@ public record Vm(
         return after[0];
     }
 
-    /** Names of VMs and of templates are unique each among their own. */
+    /** VMs and templates have separate name spaces. */
     static String nameScope(boolean template) {
         return template ? "vm_template_name" : "vm_name";
     }
@@ -122,7 +125,7 @@ public record Vm(
         return new Precondition.Release(nameScope(definition.isTemplate()), name(), key());
     }
 
-    /** As a template: one is only read. */
+    /** Returns the API representation of a template. */
     ObjectNode templateJson() {
         ObjectNode out = row.json();
         out.put("name", name());

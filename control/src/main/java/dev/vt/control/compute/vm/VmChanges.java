@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What requests about one VM have in common with those about one template: find, decide, append, answer. Thread-safe. */
+/** The request handling that VMs and templates share: look up, decide, append and respond. Thread-safe. */
 final class VmChanges {
     private final Mutations mutations;
     private final Vms vms;
@@ -32,20 +32,20 @@ final class VmChanges {
         this.kind = templates ? "template" : "vm";
     }
 
-    /** What an accepted command also puts into its batch. */
+    /** Adds further content to the batch of an accepted command. */
     @FunctionalInterface
     interface Accepted {
         void add(Draft draft, Vm vm, VmState after);
     }
 
-    /** The one that the path names; also one that was deleted. */
+    /** Returns the VM or template that the path names, even if it is deleted. */
     Vm find(Call call) {
         return vms.find(call.pathParameter(kind + "_id"))
                 .filter(vm -> vm.definition().isTemplate() == templates)
                 .orElseThrow(Refusals::notFound);
     }
 
-    /** Also one that is being deleted, until its node has freed the disk. */
+    /** A VM that is being deleted stays visible until its node has freed the disk. */
     Reply get(Call call) {
         return Reply.resource(read(find(call).id()).orElseThrow(Refusals::deleted));
     }
@@ -94,10 +94,10 @@ final class VmChanges {
         draft.require(
                 new Precondition.Claim(Vm.nameScope(template), name, Vm.key(id)),
                 ErrorCode.NAME_TAKEN,
-                "there is another " + (template ? "template" : "VM") + " named " + name);
+                "another " + (template ? "template" : "VM") + " is already named " + name);
     }
 
-    /** JSON Merge Patch: null removes one. */
+    /** Applies a JSON Merge Patch to labels: null removes a label. */
     static Map<String, String> labels(
             Map<String, String> old, @Nullable Map<String, @Nullable String> wanted, Checks checks) {
         Map<String, String> labels = new TreeMap<>(old);

@@ -2,16 +2,24 @@ package dev.vt.control.compute.vm;
 
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of a VM. */
+/** The commands of a VM. */
 sealed interface VmCommand {
     record Create(VmDefinition vm) implements VmCommand {}
 
-    /** @param wanted members that are null stay as they are */
+    /**
+     * Changes the definition.
+     *
+     * @param wanted null components stay unchanged
+     */
     record Update(VmEvent.Updated wanted) implements VmCommand {}
 
     record Start() implements VmCommand {}
 
-    /** @param graceSeconds between the stop signal and the kill; null: as long as ever */
+    /**
+     * Shuts the VM down.
+     *
+     * @param graceSeconds the time between the stop signal and the kill; null for the default
+     */
     record Stop(@Nullable Integer graceSeconds) implements VmCommand {}
 
     record Reboot() implements VmCommand {}
@@ -20,17 +28,25 @@ sealed interface VmCommand {
 
     record Resume() implements VmCommand {}
 
-    /** @param forced whatever it is doing */
+    /**
+     * Deletes the VM and its disk.
+     *
+     * @param forced whether to delete it even if it is not stopped
+     */
     record Delete(boolean forced) implements VmCommand {}
 
     /**
-     * It is made with another's disk, where that is.
+     * Initializes a new VM with a copy of another's disk, on the node that has that disk.
      *
-     * @param start also starts it, once it is made
+     * @param start whether to start the VM when the copy is complete
      */
     record Copy(VmPlace place, VmOperation operation, boolean start) implements VmCommand {}
 
-    /** @param note of a snapshot */
+    /**
+     * Starts a disk operation.
+     *
+     * @param note the note of a snapshot
+     */
     record Begin(VmOperation operation, @Nullable String note) implements VmCommand {}
 
     record End(VmEvent.OperationEnded how) implements VmCommand {}
@@ -40,10 +56,10 @@ sealed interface VmCommand {
     /** The scheduler found a node. */
     record Place(VmPlace place) implements VmCommand {}
 
-    /** The scheduler found none. */
+    /** The scheduler found no node. */
     record Wait(String reasonCode, String detail) implements VmCommand {}
 
-    /** What the node says of the run with this epoch. */
+    /** The node's status report for the run with this epoch. */
     record Report(
             int runEpoch,
             VmStatus status,
@@ -52,9 +68,9 @@ sealed interface VmCommand {
             @Nullable Integer exitCode)
             implements VmCommand {}
 
-    /** A node says so that the VM has left, or never reached. */
+    /** A node reports that it freed its copy of the disk after a completed or failed migration. */
     record Free(String nodeId) implements VmCommand {}
 
-    /** Its node was deleted, and its disk with it. */
+    /** The VM's node was deleted, so its disk is lost. */
     record Lose() implements VmCommand {}
 }

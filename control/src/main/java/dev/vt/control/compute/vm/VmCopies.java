@@ -11,7 +11,7 @@ import dev.vt.scheduler.view.Resources;
 import java.util.List;
 import java.util.Objects;
 
-/** Adds VMs and templates that begin with the disk of another, on the node that has it. Thread-safe. */
+/** Creates VMs and templates from the disk of another, on the node that has that disk. Thread-safe. */
 final class VmCopies {
     private final VmPlacements placements;
 
@@ -20,16 +20,18 @@ final class VmCopies {
     }
 
     /**
-     * @param source whose disk it gets; it has one
-     * @param operation that copies it
-     * @param start also starts it, once it is made
+     * Adds the new VM or template to the draft.
+     *
+     * @param source the VM or template whose disk is copied; it must have a disk
+     * @param operation the operation that copies the disk
+     * @param start whether to start the VM when the copy is complete
      */
     void add(Draft draft, String id, VmDefinition made, Vm source, VmOperation operation, boolean start) {
         VmPlace home = Objects.requireNonNull(source.place());
         VmPlace place = place(id, made, home.nodeId(), home.driver(), 0);
         draft.expect(Vm.key(id), 0);
         if (!made.isTemplate()) {
-            // Free when it was read: whoever was faster makes this attempt be repeated.
+            // If a concurrent request takes the address first, this attempt is retried.
             draft.race(new Precondition.Claim("overlay_address", place.overlayIpv6(), Vm.key(id)));
         }
         VmChanges.claimName(draft, id, made.name(), made.isTemplate());
@@ -38,9 +40,9 @@ final class VmCopies {
     }
 
     /**
-     * There, or nowhere.
+     * Places the VM on the given node, or throws if it does not fit.
      *
-     * @param memoryBytes that it needs at once; 0: it is asked for at the start
+     * @param memoryBytes the memory needed immediately; 0 if it is reserved at the next start
      */
     VmPlace place(String id, VmDefinition made, String nodeId, String driver, long memoryBytes) {
         VmPlacements.Wanted wanted = new VmPlacements.Wanted(
@@ -53,7 +55,7 @@ final class VmCopies {
         return switch (Objects.requireNonNull(placements.place(List.of(wanted)).get(id))) {
             case Placement.Blocked(String reason, String detail) ->
                 throw new ProblemException(Problem.of(
-                        ErrorCode.NODE_NOT_ELIGIBLE, "the disk cannot be copied there: " + reason + ": " + detail));
+                        ErrorCode.NODE_NOT_ELIGIBLE, "cannot copy the disk to the node: " + reason + ": " + detail));
             case Placement.Placed placed ->
                 new VmPlace(
                         placed.nodeId(),

@@ -13,24 +13,24 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: state and command in, events or a refusal out. */
+/** Decides the events or the refusal for a VM command, and applies events to the state. Pure. */
 final class VmDecider {
     static final int STOP_GRACE_SECONDS = 30;
-    /** Why a VM has no disk any more: it can only be deleted. */
+    /** The reason code of a VM whose disk was lost with its node. Such a VM can only be deleted. */
     static final String NODE_DELETED = "node_deleted";
 
-    /** Of {@code vm.placed}: the VM gets its place with a disk that is copied there; nothing runs. */
+    /** A reason code of {@code vm.placed}: the VM is placed where its disk is being copied, and does not run yet. */
     static final String COPY = "copy";
 
-    /** Of {@code vm.placed}: the VM is on another node now. */
+    /** A reason code of {@code vm.placed}: the VM has moved to another node. */
     static final String MIGRATE = "migrate";
 
-    /** A copy of the largest disk takes less, or never ends. */
+    /** The timeout of an operation. A copy of the largest disk takes less unless it hangs. */
     static final int OPERATION_SECONDS = 3600;
 
     private static final String START = "start";
     private static final String REBOOT = "reboot";
-    /** What is done with a disk, and so not before there is one. */
+    /** The commands that require an existing disk. */
     private static final Set<String> ON_DISKS = Set.of("snapshot", "clone", "revert", "migrate");
 
     private VmDecider() {}
@@ -43,7 +43,7 @@ final class VmDecider {
             case VmState.Absent() ->
                 command instanceof VmCommand.Create(VmDefinition vm)
                         ? Decision.accept(new VmEvent.Created(vm))
-                        : Decision.refuse(ErrorCode.NOT_FOUND, "there is no such VM");
+                        : Decision.refuse(ErrorCode.NOT_FOUND, "the VM does not exist");
             case Live live -> decide(live, command);
             case VmState.Deleting deleting -> ending(command, deleting.runEpoch());
             case VmState.Gone() -> ending(command, 0);
@@ -85,7 +85,7 @@ final class VmDecider {
                 : decision;
     }
 
-    /** Whether something cannot be done while an operation runs. */
+    /** Whether the command conflicts with the running operation. */
     private static boolean disturbs(VmOperation operation, VmCommand command, Decision<VmEvent> decision) {
         return switch (command) {
             case VmCommand.Place place -> false;
@@ -116,7 +116,7 @@ final class VmDecider {
                         ErrorCode.VM_BUSY,
                         "the VM is busy with " + operation.id() + " ("
                                 + operation.kind().word() + ")")
-                .withHint("wait for it: vt wait operation " + operation.id() + ", or end it: vt operations cancel "
+                .withHint("wait for it: vt wait operation " + operation.id() + ", or cancel it: vt operations cancel "
                         + operation.id())
                 .withDetails(Map.of(
                         "operation_id", operation.id(), "kind", operation.kind().word())));
@@ -124,7 +124,7 @@ final class VmDecider {
 
     private static Decision<VmEvent> ifFree(Live live, VmCommand command) {
         return switch (command) {
-            case VmCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the VM exists");
+            case VmCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the VM already exists");
             case VmCommand.Update(VmEvent.Updated wanted) -> update(live, wanted);
             case VmCommand.Copy(VmPlace place, VmOperation operation, boolean start) -> copy(place, operation, start);
             case VmCommand.Begin(VmOperation operation, String note) -> begin(live, operation, note);
@@ -161,11 +161,11 @@ final class VmDecider {
             events.add(VmEvent.OperationEnded.failed(live.operation().id(), NODE_DELETED, null));
         }
         events.add(
-                VmEvent.StatusChanged.own(VmStatus.ERROR, NODE_DELETED, "its node was deleted, and its disk with it"));
+                VmEvent.StatusChanged.own(VmStatus.ERROR, NODE_DELETED, "the VM's node was deleted, so its disk is lost"));
         return Decision.accept(events);
     }
 
-    /** Of a VM that was just made: it has its place from the beginning, and no run there. */
+    /** A copied VM is placed when it is created, before its first run. */
     private static Decision<VmEvent> copy(VmPlace place, VmOperation operation, boolean start) {
         List<VmEvent> events = new ArrayList<>(List.of(new VmEvent.Placed(place, 1, COPY)));
         if (start) {
@@ -178,7 +178,7 @@ final class VmDecider {
     private static Decision<VmEvent> begin(Live live, VmOperation operation, @Nullable String note) {
         if (operation.kind() == VmOperation.Kind.REVERT
                 && (live.status() == VmStatus.RUNNING || live.status() == VmStatus.PAUSED)) {
-            return Decision.refuse(ErrorCode.VM_MUST_STOP, "stop the VM first: its disk is replaced");
+            return Decision.refuse(ErrorCode.VM_MUST_STOP, "stop the VM first: a revert replaces its disk");
         }
         String word = operation.kind().word();
         return allowed(live).contains(word)
@@ -186,7 +186,10 @@ final class VmDecider {
                 : refused(live, word);
     }
 
-    /** A VM that was being made is there from now on, or never was. */
+    /**
+     * Ends the running operation. A VM that the operation was creating becomes stopped on success and is deleted on
+     * failure.
+     */
     private static Decision<VmEvent> end(Live live, VmEvent.OperationEnded how) {
         if (live.operation() == null || !live.operation().id().equals(how.operationId())) {
             return Decision.unchanged();
@@ -215,7 +218,7 @@ final class VmDecider {
         return live.status() == VmStatus.ERROR && NODE_DELETED.equals(live.reasonCode());
     }
 
-    /** L1: says what would be allowed. */
+    /** Returns a refusal that lists the commands allowed in the current status. */
     private static Decision<VmEvent> refused(Live live, String command) {
         List<String> allowed = allowed(live);
         return Decision.refuse(Problem.of(
@@ -249,7 +252,7 @@ final class VmDecider {
         };
     }
 
-    /** Another run on the same node, with the memory that it has there. */
+    /** Starts a new run on the same node, reusing the memory reserved there. */
     private static Decision<VmEvent> again(Live live) {
         VmPlace place = Objects.requireNonNull(live.place());
         List<VmEvent> events = new ArrayList<>();
@@ -264,7 +267,7 @@ final class VmDecider {
         VmEvent stop = new VmEvent.DesiredStateSet(VmDesired.STOPPED, grace);
         return switch (live.status()) {
             case STOPPED -> Decision.unchanged();
-            // Asked again: perhaps with less patience.
+            // A repeated stop may change the grace period.
             case STOPPING -> live.stopGraceSeconds() == grace ? Decision.unchanged() : Decision.accept(stop);
             case SCHEDULING, STARTING, RUNNING, PAUSED -> Decision.accept(stop);
             case ERROR -> isLost(live) ? refused(live, "stop") : Decision.accept(stop);
@@ -309,13 +312,13 @@ final class VmDecider {
         if ((resources != null || changed.command() != null) && live.status() != VmStatus.STOPPED) {
             return Decision.refuse(Problem.of(
                             ErrorCode.VM_MUST_STOP,
-                            "resources and command change while the VM is stopped; it is "
+                            "resources and command can be changed only while the VM is stopped; it is "
                                     + live.status().word())
                     .withHint("vt vms stop " + old.name())
                     .withDetails(Map.of("status", live.status().word())));
         }
         if (resources != null && resources.diskBytes() < old.resources().diskBytes()) {
-            return Decision.refuse(ErrorCode.INVALID_ARGUMENT, "the disk of a VM only grows");
+            return Decision.refuse(ErrorCode.INVALID_ARGUMENT, "the disk of a VM cannot shrink");
         }
         return Decision.accept(changed);
     }
@@ -338,7 +341,7 @@ final class VmDecider {
         return Decision.accept(events);
     }
 
-    /** Only what is said of the newest run counts, and it does not undo what was asked for since. */
+    /** Accepts only reports about the latest run, and none that would undo a stop requested since. */
     private static Decision<VmEvent> report(Live live, VmCommand.Report report) {
         boolean runs = switch (live.status()) {
             case STARTING, RUNNING, PAUSED, STOPPING -> true;
@@ -397,7 +400,7 @@ final class VmDecider {
         };
     }
 
-    /** What is known at once of a VM of which something else is wanted; the rest is its node's to say. */
+    /** Returns the status that follows directly from a new desired state. Further changes come from node reports. */
     private static VmStatus next(VmStatus status, VmDesired desired) {
         return switch (desired) {
             case RUNNING -> status == VmStatus.STOPPED ? VmStatus.SCHEDULING : status;

@@ -6,15 +6,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a VM is.
+ * The user-defined settings of a VM or template.
  *
- * @param name unique in the cluster; others find it as {@code <name>.vm}
- * @param command empty: the image's entrypoint and command
- * @param driver the only one allowed; null: any that its node prefers
- * @param resources the disk holds what the VM writes, and only grows
- * @param isProtected it cannot be deleted
- * @param sourceId the VM or template whose disk it began with; null: an empty one
- * @param isTemplate it never runs: others are made of it
+ * @param name unique in the cluster; other VMs resolve it as {@code <name>.vm}
+ * @param command empty for the image's entrypoint and command
+ * @param driver the required driver; null for the one that its node prefers
+ * @param resources the disk holds what the VM writes, and can only grow
+ * @param isProtected whether deletion is refused
+ * @param sourceId the VM or template whose disk was copied; null if the disk started empty
+ * @param isTemplate whether it is a template, which never runs
  */
 public record VmDefinition(
         String name,
@@ -35,7 +35,7 @@ public record VmDefinition(
         labels = Map.copyOf(labels);
     }
 
-    /** As one that begins with its disk. */
+    /** Returns the definition of a new VM or template that copies this one's disk. */
     VmDefinition copied(String newName, String from, boolean template) {
         return new VmDefinition(newName, image, command, driver, resources, labels, false, from, template);
     }

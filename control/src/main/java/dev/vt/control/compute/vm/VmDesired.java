@@ -2,7 +2,7 @@ package dev.vt.control.compute.vm;
 
 import java.util.Locale;
 
-/** What people want a VM to do. */
+/** The desired state of a VM. */
 public enum VmDesired {
     RUNNING,
     PAUSED,
@@ -12,7 +12,7 @@ public enum VmDesired {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws IllegalArgumentException for a word that is no desired state */
+    /** @throws IllegalArgumentException if the word is not a desired state */
     static VmDesired of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }

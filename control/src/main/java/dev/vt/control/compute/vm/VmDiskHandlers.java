@@ -21,13 +21,20 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for what is done with disks of VMs: snapshots, revert, clone, and the operations that these are. */
+/**
+ * HTTP endpoints for VM disk operations: snapshot, revert, clone and migrate, and the operation resources that track
+ * them.
+ */
 final class VmDiskHandlers {
     record Snapshot(@Nullable String note) {}
 
     record Revert(@Nullable String snapshotId) {}
 
-    /** @param start also starts it, once it is made */
+    /**
+     * The body of a clone request.
+     *
+     * @param start whether to start the clone when it is complete
+     */
     record Clone(
             @Nullable String name,
             @Nullable String snapshotId,
@@ -137,14 +144,18 @@ final class VmDiskHandlers {
                 id -> Optional.empty());
     }
 
-    /** @param wanted null: the newest */
+    /**
+     * Returns the id of a completed snapshot.
+     *
+     * @param wanted null for the newest
+     */
     private String made(Vm vm, @Nullable String wanted) {
         Optional<VmSnapshot> found = wanted == null
                 ? operations.newestSnapshot(vm.id())
                 : operations.snapshot(vm.id(), wanted).filter(VmSnapshot::isMade);
         return found.map(snapshot -> snapshot.row().id())
                 .orElseThrow(() -> new ProblemException(
-                        Problem.of(ErrorCode.NOT_FOUND, "VM " + vm.name() + " has no such snapshot, or not yet")
+                        Problem.of(ErrorCode.NOT_FOUND, "VM " + vm.name() + " has no such snapshot, or the snapshot is not complete")
                                 .withHint("vt vms snapshots " + vm.name())));
     }
 
@@ -232,7 +243,7 @@ final class VmDiskHandlers {
                     }
                     draft.id("operation", operation).started("operation", operation);
                     requireMovable(draft, vm, nodeId);
-                    // Throws if it does not fit there.
+                    // Throws if the VM does not fit on the target node.
                     boolean runs = vm.status() == VmStatus.RUNNING;
                     long memory = runs ? vm.definition().resources().memoryBytes() : 0;
                     copies.place(vm.id(), vm.definition(), nodeId, place.driver(), memory);
@@ -244,10 +255,10 @@ final class VmDiskHandlers {
 
     private void requireMovable(Draft draft, Vm vm, String nodeId) {
         if (operations.newestSnapshot(vm.id()).isPresent()) {
-            draft.refuse(Problem.of(ErrorCode.IN_USE, "the VM has snapshots, which cannot move with it")
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "a VM with snapshots cannot be migrated")
                     .withHint("delete them: vt vms snapshots " + vm.name()));
         } else if (operations.isComing(vm.id(), nodeId).isPresent()) {
-            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has not yet freed the disk that the VM had there")
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the target node has not yet freed its previous copy of the VM's disk")
                     .withHint("try again in a moment"));
         }
     }
@@ -267,7 +278,7 @@ final class VmDiskHandlers {
         return Reply.resource(find(call).json());
     }
 
-    /** What it would have made is not there; one that has ended stays as it ended. */
+    /** Cancels a running operation and discards its result. An operation that has ended is unchanged. */
     private Reply cancel(Call call) {
         return mutations.run(
                 call,

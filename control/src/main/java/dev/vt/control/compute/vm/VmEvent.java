@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a VM (state.md §3). */
+/** The events of a VM. */
 sealed interface VmEvent {
     record Created(VmDefinition vm) implements VmEvent {}
 
-    /** What is null did not change. */
+    /** The definition changed. Null components are unchanged. */
     record Updated(
             @Nullable String name,
             @Nullable List<String> command,
@@ -23,14 +23,19 @@ sealed interface VmEvent {
         }
     }
 
-    /** @param graceSeconds only with stopped */
+    /**
+     * The desired state changed.
+     *
+     * @param graceSeconds set only for stopped
+     */
     record DesiredStateSet(VmDesired desired, @Nullable Integer graceSeconds) implements VmEvent {}
 
     /**
-     * A start: nothing runs with a lower epoch any more (H1).
+     * The VM was assigned to a node. Runs with a lower epoch are fenced.
      *
-     * @param reasonCode {@code start}, {@code reboot}; {@code copy}: the disk is made, and nothing runs yet; {@code migrate}: it is there now
-     * @param leftNodeId that still has a disk of it, which it shall free; null: none
+     * @param reasonCode {@code start}; {@code reboot}; {@code copy}: the disk is being copied and nothing runs yet;
+     *     {@code migrate}: the VM has moved to this node
+     * @param leftNodeId the previous node, which must free its copy of the disk; null if there is none
      */
     record Placed(
             VmPlace place,
@@ -42,7 +47,11 @@ sealed interface VmEvent {
         }
     }
 
-    /** @param runEpoch of the run that it is about; null: the server's own word */
+    /**
+     * The status changed.
+     *
+     * @param runEpoch the run that the node reported on; null if the server set the status
+     */
     record StatusChanged(
             VmStatus status,
             @Nullable Integer runEpoch,
@@ -58,17 +67,19 @@ sealed interface VmEvent {
     record Deleted() implements VmEvent {}
 
     /**
-     * The VM is busy from now on.
+     * A disk operation started; the VM is busy until it ends.
      *
-     * @param note of a snapshot
-     * @param timeoutSeconds until it has failed
+     * @param note the note of a snapshot
+     * @param timeoutSeconds the time after which the operation fails
      */
     record OperationStarted(VmOperation operation, @Nullable String note, int timeoutSeconds) implements VmEvent {}
 
     /**
-     * @param reasonCode null: it succeeded
-     * @param sizeBytes of the disk that was copied
-     * @param consistency of what was copied: {@code application} or {@code crash}
+     * A disk operation succeeded or failed.
+     *
+     * @param reasonCode null on success
+     * @param sizeBytes the size of the copied disk
+     * @param consistency the consistency of the copy: {@code application} or {@code crash}
      */
     record OperationEnded(
             String operationId,
@@ -86,7 +97,7 @@ sealed interface VmEvent {
         }
     }
 
-    /** By a node that the VM has left, or never reached. */
+    /** A node freed its copy of the disk after a completed or failed migration. */
     record DiskFreed(String nodeId) implements VmEvent {}
 
     record SnapshotDeleted(String snapshotId) implements VmEvent {}

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Event types, versions and payloads; every form ever written has a golden file. */
+/** Converts VM events to and from their stored form. Every form ever written has a golden file. */
 final class VmEventCodec {
     static final String CREATED = "vm.created";
     static final String UPDATED = "vm.updated";
@@ -118,7 +118,7 @@ final class VmEventCodec {
         return out;
     }
 
-    /** @throws IllegalArgumentException on a type that is not a VM's */
+    /** @throws IllegalArgumentException if the type is not a VM event */
     static VmEvent parse(String type, JsonNode payload) {
         return switch (type) {
             case CREATED ->

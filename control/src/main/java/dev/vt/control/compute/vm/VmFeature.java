@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Registers the noun. Comes before placement, which counts what VMs take of their nodes. */
+/**
+ * Registers VMs, templates and disk operations. Must be registered before placement, which counts the resources that
+ * VMs reserve.
+ */
 public final class VmFeature implements Feature {
     private final VmHandlers handlers;
     private final VmDiskHandlers disks;
@@ -25,7 +28,7 @@ public final class VmFeature implements Feature {
     private final VmOperationDeadlines deadlines;
     private final VmMigrations migrations;
 
-    /** @param images what a reference means, for an operator */
+    /** @param images resolves an image reference on behalf of an operator */
     public VmFeature(
             Mutations mutations,
             SystemMutations system,

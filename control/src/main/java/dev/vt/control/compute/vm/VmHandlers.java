@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for VMs: parse, dispatch, view. */
+/** HTTP endpoints for the lifecycle of VMs. */
 final class VmHandlers {
-    /** What is absent has a default, or stays as it is. */
+    /** The resources in a request. An absent value takes its default, or stays unchanged in an update. */
     record Size(
             @Nullable Long cpuMillis,
             @Nullable Long memoryBytes,
@@ -40,10 +40,12 @@ final class VmHandlers {
     }
 
     /**
-     * @param image or a template
-     * @param firmware that boots the disk in the image
-     * @param sshKeys whom the system on that disk lets in
-     * @param start also starts it
+     * The body of a create request.
+     *
+     * @param image required unless a template is given
+     * @param firmware the firmware that boots the disk in the image
+     * @param sshKeys the SSH public keys that the guest system authorizes
+     * @param start whether to start the VM after creating it
      */
     record Body(
             @Nullable String name,
@@ -58,7 +60,7 @@ final class VmHandlers {
             @JsonProperty("protected") @Nullable Boolean isProtected,
             @Nullable Boolean start) {}
 
-    /** JSON Merge Patch, so null removes a label. */
+    /** The body of an update, as a JSON Merge Patch: null removes a label. */
     record Update(
             @Nullable String name,
             @Nullable List<String> command,
@@ -83,7 +85,7 @@ final class VmHandlers {
     private final VmCopies copies;
     private final Function<String, ReleaseImage> images;
 
-    /** @param images what a reference means, for an operator */
+    /** @param images resolves an image reference on behalf of an operator */
     VmHandlers(
             Mutations mutations, StateReader state, Vms vms, VmCopies copies, Function<String, ReleaseImage> images) {
         this.mutations = mutations;
@@ -120,7 +122,7 @@ final class VmHandlers {
                                 "vms.resume",
                                 ITEM + "/resume",
                                 write,
-                                call -> act(call, new VmCommand.Resume(), "goes on"))
+                                call -> act(call, new VmCommand.Resume(), "resumes"))
                         .audited());
     }
 
@@ -156,8 +158,8 @@ final class VmHandlers {
                     .that(
                             command.isEmpty(),
                             "/command",
-                            "is for images without a kernel: the disk decides what it runs")
-                    .that(!"firecracker".equals(body.driver()), "/driver", "must be one with firmware: qemu");
+                            "cannot be combined with firmware: the system on the disk decides what runs")
+                    .that(!"firecracker".equals(body.driver()), "/driver", "must support firmware boot: use qemu");
         }
         List<String> sshKeys = Objects.requireNonNullElse(body.sshKeys(), List.of());
         checkKeys(checks, sshKeys, body.firmware());
@@ -171,7 +173,7 @@ final class VmHandlers {
                 Objects.requireNonNull(body.name()),
                 new VmImage(reference, image.digest(), image.platforms(), body.firmware(), sshKeys),
                 command,
-                // The only one of a node that has firmware.
+                // qemu is the only real driver that supports firmware boot.
                 body.driver() == null && body.firmware() != null ? "qemu" : body.driver(),
                 resources,
                 labels,
@@ -195,11 +197,11 @@ final class VmHandlers {
                 changes::read);
     }
 
-    /** With the template's disk; what else the request says takes the place of what the template says. */
+    /** Creates a VM from a template's disk. Settings in the request override the template's. */
     private Reply createOf(Call call, Body body, String templateId) {
         Checks given = new Checks().name("/name", body.name());
         if (body.image() != null || body.driver() != null || body.firmware() != null) {
-            given.error("/template_id", "invalid", "says image, firmware and driver: give none beside it");
+            given.error("/template_id", "invalid", "cannot be combined with image, firmware or driver, which the template sets");
         }
         given.done();
         boolean start = Boolean.TRUE.equals(body.start());
@@ -209,7 +211,7 @@ final class VmHandlers {
                     Vm template = vms.find(templateId)
                             .filter(vm -> vm.definition().isTemplate() && vm.status() == VmStatus.STOPPED)
                             .orElseThrow(() -> new ProblemException(
-                                    Problem.of(ErrorCode.NOT_FOUND, "there is no such template, or not yet")));
+                                    Problem.of(ErrorCode.NOT_FOUND, "the template does not exist or is not available yet")));
                     VmDefinition definition = madeOf(template, body);
                     String id = draft.newId("vm");
                     String operation = draft.newId("op");
@@ -257,11 +259,11 @@ final class VmHandlers {
         checks.that(
                         keys.isEmpty() || firmware != null,
                         "/ssh_keys",
-                        "are for images that hold a disk: give firmware, too")
+                        "require firmware: only disk images accept SSH keys")
                 .that(
                         VmImage.areSshKeys(keys),
                         "/ssh_keys",
-                        "must be at most " + VmImage.MAX_KEYS + " public keys as OpenSSH writes them");
+                        "must be at most " + VmImage.MAX_KEYS + " public keys in OpenSSH format");
     }
 
     private static void check(Checks checks, Resources resources, List<String> command, Map<String, String> labels) {

@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The OCI image that a VM's root file system is made of, or that holds the disk it boots, as it was when the VM was made.
+ * The OCI image of a VM, pinned when the VM was created. It holds either a root file system or a bootable disk.
  *
- * @param ref as it was written
- * @param digest what the reference named then
- * @param platforms per platform the manifest that a node pulls
- * @param firmware that boots the disk in the image: {@code bios} or {@code uefi}; null: it holds a root file system
- * @param sshKeys whom the system on that disk lets in; public
+ * @param ref the reference as the user wrote it
+ * @param digest the digest that the reference resolved to
+ * @param platforms the manifest that a node pulls, per platform
+ * @param firmware {@code bios} or {@code uefi} for a bootable disk; null for a root file system
+ * @param sshKeys the SSH public keys that the system on the disk authorizes
  */
 public record VmImage(
         String ref,
@@ -24,7 +24,7 @@ public record VmImage(
     static final Set<String> FIRMWARE = Set.of("bios", "uefi");
 
     static final int MAX_KEYS = 32;
-    /** As OpenSSH writes them, each on its line: type, key, comment. */
+    /** One public key in OpenSSH format: type, key and optional comment. */
     private static final Pattern SSH_KEY =
             Pattern.compile("[a-z][a-z0-9@.-]{0,63} [A-Za-z0-9+/]{16,3000}=*( \\P{Cntrl}{0,256})?");
 
@@ -37,7 +37,7 @@ public record VmImage(
         return new VmImage(ref, digest, platforms, firmware, keys);
     }
 
-    /** What a node needs for it beside a driver. */
+    /** Returns the driver capabilities that the image requires. */
     List<String> capabilities() {
         return firmware == null ? List.of() : List.of("firmware_boot");
     }
@@ -47,7 +47,7 @@ public record VmImage(
         sshKeys = List.copyOf(sshKeys);
     }
 
-    /** Of Linux; a node has one of them. */
+    /** Returns the image's Linux architectures. */
     List<String> architectures() {
         return platforms.stream()
                 .filter(platform -> platform.os().equals("linux"))
@@ -56,7 +56,7 @@ public record VmImage(
                 .toList();
     }
 
-    /** The one manifest that a node of this architecture pulls. */
+    /** Returns the digest of the manifest that a node of this architecture pulls. */
     String digestFor(String arch) {
         return platforms.stream()
                 .filter(platform ->

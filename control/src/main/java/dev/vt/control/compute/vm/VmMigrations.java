@@ -10,8 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks both nodes of each migration to meet at this server. Asked again, one that is busy with it does nothing, and one whose server died begins
- * anew. Runs on its reconciler thread only.
+ * Asks both nodes of each running migration to open a transfer stream to this server. The request is idempotent: a node
+ * that is already transferring ignores it, and one whose relaying server failed starts again. Runs on its reconciler
+ * thread only.
  */
 final class VmMigrations implements Reconciler {
     private static final Duration PERIOD = Duration.ofSeconds(5);

@@ -4,13 +4,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is being done with a VM's disk: it takes a while, and a VM has one at a time (L1). A clone is one operation of two VMs.
+ * A long-running operation on a VM's disk. A VM has at most one at a time. A clone is one operation that involves two
+ * VMs.
  *
  * @param id {@code op_…}
- * @param snapshotId the one that is made, or that is read; null: the disk as it is now
- * @param sourceId of a VM that is being made: the VM or template whose disk it gets
- * @param targetId of a VM that is being cloned: the VM or template that gets its disk
- * @param nodeId of a VM that moves: where to
+ * @param snapshotId the snapshot that is created or read; null for the current disk
+ * @param sourceId on a VM that is being created: the VM or template whose disk is copied
+ * @param targetId on a VM that is being cloned: the VM or template that receives the copy
+ * @param nodeId on a VM that is migrating: the target node
  */
 public record VmOperation(
         String id,
@@ -19,14 +20,14 @@ public record VmOperation(
         @Nullable String sourceId,
         @Nullable String targetId,
         @Nullable String nodeId) {
-    /** What ids of templates begin with. */
+    /** The id prefix of templates. */
     static final String TEMPLATE = "tpl";
 
     public enum Kind {
         SNAPSHOT,
         REVERT,
         CLONE,
-        /** The VM itself is being made. */
+        /** The VM is being created from the disk of another VM or a template. */
         CREATE,
         MIGRATE;
 
@@ -34,13 +35,16 @@ public record VmOperation(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** @throws IllegalArgumentException for a word that is no kind */
+        /** @throws IllegalArgumentException if the word is not a kind */
         static Kind of(String word) {
             return valueOf(word.toUpperCase(Locale.ROOT));
         }
     }
 
-    /** Whether the node does it by this VM: a clone is the work of the VM that is cloned, whose guest is held still for it. */
+    /**
+     * Whether the node runs the operation as part of this VM's plan. A clone runs on its source VM, whose guest is
+     * paused for the copy.
+     */
     boolean isWorkOfThisVm() {
         return sourceId == null || sourceId.startsWith(TEMPLATE + "_");
     }

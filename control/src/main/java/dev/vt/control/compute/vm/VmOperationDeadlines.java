@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Ends operations whose node never said how they went, so that no VM is busy for ever. Runs on its reconciler thread only. */
+/**
+ * Fails operations whose node has not reported a result by the deadline, so that no VM stays busy indefinitely. Runs on
+ * its reconciler thread only.
+ */
 final class VmOperationDeadlines implements Reconciler {
     private static final Duration PERIOD = Duration.ofMinutes(1);
 
@@ -42,7 +45,7 @@ final class VmOperationDeadlines implements Reconciler {
             switch (mutations.asSystem(
                     "vms",
                     draft -> operations.end(
-                            draft, VmEvent.OperationEnded.failed(id, "timeout", "its node never said how it went")))) {
+                            draft, VmEvent.OperationEnded.failed(id, "timeout", "the node did not report a result before the deadline")))) {
                 case SystemMutations.Outcome.Applied applied -> changed++;
                 case SystemMutations.Outcome.Unchanged unchanged -> {}
                 case SystemMutations.Outcome.Refused(Problem problem) ->

@@ -14,9 +14,10 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was done with disks of VMs → the core views {@code operations}, {@code vm_snapshots} and {@code vm_disks_elsewhere}: on nodes that VMs
- * go to, have left, or never reached. An operation of two VMs is one row, of the VM that is busy first; a snapshot that was not made has none
- * to be seen.
+ * Maintains the core views {@code operations}, {@code vm_snapshots} and {@code vm_disks_elsewhere}. The last lists
+ * copies of disks on nodes other than the VM's own: the target of a running or failed migration, or the source of a
+ * completed one. An operation that involves two VMs has one row, under the VM that it started on. A failed snapshot is
+ * marked deleted.
  */
 final class VmOperationProjection implements Projection {
     static final String RUNNING = "running";

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** What is, or was, done with disks of VMs, and what it left. Thread-safe. */
+/** Queries the disk operations and snapshots of VMs, and ends operations. Thread-safe. */
 public final class VmOperations {
     private final StateReader state;
 
@@ -26,7 +26,7 @@ public final class VmOperations {
         this.state = state;
     }
 
-    /** An operation as people see it. */
+    /** An operation as the API shows it. */
     record View(
             AggregateRow row,
             String vmId,
@@ -76,7 +76,7 @@ public final class VmOperations {
                 .findOne());
     }
 
-    /** The VMs that an operation keeps busy: the one that is worked on first. */
+    /** Returns the VMs that a running operation involves, the source VM first. */
     List<Vm> busyWith(String operationId) {
         return state.read(handle -> handle.createQuery("""
             SELECT vms.* FROM vms JOIN operations ON vms.id IN (operations.vm_id, operations.target_id)
@@ -88,7 +88,7 @@ public final class VmOperations {
                 .list());
     }
 
-    /** Of each VM that is busy with it. What was to be made and was not is deleted, so that nothing half-made stays. */
+    /** Ends the operation on each VM that it involves. A VM whose creation failed is deleted. */
     void end(Draft draft, VmEvent.OperationEnded how) {
         for (Vm vm : busyWith(how.operationId())) {
             draft.expect(vm.key(), vm.row().resourceVersion());
@@ -98,7 +98,7 @@ public final class VmOperations {
         }
     }
 
-    /** Those whose node never said how they went. */
+    /** Returns the running operations that are past their deadline. */
     List<String> overdue(Instant now) {
         return state.read(handle -> handle.createQuery(
                         "SELECT id FROM operations WHERE status = 'running' AND deadline < :now ORDER BY id LIMIT 100")
@@ -107,7 +107,7 @@ public final class VmOperations {
                 .list());
     }
 
-    /** Those between two nodes. */
+    /** Returns the running migrations. */
     List<View> migrations() {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM operations WHERE status = 'running' AND kind = 'migrate' ORDER BY id")
@@ -115,7 +115,7 @@ public final class VmOperations {
                 .list());
     }
 
-    /** The two nodes of a migration; empty if it has ended. */
+    /** Returns the source and target nodes of a migration; empty if it has ended. */
     List<String> parties(String operationId) {
         return busyWith(operationId).stream()
                 .flatMap(vm -> vm.place() == null
@@ -126,12 +126,15 @@ public final class VmOperations {
                 .toList();
     }
 
-    /** Whether a node has a part in a migration now. */
+    /** Whether the node is the source or target of this running migration. */
     public boolean isParty(String nodeId, String operationId) {
         return parties(operationId).contains(nodeId);
     }
 
-    /** Whether a node has, or gets, a disk of a VM that is not there; false: it shall free one; empty: it has none. */
+    /**
+     * Returns the state of a disk copy on a node other than the VM's own: true if it is being received, false if the
+     * node must free it, empty if there is none.
+     */
     Optional<Boolean> isComing(String vmId, String nodeId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT incoming FROM vm_disks_elsewhere WHERE vm_id = :vm AND node_id = :node")
@@ -141,7 +144,9 @@ public final class VmOperations {
                 .findOne());
     }
 
-    /** VMs that go to a node, have left it, or never reached it, and whether they are coming; within the caller's transaction. */
+    /**
+     * Returns the VMs of other nodes that have a disk copy on this node, each with whether the copy is being received.
+     */
     static Map<Vm, Boolean> passing(Handle handle, String nodeId) {
         Map<Vm, Boolean> out = new LinkedHashMap<>();
         handle.createQuery("""
@@ -154,7 +159,7 @@ public final class VmOperations {
         return out;
     }
 
-    /** VMs that are being made of a template. */
+    /** Returns the VMs that are being created from a template. */
     List<String> madeOf(String templateId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT vm_id FROM operations WHERE status = 'running' AND source_id = :id ORDER BY vm_id")
@@ -163,7 +168,7 @@ public final class VmOperations {
                 .list());
     }
 
-    /** Also one that is deleted. */
+    /** Returns the snapshot even if it is deleted. */
     Optional<VmSnapshot> snapshot(String vmId, String snapshotId) {
         return state.read(handle -> handle.createQuery("SELECT * FROM vm_snapshots WHERE id = :id AND vm_id = :vm")
                 .bind("id", snapshotId)
@@ -182,7 +187,7 @@ public final class VmOperations {
                 .findOne());
     }
 
-    /** Ids of the snapshots that a node keeps, and of the one that it makes, by VM. */
+    /** Returns the ids of the snapshots that a node stores or is creating, by VM. */
     static Map<String, List<String>> kept(Handle handle, String nodeId) {
         Map<String, List<String>> out = new HashMap<>();
         handle.createQuery("""

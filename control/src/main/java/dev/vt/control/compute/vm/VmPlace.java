@@ -1,11 +1,11 @@
 package dev.vt.control.compute.vm;
 
 /**
- * Where a VM lives from its first start on.
+ * The placement of a VM, assigned at its first start.
  *
- * @param nodeId that has its disk
- * @param driver that runs it there
- * @param overlayIpv6 its address, kept until it is deleted (network.md A4); empty: a template, which needs none
- * @param overheadBytes memory that the driver needs beside the VM's own
+ * @param nodeId the node that has its disk
+ * @param driver the driver that runs it
+ * @param overlayIpv6 its address, retained until it is deleted; empty for a template
+ * @param overheadBytes memory that the driver needs in addition to the VM's own
  */
 public record VmPlace(String nodeId, String driver, String overlayIpv6, long overheadBytes) {}

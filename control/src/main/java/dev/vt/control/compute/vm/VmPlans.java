@@ -18,9 +18,12 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** What a node should have of VMs: all whose disk is there, until it says that the disk is gone. Pure but for the reading. */
+/**
+ * Builds the VM section of a node plan. It lists every VM whose disk is on the node, until the node reports the disk
+ * deleted.
+ */
 public final class VmPlans {
-    /** Names that others have for VMs end with this, before the zone (network.md §6). */
+    /** The DNS label between a VM's name and the zone. */
     public static final String DOMAIN = "vm";
 
     private static final String GATEWAY = "fe80::1";
@@ -29,9 +32,9 @@ public final class VmPlans {
     private VmPlans() {}
 
     /**
-     * By id; within the caller's transaction.
+     * Returns the planned VMs sorted by id.
      *
-     * @param joined interfaces beside {@code eth0}, by VM id
+     * @param joined the interfaces other than {@code eth0}, by VM id
      */
     public static List<PlannedVm> of(Handle handle, String nodeId, Map<String, List<WorkloadSpec.Joined>> joined) {
         List<Vm> vms = Vms.on(handle, nodeId);
@@ -62,7 +65,7 @@ public final class VmPlans {
                 .toList();
     }
 
-    /** Of a VM that is on another node: one that is coming sends its disk first; else what is here is freed. */
+    /** Plans a VM that is on another node: receive its disk if it is migrating here, else delete the local copy. */
     private static PlannedVm passing(Vm vm, boolean incoming, String arch, List<WorkloadSpec.Joined> joined) {
         VmOperation operation = vm.operation();
         PlannedVm.Operation receives = incoming && operation != null
@@ -116,7 +119,7 @@ public final class VmPlans {
     private static PlannedVm.DesiredState desired(Vm vm) {
         return switch (vm.status()) {
             case DELETING, DELETED -> PlannedVm.DesiredState.DELETED;
-            // It waits for its next start; what runs of the last one shall not.
+            // Until the next start is placed, anything left of the previous run must stop.
             case CREATING, STOPPED, SCHEDULING -> PlannedVm.DesiredState.STOPPED;
             case STARTING, RUNNING, PAUSED, STOPPING, ERROR ->
                 switch (vm.desired()) {
@@ -163,7 +166,7 @@ public final class VmPlans {
                 null,
                 null,
                 List.of(),
-                // What ends by itself stays off; what could not start is tried again for a while.
+                // A VM that shuts down stays off. A failed start is retried for a while.
                 new WorkloadSpec.Lifecycle("TERM", VmDecider.STOP_GRACE_SECONDS, "never", 0, 2),
                 new WorkloadSpec.Boot(
                         place.driver(),

@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code vm.*} → the core view {@code vms}. What an event makes of a VM is said once, by {@link VmDecider#evolve}. */
+/**
+ * Maintains the core view {@code vms} from {@code vm.*} events, using {@link VmDecider#evolve} for the state changes.
+ */
 final class VmProjection implements Projection {
     private static final AggregateTable VMS = AggregateTable.of(
                     "vms",
@@ -117,7 +119,7 @@ final class VmProjection implements Projection {
     private static Map<String, @Nullable Object> columns(VmState state) {
         Map<String, @Nullable Object> row = new TreeMap<>();
         switch (state) {
-            case VmState.Absent() -> throw new IllegalStateException("an event of a VM that was never made");
+            case VmState.Absent() -> throw new IllegalStateException("event for a VM that was never created");
             case VmState.Live live -> {
                 define(row, live.vm());
                 row.put("desired_state", live.desired().word());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What nodes say of VMs. Thread-safe. */
+/** Receives node reports on VMs and their disk operations. Thread-safe. */
 public final class VmReports implements Sources.VmIntake {
     private static final Logger log = LoggerFactory.getLogger(VmReports.class);
     private static final int MAX_DETAIL = 512;
@@ -25,7 +25,7 @@ public final class VmReports implements Sources.VmIntake {
     private final SystemMutations mutations;
     private final BooleanSupplier leads;
 
-    /** @param leads whether this server appends by itself */
+    /** @param leads whether this server is the leader */
     public VmReports(Vms vms, VmOperations operations, SystemMutations mutations, BooleanSupplier leads) {
         this.vms = vms;
         this.operations = operations;
@@ -33,7 +33,7 @@ public final class VmReports implements Sources.VmIntake {
         this.leads = leads;
     }
 
-    /** As of instances: a server that does not lead leaves it to the leader, and takes it there when told again. */
+    /** As for instances, a follower leaves a first report to the leader and forwards a repeated one. */
     @Override
     public Taken report(String nodeId, VmStatus said, boolean again) {
         Optional<VmCommand.Report> report = dev.vt.control.compute.vm.VmStatus.of(said.getStatus())
@@ -44,8 +44,8 @@ public final class VmReports implements Sources.VmIntake {
                         text(said.getDetail()),
                         said.hasExitCode() ? said.getExitCode() : null));
         if (report.isEmpty()) {
-            // Sending it again would not help.
-            log.warn("unknown vm status from a node node={} vm={}", nodeId, said.getVmId());
+            // Acknowledge it: resending would not help.
+            log.warn("node reported an unknown vm status node={} vm={}", nodeId, said.getVmId());
             return Taken.YES;
         }
         boolean leader = leads.getAsBoolean();
@@ -60,7 +60,7 @@ public final class VmReports implements Sources.VmIntake {
             case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
             case SystemMutations.Outcome.Refused(Problem problem) -> {
                 log.warn(
-                        "vm report not appended vm={} node={} code={}",
+                        "vm report not stored vm={} node={} code={}",
                         said.getVmId(),
                         nodeId,
                         problem.code().code());
@@ -69,7 +69,7 @@ public final class VmReports implements Sources.VmIntake {
         };
     }
 
-    /** How an operation went; only of the node that had it to do. */
+    /** Records the result of an operation. Ignores reports from nodes that are not responsible for it. */
     public Taken operation(String nodeId, JobStatus said, boolean again) {
         if (!leads.getAsBoolean() && !again) {
             return Taken.LATER;
@@ -98,7 +98,7 @@ public final class VmReports implements Sources.VmIntake {
             case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
             case SystemMutations.Outcome.Refused(Problem problem) -> {
                 log.warn(
-                        "end of a vm operation not appended operation={} node={} code={}",
+                        "vm operation result not stored operation={} node={} code={}",
                         how.operationId(),
                         nodeId,
                         problem.code().code());
@@ -124,7 +124,7 @@ public final class VmReports implements Sources.VmIntake {
                 });
                 return;
             }
-            // Another node's VM, or none: nothing to learn from it.
+            // Ignore reports on unknown VMs and on VMs of other nodes.
             Optional<Vm> known = vms.find(vmId).filter(vm -> isOn(vm, nodeId));
             known.ifPresent(vm -> {
                 draft.expect(vm.key(), vm.row().resourceVersion());
@@ -136,12 +136,12 @@ public final class VmReports implements Sources.VmIntake {
         });
     }
 
-    /** Whether the node shall free a disk of a VM that is not there. */
+    /** Whether the node must free its copy of the disk of a VM that is on another node. */
     private boolean hasLeft(String vmId, String nodeId) {
         return operations.isComing(vmId, nodeId).filter(coming -> !coming).isPresent();
     }
 
-    /** A clone is its source's node's work; a VM has moved when the other node says so. */
+    /** The VM's own node reports the result, except that only the target node can report a successful migration. */
     private static boolean mayEnd(Vm vm, String nodeId, boolean succeeded) {
         String goesTo = vm.operation() == null ? null : vm.operation().nodeId();
         return goesTo == null ? isOn(vm, nodeId) : goesTo.equals(nodeId) || !succeeded && isOn(vm, nodeId);

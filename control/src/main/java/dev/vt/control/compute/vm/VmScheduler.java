@@ -19,13 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives VMs that shall start a node, memory and, at their first start, an address; each in a batch of its own, which the log refuses if
- * somebody was faster (S3). Runs on its reconciler thread only.
+ * Assigns a node and memory to each VM that is waiting to start, and an address at its first start. Each VM gets its
+ * own batch, which the event log rejects if a concurrent change took the capacity or the address. Runs on its
+ * reconciler thread only.
  */
 final class VmScheduler implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(VmScheduler.class);
     private static final Duration PERIOD = Duration.ofSeconds(30);
-    /** While one waits: not everything that makes room is an event. */
+    /**
+     * The period while a VM is waiting, because capacity can become free without an event that wakes this reconciler.
+     */
     private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
 
     private final Vms vms;
@@ -90,7 +93,7 @@ final class VmScheduler implements Reconciler {
         Resources all = vm.definition().resources();
         return new VmPlacements.Wanted(
                 vm.id(),
-                // A disk that is there takes no more room.
+                // An existing disk is already reserved.
                 place == null ? all : new Resources(all.cpuMillis(), all.memoryBytes(), 0),
                 place == null ? vm.definition().driver() : place.driver(),
                 vm.definition().image().architectures(),
@@ -102,7 +105,7 @@ final class VmScheduler implements Reconciler {
         int[] attempts = {0};
         return mutations.asSystem("scheduler", draft -> {
             if (attempts[0]++ > 0) {
-                draft.refuse(Problem.of(ErrorCode.CONCURRENT_UPDATE, "the VM changed while it was placed"));
+                draft.refuse(Problem.of(ErrorCode.CONCURRENT_UPDATE, "the VM changed while it was being placed"));
                 return;
             }
             draft.expect(vm.key(), vm.row().resourceVersion());
@@ -117,7 +120,7 @@ final class VmScheduler implements Reconciler {
                             .require(
                                     new Precondition.Claim("overlay_address", address, vm.key()),
                                     ErrorCode.ADDRESS_IN_USE,
-                                    "the address was taken meanwhile");
+                                    "another workload took the address");
                     decide(
                             draft,
                             vm,

@@ -7,10 +7,11 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VM's disk as it was, on the VM's node; gone with the VM.
+ * A point-in-time copy of a VM's disk. It is stored on the VM's node and deleted with the VM.
  *
- * @param status {@code running}: it is being made; {@code succeeded}
- * @param consistency {@code application}: its file system was in order; {@code crash}: as after a loss of power; null while it is made
+ * @param status {@code running} while it is being created, then {@code succeeded}
+ * @param consistency {@code application}: the file system was consistent; {@code crash}: as after a power loss; null
+ *     until it is complete
  */
 record VmSnapshot(
         AggregateRow row,

@@ -2,16 +2,16 @@ package dev.vt.control.compute.vm;
 
 import org.jspecify.annotations.Nullable;
 
-/** A VM as far as decisions need it. */
+/** The state of a VM that {@link VmDecider} works on. */
 sealed interface VmState {
     record Absent() implements VmState {}
 
     /**
-     * Somebody has it.
+     * The VM exists and is not being deleted.
      *
-     * @param runEpoch of its newest start; 0: it was never started
-     * @param place null: it was never started
-     * @param operation what it is busy with
+     * @param runEpoch the epoch of its latest start; 0 if it was never started
+     * @param place null if it was never started
+     * @param operation the disk operation in progress, if any
      */
     record Live(
             VmDefinition vm,
@@ -40,13 +40,13 @@ sealed interface VmState {
         }
 
         Live is(VmStatus next, @Nullable String reason) {
-            // What ended by itself is off, as a machine that was shut down from the inside.
+            // A guest that shuts itself down stays off.
             VmDesired wanted = next == VmStatus.STOPPED ? VmDesired.STOPPED : desired;
             return new Live(vm, wanted, stopGraceSeconds, next, reason, runEpoch, place, operation);
         }
     }
 
-    /** Its node frees the disk. */
+    /** The VM is deleted, and its node has yet to free the disk. */
     record Deleting(VmDefinition vm, int runEpoch, VmPlace place) implements VmState {}
 
     record Gone() implements VmState {}

@@ -5,21 +5,21 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a VM is doing: what its node said last, or what the server decided since (cluster.md §5). */
+/** The status of a VM: the latest report of its node, or a later decision of the server. */
 public enum VmStatus {
-    /** Its disk is copied from another's. */
+    /** Its disk is being copied from another VM or a template. */
     CREATING(),
-    /** Off; its disk stays. */
+    /** Off; its disk is retained. */
     STOPPED("start", "update", "delete", "snapshot", "clone", "revert", "migrate"),
-    /** Looking for a node. */
+    /** Waiting for a node. */
     SCHEDULING("stop"),
     STARTING("stop"),
     RUNNING("stop", "reboot", "pause", "snapshot", "clone", "migrate"),
     PAUSED("resume", "reboot", "stop", "snapshot", "clone"),
     STOPPING("stop"),
-    /** It did not start, or its node is gone for good. */
+    /** It failed to start, or its node was deleted. */
     ERROR("start", "stop", "delete"),
-    /** Its node frees the disk. */
+    /** Its node is freeing the disk. */
     DELETING(),
     DELETED();
 
@@ -29,12 +29,12 @@ public enum VmStatus {
         this.commands = List.of(commands);
     }
 
-    /** What may be asked of it now, beside what may be asked always. */
+    /** Returns the commands that this status allows, in addition to those that are always allowed. */
     List<String> commands() {
         return commands;
     }
 
-    /** As events and answers have it. */
+    /** Returns the name used in events and responses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.jdbi.v3.core.Handle;
 
-/** What other nouns may know of VMs. Thread-safe. */
+/** The facade for standalone VMs. Thread-safe. */
 public final class Vms {
-    /** The feature level that knows VMs (S25). */
+    /** The cluster feature level that introduced VMs. */
     private static final int LEVEL = 3;
 
     private final StateReader state;
@@ -21,17 +21,17 @@ public final class Vms {
         this.featureLevel = featureLevel;
     }
 
-    /** Whether every server understands VMs. */
+    /** Whether every server supports VMs. */
     boolean supported() {
         return featureLevel.getAsInt() >= LEVEL;
     }
 
     static Problem unsupported() {
-        return Problem.of(ErrorCode.NOT_SUPPORTED, "not every server knows VMs yet")
-                .withHint("finish the upgrade of the servers");
+        return Problem.of(ErrorCode.NOT_SUPPORTED, "not all servers support VMs yet")
+                .withHint("finish upgrading the servers");
     }
 
-    /** Also one that was deleted. */
+    /** Returns the VM even if it is deleted. */
     public Optional<Vm> find(String id) {
         return state.read(handle -> find(handle, id));
     }
@@ -43,7 +43,7 @@ public final class Vms {
                 .findOne();
     }
 
-    /** Those that wait for a node, the largest first (K6). */
+    /** Returns the VMs that wait for a node. The largest come first, because they are the hardest to place. */
     List<Vm> waiting() {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM vms WHERE status = 'scheduling' ORDER BY memory_bytes DESC, id")
@@ -51,7 +51,7 @@ public final class Vms {
                 .list());
     }
 
-    /** Those whose disk is on a node, by id; within the caller's transaction. */
+    /** Returns the VMs whose disk is on the node, sorted by id. */
     static List<Vm> on(Handle handle, String nodeId) {
         return handle.createQuery("SELECT * FROM vms WHERE node_id = :node AND status <> 'deleted' ORDER BY id")
                 .bind("node", nodeId)
@@ -60,14 +60,17 @@ public final class Vms {
     }
 
     /**
-     * A VM that has an address.
+     * A VM that has an overlay address.
      *
-     * @param running whether its name resolves to it
-     * @param nodeId that has it: another one than the address is of, if it moved
+     * @param running whether it is running, so that its name resolves
+     * @param nodeId its current node; after a migration, the address is still from the original node's block
      */
     public record Member(String vmId, String name, String address, boolean running, String nodeId) {}
 
-    /** All that have an address if one of them is on this node, by id, else none: they reach each other. Within the caller's transaction. */
+    /**
+     * Returns the VMs that this node must be able to reach, sorted by id: all VMs with an address if the node has one
+     * of them, else none.
+     */
     public static List<Member> beside(Handle handle, String nodeId) {
         return handle.createQuery("""
             SELECT id, name, overlay_ipv6, status = 'running', node_id FROM vms

@@ -8,9 +8,12 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.List;
 
-/** The VMs of a node that is to be deleted (cluster.md D5): what is placed meanwhile changes the node's reservation. Thread-safe. */
+/**
+ * Lists the VMs of a node that is being deleted, and marks them lost. A concurrent placement changes the node's
+ * reservation row, which rejects the deletion. Thread-safe.
+ */
 public final class VmsOfNode implements NodeTenants {
-    /** What fits into one batch with what else is in it. */
+    /** Leaves space in the batch for the other events of the deletion. */
     private static final int MOST = 40;
 
     private final StateReader state;
@@ -24,7 +27,7 @@ public final class VmsOfNode implements NodeTenants {
         return there(nodeId).stream().map(Vm::id).toList();
     }
 
-    /** What was lost before does not come back. */
+    /** Omits VMs that are already marked lost. */
     private List<Vm> there(String nodeId) {
         return state.read(handle -> Vms.on(handle, nodeId)).stream()
                 .filter(vm -> !VmDecider.NODE_DELETED.equals(vm.reasonCode()))
@@ -36,7 +39,7 @@ public final class VmsOfNode implements NodeTenants {
         List<Vm> lost = there(nodeId);
         if (lost.size() > MOST) {
             draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MOST + " VMs")
-                    .withHint("delete those that nobody needs: vt vms delete"));
+                    .withHint("delete unneeded VMs first: vt vms delete"));
             return;
         }
         for (Vm vm : lost) {

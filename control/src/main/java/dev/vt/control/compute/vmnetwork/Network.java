@@ -13,7 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** A network as the view shows it. */
+/** A VM network and its members, as stored in the view. */
 record Network(AggregateRow row, NetworkDefinition definition, List<NetworkMember> members) {
     static Network of(ResultSet row) throws SQLException {
         String cidr4 = row.getString("cidr4");

@@ -17,9 +17,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: state and command in, events or a refusal out. */
+/** Decides the events or the refusal for a network command, and applies events to the state. Pure. */
 final class NetworkDecider {
-    /** Each node of a member knows all of them. */
+    /** Bounded because the plan of each member's node lists all members. */
     static final int MAX_MEMBERS = 250;
 
     private NetworkDecider() {}
@@ -29,7 +29,7 @@ final class NetworkDecider {
             case NetworkState.Absent() ->
                 command instanceof NetworkCommand.Create(NetworkDefinition network)
                         ? Decision.accept(new NetworkEvent.Created(network))
-                        : Decision.refuse(ErrorCode.NOT_FOUND, "there is no such network");
+                        : Decision.refuse(ErrorCode.NOT_FOUND, "the network does not exist");
             case Live live -> decide(live, command);
             case NetworkState.Gone() ->
                 command instanceof NetworkCommand.Delete
@@ -40,7 +40,7 @@ final class NetworkDecider {
 
     private static Decision<NetworkEvent> decide(Live live, NetworkCommand command) {
         return switch (command) {
-            case NetworkCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the network exists");
+            case NetworkCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the network already exists");
             case NetworkCommand.Update(NetworkDefinition wanted) -> update(live, wanted);
             case NetworkCommand.Join join -> join(live, join);
             case NetworkCommand.Leave(String vmId) ->
@@ -53,11 +53,14 @@ final class NetworkDecider {
     private static Decision<NetworkEvent> inUse(Live live) {
         return Decision.refuse(Problem.of(
                         ErrorCode.NETWORK_IN_USE,
-                        "VMs are in the network: " + live.members().size())
+                        "the network still has VMs: " + live.members().size())
                 .withHint("vt networks leave " + live.network().name() + " VM"));
     }
 
-    /** Interfaces and addresses of VMs are as the network was when they joined (S3). */
+    /**
+     * While the network has members, only its name can change: their interfaces and addresses were derived from the
+     * other settings.
+     */
     private static Decision<NetworkEvent> update(Live live, NetworkDefinition wanted) {
         if (wanted.equals(live.network())) {
             return Decision.unchanged();
@@ -84,10 +87,10 @@ final class NetworkDecider {
                     ? Decision.unchanged()
                     : Decision.refuse(
                             ErrorCode.INVALID_STATE,
-                            "the VM is in the network with another address; it must leave first");
+                            "the VM is already in the network with a different address; it must leave first");
         }
         if (live.members().size() >= MAX_MEMBERS) {
-            return Decision.refuse(ErrorCode.INVALID_STATE, "a network has at most " + MAX_MEMBERS + " VMs");
+            return Decision.refuse(ErrorCode.INVALID_STATE, "a network can have at most " + MAX_MEMBERS + " VMs");
         }
         Set<String> taken = new HashSet<>();
         live.members().forEach(member -> {
@@ -105,10 +108,10 @@ final class NetworkDecider {
                     ? cidr6.contains(Ipv6Prefix.parse(asked)) && !asked.equals(cidr6.address())
                     : cidr4 != null && hosts(cidr4).anyMatch(asked::equals);
             if (!inside) {
-                return Decision.refuse(ErrorCode.INVALID_ARGUMENT, asked + " is no address of a VM in this network");
+                return Decision.refuse(ErrorCode.INVALID_ARGUMENT, asked + " is not a valid host address in this network");
             }
             if (taken.contains(asked)) {
-                return Decision.refuse(ErrorCode.ADDRESS_IN_USE, "another VM has " + asked);
+                return Decision.refuse(ErrorCode.ADDRESS_IN_USE, "another VM already has the address " + asked);
             }
         }
         Optional<String> ipv6 = asked(
@@ -118,7 +121,7 @@ final class NetworkDecider {
                 taken);
         Optional<String> ipv4 = cidr4 == null ? Optional.empty() : asked(wanted.ipv4(), hosts(cidr4), taken);
         if (ipv6.isEmpty() || (cidr4 != null && ipv4.isEmpty())) {
-            return Decision.refuse(ErrorCode.ADDRESS_IN_USE, "every address of the network is taken");
+            return Decision.refuse(ErrorCode.ADDRESS_IN_USE, "the network has no free addresses");
         }
         return Decision.accept(
                 new NetworkEvent.VmJoined(new NetworkMember(wanted.vmId(), ipv6.get(), ipv4.orElse(null))));
@@ -130,13 +133,13 @@ final class NetworkDecider {
                 : all.filter(address -> !taken.contains(address)).findFirst();
     }
 
-    /** Neither the network's own address nor everybody's. */
+    /** Returns the host addresses: all but the network and broadcast addresses. */
     private static Stream<String> hosts(Ipv4Range range) {
         return LongStream.range(range.first() + 1, range.first() + range.size() - 1)
                 .mapToObj(Ipv4Range::text);
     }
 
-    /** The state after an event; the decider never sees an event that does not fit. */
+    /** Returns the state after an event. */
     static NetworkState evolve(NetworkState state, NetworkEvent event) {
         return switch (event) {
             case NetworkEvent.Created(NetworkDefinition network) -> new Live(network, List.of());

@@ -12,23 +12,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a network is, for as long as it is there.
+ * The settings of a network.
  *
  * @param name unique in the cluster
- * @param vni its number on the wire (RFC 7348), never another one's
- * @param cidr4 null: its VMs have no IPv4 addresses
- * @param mtu of its interfaces, bytes
+ * @param vni the VXLAN network identifier (RFC 7348); never reused
+ * @param cidr4 null if its VMs have no IPv4 addresses
+ * @param mtu the MTU of its interfaces, in bytes
  */
 record NetworkDefinition(
         String name, int vni, Ipv6Prefix cidr6, @Nullable Ipv4Range cidr4, int mtu, Span span, Gateway gateway) {
-    /** Of the mesh, less what carries a frame through it (S1): 40 for IPv6, 8 for UDP, 8 for VXLAN, 14 for the frame's head. */
+    /**
+     * The mesh's MTU less the encapsulation overhead: 40 bytes for IPv6, 8 for UDP, 8 for VXLAN and 14 for the Ethernet
+     * header.
+     */
     static final int MTU = 1420 - 70;
 
     static final int MIN_MTU = 1280;
 
-    /** Which of its VMs reach each other. */
+    /** The extent of a network: which of its VMs can reach each other. */
     enum Span {
-        /** Those on one node. */
+        /** Only VMs on the same node. */
         NODE(9000),
         CLUSTER(MTU);
 
@@ -42,13 +45,13 @@ record NetworkDefinition(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** @throws IllegalArgumentException if it is none */
+        /** @throws IllegalArgumentException if the word is not a span */
         static Span of(String word) {
             return valueOf(word.toUpperCase(Locale.ROOT));
         }
     }
 
-    /** What leads out of it. A VM's way out is {@code eth0}, whatever networks it is in. */
+    /** The network's gateway. There is none: a VM's default route is always through {@code eth0}. */
     enum Gateway {
         NONE;
 
@@ -56,13 +59,13 @@ record NetworkDefinition(
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** @throws IllegalArgumentException if it is none */
+        /** @throws IllegalArgumentException if the word is not a gateway */
         static Gateway of(String word) {
             return valueOf(word.toUpperCase(Locale.ROOT));
         }
     }
 
-    /** One that spans the cluster, as all did once. */
+    /** Creates a network that spans the cluster, with the default MTU. */
     NetworkDefinition(String name, int vni, Ipv6Prefix cidr6, @Nullable Ipv4Range cidr4) {
         this(name, vni, cidr6, cidr4, MTU, Span.CLUSTER, Gateway.NONE);
     }
@@ -82,16 +85,16 @@ record NetworkDefinition(
         return new NetworkDefinition(other, vni, cidr6, cidr4, mtu, span, gateway);
     }
 
-    /** Nobody else's by all chance (RFC 4193): 40 bits that the id decides, which is random. */
+    /** Returns a unique local prefix (RFC 4193) whose 40 random bits are derived from the network's id. */
     static Ipv6Prefix local(String networkId) {
         byte[] hash = Digests.sha256(networkId.getBytes(StandardCharsets.UTF_8));
         return Ipv6Prefix.parse("fd%02x:%02x%02x:%02x%02x::/64".formatted(hash[0], hash[1], hash[2], hash[3], hash[4]));
     }
 
     /**
-     * Why VMs could not use it beside the platform's network.
+     * Validates the settings and returns the first problem.
      *
-     * @param cluster the prefix that the platform's own addresses are of
+     * @param cluster the cluster's overlay prefix, which the network must not overlap
      */
     Optional<Problem> problem(Ipv6Prefix cluster) {
         if (mtu < MIN_MTU || mtu > span.mostMtu) {
@@ -105,7 +108,7 @@ record NetworkDefinition(
             return invalid("cidr6 overlaps the cluster's own prefix " + cluster);
         }
         if (TAKEN.stream().anyMatch(taken -> taken.contains(cidr6))) {
-            return invalid("cidr6 is no unicast prefix");
+            return invalid("cidr6 must be a unicast prefix");
         }
         if (cidr4 != null && (cidr4.length() > LONGEST_V4 || !isPrivate(cidr4.first()))) {
             return invalid("cidr4 must be a private prefix (RFC 1918) of /16 to /" + LONGEST_V4);

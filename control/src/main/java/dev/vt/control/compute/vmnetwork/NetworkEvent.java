@@ -9,7 +9,7 @@ import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv6Prefix;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a network (state.md §3), with its form on the wire; every form ever written has a golden file. */
+/** The events of a network, with their stored form. Every form ever written has a golden file. */
 sealed interface NetworkEvent {
     String CREATED = "network.created";
     String UPDATED = "network.updated";
@@ -19,7 +19,11 @@ sealed interface NetworkEvent {
 
     record Created(NetworkDefinition network) implements NetworkEvent {}
 
-    /** @param network as it is from now on */
+    /**
+     * The settings changed.
+     *
+     * @param network the complete new settings
+     */
     record Updated(NetworkDefinition network) implements NetworkEvent {}
 
     record VmJoined(NetworkMember member) implements NetworkEvent {}
@@ -48,7 +52,7 @@ sealed interface NetworkEvent {
         };
     }
 
-    /** @throws IllegalArgumentException on a type that is not a network's */
+    /** @throws IllegalArgumentException if the type is not a network event */
     static NetworkEvent parse(String type, JsonNode payload) {
         return switch (type) {
             case CREATED -> new Created(definition(payload));
@@ -72,7 +76,7 @@ sealed interface NetworkEvent {
         return cidr4 == null ? out : out.put("cidr4", cidr4.cidr());
     }
 
-    /** The first ones all spanned the cluster, and did not say so. */
+    /** The earliest events have no MTU, span or gateway; those networks span the cluster. */
     private static NetworkDefinition definition(JsonNode payload) {
         String cidr4 = text(payload, "cidr4");
         return new NetworkDefinition(

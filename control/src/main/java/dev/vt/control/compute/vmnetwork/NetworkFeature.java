@@ -10,11 +10,11 @@ import dev.vt.eventlog.Projection;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Registers the noun. */
+/** Registers VM networks. */
 public final class NetworkFeature implements Feature {
     private final NetworkHandlers handlers;
 
-    /** @param clusterPrefix that no network may overlap */
+    /** @param clusterPrefix the overlay prefix, which no network may overlap */
     public NetworkFeature(Mutations mutations, StateReader state, Vms vms, Supplier<String> clusterPrefix) {
         this.handlers = new NetworkHandlers(mutations, state, new VmNetworks(state), vms, clusterPrefix);
     }

@@ -33,9 +33,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for networks: parse, dispatch, view. */
+/** HTTP endpoints for VM networks and their members. */
 final class NetworkHandlers {
-    /** Body of a creation. */
+    /** The body of a create request. */
     record Create(
             @Nullable String name,
             @Nullable String cidr6,
@@ -44,7 +44,7 @@ final class NetworkHandlers {
             @Nullable String span,
             @Nullable String gateway) {}
 
-    /** Body of a VM's joining. */
+    /** The body of a join request. */
     record Join(
             @Nullable String vmId,
             @Nullable String ipv6,
@@ -58,7 +58,7 @@ final class NetworkHandlers {
     private static final String ITEM = PATH + "/{network_id}";
     private static final String NAME_SCOPE = "network_name";
     private static final String VNI_SCOPE = "network_vni";
-    /** What a machine has room for beside its disks. */
+    /** Limited by the device slots that a VM has left after its disks. */
     private static final int MAX_OF_A_VM = 3;
 
     private final Mutations mutations;
@@ -130,7 +130,7 @@ final class NetworkHandlers {
         draft.require(
                 new Precondition.Claim(NAME_SCOPE, name, Network.key(id)),
                 ErrorCode.NAME_TAKEN,
-                "there is another network named " + name);
+                "another network is already named " + name);
     }
 
     private NetworkDefinition definition(Create body, String id, int vni) {
@@ -211,7 +211,7 @@ final class NetworkHandlers {
                                 network.definition().name())));
     }
 
-    /** With the next start: a machine gets its interfaces when it begins. */
+    /** Takes effect at the next start, when the VM's interfaces are created. */
     private Reply join(Call call) {
         Join body = call.body(Join.class);
         Checks checks = new Checks().id("/vm_id", body.vmId(), "vm");
@@ -228,9 +228,9 @@ final class NetworkHandlers {
                     .orElseThrow(Refusals::notFound);
             stopped(draft, vm);
             if (networks.countOf(vmId) >= MAX_OF_A_VM) {
-                draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "a VM is in at most " + MAX_OF_A_VM + " networks"));
+                draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "a VM can join at most " + MAX_OF_A_VM + " networks"));
             }
-            draft.require(new Precondition.Alive(vm.key()), ErrorCode.NOT_FOUND, "the VM is gone")
+            draft.require(new Precondition.Alive(vm.key()), ErrorCode.NOT_FOUND, "the VM was deleted")
                     .change(Change.update(
                             "network", network.row().id(), network.definition().name(), vm.name() + " joins"));
         });
@@ -251,13 +251,13 @@ final class NetworkHandlers {
         if (vm.status() != VmStatus.STOPPED) {
             draft.refuse(Problem.of(
                             ErrorCode.VM_MUST_STOP,
-                            "a VM joins and leaves networks while it is stopped; it is "
+                            "a VM can join or leave a network only while it is stopped; it is "
                                     + vm.status().word())
                     .withHint("vt vms stop " + vm.name()));
         }
     }
 
-    /** What an accepted command also puts into its batch. */
+    /** Adds further content to the batch of an accepted command. */
     @FunctionalInterface
     private interface Accepted {
         void add(Draft draft, Network network);

@@ -11,7 +11,9 @@ import java.util.Map;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code network.*} → the core view {@code networks}. A VM that is deleted has left all. */
+/**
+ * Maintains the core view {@code networks} from {@code network.*} events. A deleted VM is removed from all networks.
+ */
 final class NetworkProjection implements Projection {
     private static final String VM_DELETED = "vm.deleted";
     private static final AggregateTable TABLE = AggregateTable.of(
@@ -93,7 +95,7 @@ final class NetworkProjection implements Projection {
                 : "[]";
     }
 
-    /** The network's own version is not touched: it is the VM's event. */
+    /** Leaves the network's version unchanged, because the event belongs to the VM. */
     private static void leaveAll(StoredEvent event, Handle tx) {
         String vmId = event.aggregate().id();
         for (Network network : VmNetworks.withVm(tx, vmId)) {

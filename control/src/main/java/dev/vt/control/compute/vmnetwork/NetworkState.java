@@ -2,11 +2,15 @@ package dev.vt.control.compute.vmnetwork;
 
 import java.util.List;
 
-/** What a network is, by its events. */
+/** The state of a network that {@link NetworkDecider} works on. */
 sealed interface NetworkState {
     record Absent() implements NetworkState {}
 
-    /** @param members by VM id */
+    /**
+     * The network exists.
+     *
+     * @param members sorted by VM id
+     */
     record Live(NetworkDefinition network, List<NetworkMember> members) implements NetworkState {
         public Live {
             members = List.copyOf(members);

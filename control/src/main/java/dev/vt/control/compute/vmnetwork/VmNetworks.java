@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
-/** What other nouns may know of networks. Thread-safe. */
+/** The facade for VM networks. Thread-safe. */
 public final class VmNetworks {
     private final StateReader state;
 
@@ -24,7 +24,7 @@ public final class VmNetworks {
         this.state = state;
     }
 
-    /** Interfaces beside {@code eth0}, by VM id; within the caller's read. */
+    /** Returns the interfaces other than {@code eth0}, by VM id. */
     public static Map<String, List<Joined>> interfaces(Handle handle) {
         Map<String, List<Joined>> out = new TreeMap<>();
         for (Network network : live(handle)) {
@@ -46,9 +46,9 @@ public final class VmNetworks {
     }
 
     /**
-     * The networks that VMs of a node are in, with their other members, by id; within the caller's read.
+     * Returns the networks of a node's VMs, with their members on other nodes, sorted by id.
      *
-     * @param nodes addresses of nodes on the overlay, by id
+     * @param nodes the overlay addresses of nodes, by node id
      */
     public static List<Segment> segments(Handle handle, String nodeId, Map<String, String> nodes) {
         List<Network> networks = live(handle).stream()
@@ -61,7 +61,7 @@ public final class VmNetworks {
         handle.createQuery("SELECT id, node_id FROM vms WHERE node_id IS NOT NULL AND deleted_at IS NULL")
                 .map((row, context) -> homes.put(row.getString(1), row.getString(2)))
                 .list();
-        // One that comes here while it runs finds its networks.
+        // A VM that is live-migrating to this node needs its networks on arrival.
         Set<String> coming = handle.createQuery(
                         "SELECT vm_id FROM vm_disks_elsewhere WHERE node_id = :node AND incoming")
                 .bind("node", nodeId)
@@ -101,7 +101,9 @@ public final class VmNetworks {
                         .toList());
     }
 
-    /** Local and unicast; every server and node says the same. */
+    /**
+     * Returns a locally administered unicast MAC address. It is deterministic, so all servers and nodes agree on it.
+     */
     private static String mac(Network network, NetworkMember member) {
         byte[] hash = Digests.sha256((network.row().id() + "/" + member.vmId()).getBytes(StandardCharsets.UTF_8));
         return "02:" + HexFormat.ofDelimiter(":").formatHex(hash, 0, 5);
@@ -113,7 +115,7 @@ public final class VmNetworks {
                 .list();
     }
 
-    /** Also one that was deleted. */
+    /** Returns the network even if it is deleted. */
     static Optional<Network> find(Handle handle, String id) {
         return handle.createQuery("SELECT * FROM networks WHERE id = :id")
                 .bind("id", id)
@@ -132,12 +134,12 @@ public final class VmNetworks {
         return state.read(handle -> find(handle, id));
     }
 
-    /** How many a VM is in. */
+    /** Returns the number of networks that a VM is in. */
     int countOf(String vmId) {
         return state.read(handle -> withVm(handle, vmId)).size();
     }
 
-    /** The next number on the wire; none is ever given twice. */
+    /** Returns the next VXLAN network identifier. Identifiers are never reused. */
     int nextVni() {
         return state.read(handle -> handle.createQuery("SELECT COALESCE(MAX(vni), 0) + 1 FROM networks")
                 .mapTo(Integer.class)

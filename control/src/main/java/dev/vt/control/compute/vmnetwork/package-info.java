@@ -1,13 +1,17 @@
 /**
- * Networks that operators make for VMs (network.md §5): layer-2 segments that span the cluster, beside the platform's address on
+ * Private networks for standalone VMs: layer-2 segments that span one node or the cluster, in addition to the overlay
+ * address on
  * {@code eth0}.
  *
  * <pre>
  * created ──► VMs join and leave while they are stopped ──► empty ──► deleted
  * </pre>
  *
- * <p>A network gives its members their addresses; two networks may have equal ones, because no frame passes between them. A VM that is
- * deleted has left. What nodes make of it is {@code dev.vt.overlay.segment}'s ({@code docs/adr/0096}).
+ * <p>A network assigns the addresses of its members. Two networks may use the same addresses, because no frame passes
+ * between
+ * them. Deleting a VM removes it from its networks. {@code dev.vt.overlay.segment} implements the segments on nodes
+ * ({@code
+ * docs/adr/0096}).
  */
 @NullMarked
 package dev.vt.control.compute.vmnetwork;

@@ -8,10 +8,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * A backup as the view shows it.
+ * A backup, as stored in the view.
  *
- * @param volumeSize of the volume when it was begun, in bytes: a restore makes one as large
- * @param fsUuid of the file system in it
+ * @param volumeSize the size of the volume in bytes when the backup started; a restore creates a volume of this size
+ * @param fsUuid the UUID of the volume's file system
  */
 record Backup(
         AggregateRow row,

@@ -22,11 +22,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for backups and restores: parse, dispatch, view. */
+/** HTTP endpoints for backups and restores. */
 final class BackupHandlers {
     record Empty() {}
 
-    /** @param targetNodeId null: chosen as for a new volume */
+    /**
+     * The body of a restore request.
+     *
+     * @param targetNodeId null to choose the node as for a new volume
+     */
     record RestoreBody(
             @Nullable String backupId,
             @Nullable String newVolumeName,
@@ -135,7 +139,7 @@ final class BackupHandlers {
                 id -> jobs.restore(id).map(Restore::json));
     }
 
-    /** A drill that somebody asked for (ADR 157). */
+    /** Starts a restore drill on request (ADR 157). */
     private Reply verify(Call call) {
         call.body(Empty.class);
         return mutations.run(
@@ -154,7 +158,9 @@ final class BackupHandlers {
                 .orElseThrow(Refusals::notFound);
     }
 
-    /** Preflight of storage.md §6; whether the store is reachable from the node is found out there. */
+    /**
+     * Checks that the backup is usable and starts the restore. Only the node can tell whether it can reach the store.
+     */
     private void restore(Draft draft, Call call, Backup backup, String id, String name, @Nullable String targetNodeId) {
         if (!backup.usable()) {
             draft.refuse(Problem.of(

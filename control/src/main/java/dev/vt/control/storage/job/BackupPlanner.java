@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Pure: which volumes are to be backed up now, which backups are to go, and which to be restored for a drill (ST16 to ST18). */
+/** Decides which volumes are due for a backup, which backups to prune, and which to restore in a drill. Pure. */
 final class BackupPlanner {
-    /** Between a failed attempt and the only other one. */
+    /** The delay before the single retry of a failed backup. */
     static final Duration RETRY_AFTER = Duration.ofMinutes(10);
 
     /**
-     * @param nodeOnline its home can be asked
+     * A volume with backups enabled.
+     *
+     * @param nodeOnline whether its home node is reachable
      * @param attempts newest first
      */
     record Candidate(String volumeId, String nodeId, boolean nodeOnline, List<Attempt> attempts) {
@@ -24,24 +26,29 @@ final class BackupPlanner {
         }
     }
 
-    /** @param pruned its bytes may be gone */
+    /**
+     * One backup of a volume, in any state.
+     *
+     * @param pruned whether its data may have been deleted
+     */
     record Attempt(String backupId, JobState state, Instant at, boolean pruned) {}
 
-    /** After an org's first backup, and after a drill that failed. */
+    /** The delay before a drill after an org's first backup, and after a failed drill. */
     static final Duration DRILL_AFTER = Duration.ofDays(1);
 
     /** A backup that succeeded. */
     record Good(String orgId, String volumeId, String backupId, Instant at, boolean pruned) {}
 
-    /** A restore that only shows that it can be done. */
+    /** A test restore, which proves that a backup can be restored and is then discarded. */
     record Drill(String orgId, String volumeId, JobState state, Instant at) {}
 
     private BackupPlanner() {}
 
     /**
-     * Backups to be restored for a drill, one for each org whose turn it is: the newest of the volume whose last drill is longest ago (ST18).
+     * Returns the backups to restore in a drill, one for each org that is due: the newest backup of the volume that has
+     * gone longest without a drill.
      *
-     * @param every one good drill of each org in this time
+     * @param every the interval between successful drills of an org
      */
     static List<String> drills(List<Good> backups, List<Drill> drills, Duration every, Instant now) {
         Map<String, List<Good>> byOrg = new TreeMap<>();
@@ -73,10 +80,10 @@ final class BackupPlanner {
     }
 
     /**
-     * Volume ids, the longest overdue first.
+     * Returns the ids of the volumes to back up now, the longest overdue first.
      *
-     * @param every one backup of each volume in this time
-     * @param perNode at once
+     * @param every the interval between backups of a volume
+     * @param perNode the maximum number of concurrent backups on a node
      */
     static List<String> due(List<Candidate> volumes, Duration every, int perNode, Instant now) {
         Map<String, Integer> running = new HashMap<>();
@@ -104,7 +111,10 @@ final class BackupPlanner {
         return out;
     }
 
-    /** Nothing since its time came, or one failure that is worth another try. What was missed is made once. */
+    /**
+     * Whether the current slot has no attempt, or one failure that is due for its retry. Missed slots result in one
+     * backup.
+     */
     private static boolean wanted(Candidate volume, Duration every, Instant now) {
         Instant slot = slot(volume.volumeId(), every, now);
         List<Attempt> since = volume.attempts().stream()
@@ -116,7 +126,10 @@ final class BackupPlanner {
                         && !since.getFirst().at().plus(RETRY_AFTER).isAfter(now));
     }
 
-    /** The newest time not after now that is the volume's: its id spreads them over the period. */
+    /**
+     * Returns the start of the volume's current slot. The offset is derived from its id, which spreads backups over the
+     * period.
+     */
     static Instant slot(String volumeId, Duration every, Instant now) {
         long period = every.toSeconds();
         long offset = Math.floorMod(volumeId.hashCode() * 0x9E3779B97F4A7C15L >>> 17, period);
@@ -124,7 +137,10 @@ final class BackupPlanner {
         return Instant.ofEpochSecond(now.getEpochSecond() - since);
     }
 
-    /** Good ones beyond those to keep, oldest first; never the newest good one. */
+    /**
+     * Returns the successful backups beyond the retention count, oldest first. Never includes the newest successful
+     * one.
+     */
     static List<String> prunable(List<Attempt> attempts, int keepLast) {
         return attempts.stream()
                 .filter(attempt -> attempt.state() == JobState.SUCCEEDED && !attempt.pruned())

@@ -24,14 +24,14 @@ import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Begins backups and drills when they are due, prunes those beyond what is kept, lets snapshots expire, and ends jobs whose node never said
- * how they went. Runs on its reconciler thread only.
+ * Starts scheduled backups and drills, prunes backups beyond the retention count, deletes expired snapshots, and fails
+ * jobs whose node never reported a result. Runs on its reconciler thread only.
  */
 final class BackupReconciler implements Reconciler {
     private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final int MOST = 100;
 
-    /** Beyond what the node was given, for its report to arrive. */
+    /** The time allowed for a report to arrive after the job's own timeout. */
     private static final Duration REPORT_WITHIN = Duration.ofMinutes(30);
 
     private final StateReader state;
@@ -102,7 +102,7 @@ final class BackupReconciler implements Reconciler {
         return new ReconcileReport(attempts.size(), run.changed, run.problems);
     }
 
-    /** What one pass did. */
+    /** Collects the results of one pass. */
     private final class Run {
         private final List<String> problems = new ArrayList<>();
         private int changed;
@@ -130,7 +130,7 @@ final class BackupReconciler implements Reconciler {
         return out;
     }
 
-    /** Newest first. */
+    /** Returns all backups by volume id, newest first. */
     private static Map<String, List<BackupPlanner.Attempt>> attempts(Handle handle) {
         Map<String, List<BackupPlanner.Attempt>> out = new HashMap<>();
         handle.createQuery("SELECT id, volume_id, status, created_at, deleted_at FROM backups"
@@ -233,14 +233,17 @@ final class BackupReconciler implements Reconciler {
     }
 
     private void give(Draft draft, String jobId) {
-        JobEvent.StatusChanged timeout = JobEvent.StatusChanged.failed("timeout", "the node never said how it went");
+        JobEvent.StatusChanged timeout = JobEvent.StatusChanged.failed("timeout", "the node did not report a result before the deadline");
         jobs.backup(jobId).ifPresent(backup -> jobs.report(draft, backup, timeout));
         jobs.restore(jobId).ifPresent(restore -> jobs.report(draft, restore, timeout));
         jobs.snapshot(jobId)
                 .ifPresent(snapshot -> jobs.report(draft, snapshot.made().sourceNodeId(), snapshot.id(), timeout));
     }
 
-    /** Volumes whose bytes are gone and whose backups nobody may want any more (ST8). */
+    /**
+     * Returns the freed volumes that still have backups, if those are past their retention or the volume was deleted
+     * with its backups.
+     */
     private List<String> erasable(Instant deletedBefore) {
         return state.read(handle -> handle.createQuery("""
                         SELECT v.id FROM volumes v WHERE v.status = 'deleted' AND (v.deleted_at < :before OR v.erased)
@@ -253,7 +256,7 @@ final class BackupReconciler implements Reconciler {
                 .list());
     }
 
-    /** Without the key nobody reads them, wherever they are (ST12). */
+    /** Prunes the backups and destroys their key, which makes every copy of them unreadable. */
     private void erase(Draft draft, String volumeId) {
         state.read(handle -> handle.createQuery(
                                 "SELECT id FROM backups WHERE volume_id = :volume AND deleted_at IS NULL ORDER BY id LIMIT 200")

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where backups go, as the cluster's configuration says it: {@code NAME=dir:/PATH}, or {@code NAME=s3:https://HOST/BUCKET[/PREFIX] ENV}, whose
- * credentials are the environment's secrets that begin with the store's name (ADR 156). The first one gets new backups. Thread-safe.
+ * Resolves the backup stores of the cluster configuration: {@code NAME=dir:/PATH}, or
+ * {@code NAME=s3:https://HOST/BUCKET[/PREFIX] ENV}. The credentials of an S3 store are the secrets of that environment
+ * whose names start with the store's name (ADR 156). New backups go to the first store. Thread-safe.
  */
 final class BackupStores {
     private static final Pattern S3 = Pattern.compile("s3:(https?://[^/]+)/([^/ ]+)/?([^ ]*)(?: (.+))?");
@@ -25,8 +26,8 @@ final class BackupStores {
     private final Function<String, SecretBundle> secrets;
 
     /**
-     * @param configured asked each time
-     * @param secrets the current ones of an environment
+     * @param configured read on every call
+     * @param secrets returns the current secrets of an environment
      */
     BackupStores(Supplier<List<String>> configured, Function<String, SecretBundle> secrets) {
         this.configured = configured;
@@ -37,7 +38,10 @@ final class BackupStores {
         return configured.get().stream().findFirst().map(BackupStores::name);
     }
 
-    /** @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if its credentials cannot be opened here */
+    /**
+     * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if this server cannot decrypt the
+     *     credentials
+     */
     Optional<BackupStore> open(String name) {
         return configured.get().stream()
                 .filter(line -> name(line).equals(name))
@@ -67,7 +71,7 @@ final class BackupStores {
                     text(values.get(prefix + "REGION")),
                     where.group(2),
                     where.group(3),
-                    // Only AWS wants the bucket in the host's name; others often have no such names.
+                    // Use path-style URLs except on AWS: other providers often have no DNS name per bucket.
                     !endpoint.endsWith(".amazonaws.com"),
                     text(values.get(prefix + "ACCESS_KEY_ID")),
                     text(values.get(prefix + "SECRET_ACCESS_KEY")),

@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** HTTP: what is lost with a node, for whoever decides about its volumes (storage.md §8, runbook volume-node-failure). */
+/** The HTTP endpoint that lists the volumes that would be lost with a node, each with its latest backup. */
 final class ImpactHandlers {
     private static final int MOST = 1000;
 
@@ -64,7 +64,7 @@ final class ImpactHandlers {
         });
     }
 
-    /** A backup holds what was there when it was begun: its age is what would be lost. */
+    /** A backup holds the data as of its start, so its age is the potential data loss. */
     private ObjectNode volume(ResultSet row) throws SQLException {
         Instant at = AggregateRow.nullableInstant(row, "backup_at");
         return Json.object()

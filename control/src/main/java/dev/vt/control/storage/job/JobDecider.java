@@ -8,17 +8,17 @@ import dev.vt.kernel.Problem;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: what is asked and what is known in, an event or a refusal out. */
+/** Decides the event or the refusal for a snapshot request or a job report. Pure. */
 final class JobDecider {
     /**
-     * What a new snapshot or backup needs.
+     * The facts that decide whether a snapshot or backup can start.
      *
-     * @param live the volume is there, and is nobody's deleted one
-     * @param made its node has it
-     * @param nodeOnline that node can be asked
-     * @param poolLow its pool takes nothing new (ST3)
-     * @param userSnapshots it has, those that wait included
-     * @param mostUserSnapshots it may have
+     * @param live whether the volume exists and is not deleted
+     * @param made whether its node has created it
+     * @param nodeOnline whether that node is reachable
+     * @param poolLow whether its pool is below the free space threshold
+     * @param userSnapshots its number of user snapshots, including pending ones
+     * @param mostUserSnapshots the limit on user snapshots
      */
     record SnapshotFacts(
             boolean live,
@@ -30,13 +30,13 @@ final class JobDecider {
 
     private JobDecider() {}
 
-    /** Why no snapshot is made now, whoever wants it. */
+    /** Returns the problem that prevents any snapshot, for a user or for a backup. */
     static Optional<Problem> notNow(SnapshotFacts facts) {
         if (!facts.live()) {
             return Optional.of(Refusals.deletedProblem());
         }
         if (!facts.made()) {
-            return Optional.of(Problem.of(ErrorCode.INVALID_STATE, "the volume is still being made"));
+            return Optional.of(Problem.of(ErrorCode.INVALID_STATE, "the volume is still being created"));
         }
         if (!facts.nodeOnline()) {
             return Optional.of(Problem.of(ErrorCode.NODE_NOT_ELIGIBLE, "the volume's node is not online"));
@@ -56,17 +56,17 @@ final class JobDecider {
         return full
                 ? Decision.refuse(Problem.of(
                                 ErrorCode.QUOTA_EXCEEDED,
-                                "a volume has at most " + facts.mostUserSnapshots() + " snapshots")
+                                "a volume can have at most " + facts.mostUserSnapshots() + " snapshots")
                         .withHint("vt snapshots delete ID"))
                 : Decision.accept(wanted);
     }
 
-    /** One step forward; what has ended never changes, and nothing goes back. */
+    /** Accepts only forward transitions. A job that has ended never changes. */
     static Decision<JobEvent> report(JobState now, StatusChanged said) {
         return now.mayBecome(said.status()) ? Decision.accept(said) : Decision.unchanged();
     }
 
-    /** @param readByBackup an open backup that reads it; null: none */
+    /** @param readByBackup the id of an unfinished backup that reads the snapshot; null if there is none */
     static Decision<JobEvent> deleteSnapshot(boolean deleted, JobState now, @Nullable String readByBackup) {
         if (deleted) {
             return Decision.unchanged();
@@ -75,9 +75,9 @@ final class JobDecider {
             return Decision.refuse(Problem.of(
                             ErrorCode.SNAPSHOT_IN_PROGRESS,
                             readByBackup == null
-                                    ? "the snapshot is still being made"
-                                    : "backup " + readByBackup + " reads the snapshot")
-                    .withHint("wait until it has ended"));
+                                    ? "the snapshot is still being created"
+                                    : "backup " + readByBackup + " is reading the snapshot")
+                    .withHint("wait until it has finished"));
         }
         return Decision.accept(new JobEvent.SnapshotDeleted());
     }

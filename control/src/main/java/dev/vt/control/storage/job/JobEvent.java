@@ -2,11 +2,13 @@ package dev.vt.control.storage.job;
 
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a snapshot, a backup or a restore (state.md §3). */
+/** The events of snapshots, backups and restores. */
 sealed interface JobEvent {
     /**
+     * A snapshot was requested.
+     *
      * @param purpose {@code user} or {@code backup}
-     * @param kept does not expire by itself
+     * @param kept whether it is exempt from expiry
      */
     record SnapshotCreated(
             String volumeId,
@@ -20,13 +22,17 @@ sealed interface JobEvent {
 
     record SnapshotDeleted() implements JobEvent {}
 
-    /** @param cause {@code schedule} or {@code api} */
+    /**
+     * A backup was requested.
+     *
+     * @param cause {@code schedule} or {@code api}
+     */
     record BackupCreated(String snapshotId, String volumeId, String storeKey, String cause) implements JobEvent {
         static final String SCHEDULE = "schedule";
         static final String API = "api";
     }
 
-    /** Its bytes may go. */
+    /** The backup's data may be deleted from the store. */
     record BackupPruned(String policy) implements JobEvent {}
 
     record RestoreCreated(
@@ -34,10 +40,12 @@ sealed interface JobEvent {
             implements JobEvent {}
 
     /**
-     * @param sizeBytes read or written; 0: not said
-     * @param storedBytes added to the store; 0: not said
-     * @param consistency of a snapshot: {@code application} or {@code crash}
-     * @param plaintextSha256 of what was backed up or restored
+     * The status of a job changed.
+     *
+     * @param sizeBytes bytes read or written; 0 if not reported
+     * @param storedBytes bytes added to the store; 0 if not reported
+     * @param consistency for a snapshot: {@code application} or {@code crash}
+     * @param plaintextSha256 the digest of the data that was backed up or restored
      */
     record StatusChanged(
             JobState status,

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Event types, versions and payloads; every form ever written has a golden file. */
+/** Converts job events to and from their stored form. Every form ever written has a golden file. */
 final class JobEventCodec {
     private JobEventCodec() {}
 
@@ -58,7 +58,7 @@ final class JobEventCodec {
         return out;
     }
 
-    /** @throws IllegalArgumentException on a type that is none of these */
+    /** @throws IllegalArgumentException if the type is not a job event */
     static JobEvent parse(String type, JsonNode payload) {
         return switch (type) {
             case "snapshot.created" ->
@@ -93,7 +93,7 @@ final class JobEventCodec {
                         payload.path("ciphertext_bytes").asLong(),
                         text(payload, "consistency"),
                         text(payload, "plaintext_sha256"));
-            default -> throw new IllegalArgumentException("no event of a job on a volume: " + type);
+            default -> throw new IllegalArgumentException("not a volume job event: " + type);
         };
     }
 

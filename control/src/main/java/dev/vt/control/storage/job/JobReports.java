@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What nodes say of jobs. Thread-safe. */
+/** Receives node reports on snapshots, backups and restores. Thread-safe. */
 public final class JobReports {
     private static final Logger log = LoggerFactory.getLogger(JobReports.class);
     private static final int MAX_DETAIL = 512;
@@ -24,7 +24,7 @@ public final class JobReports {
     private final BooleanSupplier leads;
     private final ServerMetrics metrics;
 
-    /** @param leads whether this server appends by itself */
+    /** @param leads whether this server is the leader */
     public JobReports(VolumeJobs jobs, SystemMutations mutations, BooleanSupplier leads, ServerMetrics metrics) {
         this.jobs = jobs;
         this.mutations = mutations;
@@ -32,12 +32,12 @@ public final class JobReports {
         this.metrics = metrics;
     }
 
-    /** @param again whether this server was told before, and left it to the leader */
+    /** @param again whether this is a repeated report; a follower leaves the first one to the leader */
     public Taken report(String nodeId, dev.vt.api.proto.JobStatus said, boolean again) {
         Optional<JobState> state = JobState.of(said.getStatus()).filter(each -> each != JobState.QUEUED);
         if (state.isEmpty()) {
-            // Sending it again would not help.
-            log.warn("unknown job status from a node node={} job={}", nodeId, said.getJobId());
+            // Acknowledge it: resending would not help.
+            log.warn("node reported an unknown job status node={} job={}", nodeId, said.getJobId());
             return Taken.YES;
         }
         if (!leads.getAsBoolean() && !again) {
@@ -68,7 +68,7 @@ public final class JobReports {
             case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
             case SystemMutations.Outcome.Refused(Problem problem) -> {
                 log.warn(
-                        "job report not appended job={} node={} code={}",
+                        "job report not stored job={} node={} code={}",
                         said.getJobId(),
                         nodeId,
                         problem.code().code());

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How far a job is. */
+/** The status of a snapshot, backup or restore. */
 enum JobState {
     QUEUED,
     RUNNING,
@@ -19,7 +19,7 @@ enum JobState {
         return this == SUCCEEDED || this == FAILED;
     }
 
-    /** Forward only; what has ended stays as it is. */
+    /** Only forward transitions are allowed, and an ended job never changes. */
     boolean mayBecome(JobState next) {
         return switch (this) {
             case QUEUED -> next != QUEUED;

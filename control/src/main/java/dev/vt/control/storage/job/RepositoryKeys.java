@@ -18,8 +18,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * The password of each volume's repository: 256 random bits, wrapped by the master key in a side record, made with the volume's
- * first backup. Destroying the record erases all of the volume's backups, wherever they are (ST12). Thread-safe.
+ * Stores the password of each volume's backup repository: 256 random bits, wrapped by the master key in a side record
+ * and created with the volume's first backup. Destroying the record makes every copy of the volume's backups
+ * unreadable. Thread-safe.
  */
 final class RepositoryKeys {
     private static final String KIND = "wrapped_key";
@@ -46,7 +47,7 @@ final class RepositoryKeys {
         this.random = random;
     }
 
-    /** Sees to it that the volume has one once the draft is committed. */
+    /** Adds a new key to the draft unless the volume has one. */
     void ensure(Draft draft, String volumeId) {
         if (exists(volumeId)) {
             return;
@@ -73,10 +74,10 @@ final class RepositoryKeys {
     }
 
     /**
-     * 64 hexadecimal digits, so that it is one line of a file; the caller wipes them.
+     * Returns the password as 64 hexadecimal digits, so that it fits on one line of a file. The caller must wipe it.
      *
-     * @return empty if the volume has none, or none any more
-     * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if the master key is not here
+     * @return empty if the key was never created or was destroyed
+     * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if this server lacks the master key
      */
     Optional<byte[]> open(String volumeId) {
         Optional<SideRecord> record = state.side(KIND, PREFIX + volumeId);

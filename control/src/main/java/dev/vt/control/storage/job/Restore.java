@@ -7,7 +7,7 @@ import dev.vt.eventlog.Owner;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** A restore as the view shows it. */
+/** A restore, as stored in the view. */
 record Restore(AggregateRow row, JobEvent.RestoreCreated made, JobEvent.StatusChanged status) {
     static Restore of(ResultSet row) throws SQLException {
         return new Restore(
@@ -33,7 +33,10 @@ record Restore(AggregateRow row, JobEvent.RestoreCreated made, JobEvent.StatusCh
         return new AggregateKey("restore", id);
     }
 
-    /** The name of the volume of a drill (ST18). Nobody else can choose it, because a restore's id is not known before. */
+    /**
+     * Returns the name of a drill's volume. A user cannot choose this name, because a restore's id is not known in
+     * advance.
+     */
     static String drillName(String id) {
         return "drill-" + id.substring(id.indexOf('_') + 1);
     }

@@ -8,7 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 
-/** A snapshot as the view shows it: local to its volume's node, and gone with it (storage.md §4). */
+/** A volume snapshot, as stored in the view. It is local to the volume's node and is lost with that node. */
 record Snapshot(AggregateRow row, JobEvent.SnapshotCreated made, JobEvent.StatusChanged status) {
     static Snapshot of(ResultSet row) throws SQLException {
         return new Snapshot(
@@ -42,7 +42,7 @@ record Snapshot(AggregateRow row, JobEvent.SnapshotCreated made, JobEvent.Status
         return made.purpose().equals(JobEvent.SnapshotCreated.USER);
     }
 
-    /** @param life of one that is not kept */
+    /** @param life the lifetime of a snapshot that is not kept */
     ObjectNode json(Duration life) {
         ObjectNode out = row.json();
         out.setAll(JobEventCodec.payload(made));

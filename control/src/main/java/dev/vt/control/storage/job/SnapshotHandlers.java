@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for snapshots: parse, dispatch, view. */
+/** HTTP endpoints for volume snapshots. */
 final class SnapshotHandlers {
     record Body(@Nullable String note, @Nullable Boolean kept) {}
 

@@ -14,7 +14,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Registers the nouns. */
+/** Registers snapshots, backups and restores. */
 public final class VolumeJobFeature implements Feature {
     private final SnapshotHandlers snapshots;
     private final BackupHandlers backups;

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code snapshot.*}, {@code backup.*}, {@code restore.*} → the core views {@code snapshots}, {@code backups}, {@code restores}. */
+/** Maintains the core views {@code snapshots}, {@code backups} and {@code restores}. */
 final class VolumeJobProjection implements Projection {
     private static final AggregateTable SNAPSHOTS = table(
                     "snapshots",
@@ -152,7 +152,10 @@ final class VolumeJobProjection implements Projection {
         table.insert(tx, event, row);
     }
 
-    /** What a restore must know when the volume is long gone. Reads {@code volumes}. */
+    /**
+     * Copies the volume's attributes into the backup's row, because a restore needs them even after the volume is
+     * deleted.
+     */
     private static void putVolume(String volumeId, Handle tx, Map<String, @Nullable Object> row) {
         record Volume(long size, String name, String fsUuid, String node) {}
         Volume volume = tx.createQuery("SELECT size_bytes, name, fs_uuid, home_node_id FROM volumes WHERE id = :id")

@@ -34,9 +34,12 @@ import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Jobs on volumes: read, begun, and what nodes need to do them. Thread-safe. */
+/**
+ * The facade for volume jobs: starts and queries snapshots, backups and restores, and supplies them to node plans.
+ * Thread-safe.
+ */
 public final class VolumeJobs {
-    /** Of one volume, one at a time: preflight 1 of storage.md §4. */
+    /** The claim scope that allows one running snapshot per volume. */
     private static final String RUNNING = "snapshot_running";
 
     private static final int SNAPSHOT_TIMEOUT_S = 600;
@@ -50,9 +53,9 @@ public final class VolumeJobs {
     private final RepositoryKeys keys;
 
     /**
-     * @param config as of now: what woke a reconciler may be newer than what a watch has seen
-     * @param secrets of an environment, for the credentials of stores
-     * @param random for the keys of repositories
+     * @param config the committed configuration; a cached one could be older than the event that woke a reconciler
+     * @param secrets returns the secrets of an environment, for the credentials of stores
+     * @param random generates repository keys
      */
     public VolumeJobs(
             StateReader state,
@@ -103,7 +106,7 @@ public final class VolumeJobs {
         return find("restores", id, Restore::of);
     }
 
-    /** A backup that is not over and reads the snapshot. */
+    /** Returns an unfinished backup that reads the snapshot. */
     Optional<Backup> reading(String snapshotId) {
         return state.read(handle -> handle.createQuery("SELECT * FROM backups WHERE snapshot_id = :snapshot"
                         + " AND status IN ('queued', 'running') ORDER BY id LIMIT 1")
@@ -136,7 +139,7 @@ public final class VolumeJobs {
                 config.get().storage().snapshotsPerVolume());
     }
 
-    /** Begins a snapshot; false if the draft is refused. */
+    /** Starts a snapshot. Returns false if the draft is refused. */
     boolean begin(Draft draft, Volume volume, String id, JobEvent.SnapshotCreated wanted) {
         AggregateKey key = Snapshot.key(id);
         draft.expect(key, 0).expect(volume.key(), volume.row().resourceVersion());
@@ -146,16 +149,16 @@ public final class VolumeJobs {
             draft.require(
                     new Precondition.Claim(RUNNING, volume.id(), key),
                     ErrorCode.SNAPSHOT_IN_PROGRESS,
-                    "another snapshot of the volume is being made");
+                    "another snapshot of the volume is in progress");
         }
         return begun;
     }
 
-    /** Begins a backup with the snapshot that it reads; false if the draft is refused. */
+    /** Starts a backup and the snapshot that it reads. Returns false if the draft is refused. */
     boolean begin(Draft draft, Volume volume, String backupId, String cause) {
         Optional<String> store = stores.first();
         if (store.isEmpty()) {
-            draft.refuse(Problem.of(ErrorCode.NOT_SUPPORTED, "the cluster has no place for backups")
+            draft.refuse(Problem.of(ErrorCode.NOT_SUPPORTED, "the cluster has no backup store")
                     .withHint("vt config set 'backup.stores=[\"main=dir:/srv/vt-backups\"]'"));
             return false;
         }
@@ -177,9 +180,9 @@ public final class VolumeJobs {
     }
 
     /**
-     * Begins to fill a new volume with a backup; empty if the draft is refused.
+     * Starts to restore a backup into a new volume. Returns empty if the draft is refused.
      *
-     * @param nodeId where it shall be; null: where there is most space
+     * @param nodeId the node for the new volume; null for the one with the most free space
      */
     Optional<Volumes.Made> restore(Draft draft, Backup backup, String restoreId, String name, @Nullable String nodeId) {
         Optional<Volumes.Made> made = volumes.forRestore(
@@ -195,9 +198,9 @@ public final class VolumeJobs {
     }
 
     /**
-     * How a job went.
+     * The result of a job.
      *
-     * @param failure its reason code; null: it succeeded, or has not ended
+     * @param failure its reason code; null if it succeeded or has not ended
      */
     public record Outcome(boolean ended, @Nullable String failure) {
         private static Outcome of(JobEvent.StatusChanged status) {
@@ -209,7 +212,7 @@ public final class VolumeJobs {
         }
     }
 
-    /** Of a backup or restore. */
+    /** Returns the result of a backup or restore. */
     public Outcome outcome(String jobId) {
         return backup(jobId)
                 .map(backup -> Outcome.of(backup.status()))
@@ -217,17 +220,17 @@ public final class VolumeJobs {
                 .orElse(new Outcome(true, "not_found"));
     }
 
-    /** Begins a backup for a volume that moves; false if the draft is refused. */
+    /** Starts a backup for a volume move. Returns false if the draft is refused. */
     public boolean backUp(Draft draft, Volume volume, String backupId) {
         return begin(draft, volume, backupId, JobEvent.BackupCreated.API);
     }
 
-    /** As the other one, of a backup that succeeded. */
+    /** Starts a restore for a volume move. The backup must have succeeded. */
     public Optional<Volumes.Made> restore(Draft draft, String backupId, String restoreId, String name, String nodeId) {
         return backup(backupId).flatMap(backup -> restore(draft, backup, restoreId, name, nodeId));
     }
 
-    /** Ends a restore that nobody needs any more, and frees what it made. */
+    /** Cancels a restore that is no longer needed, and frees its volume. */
     public void abandon(Draft draft, String restoreId) {
         restore(restoreId).ifPresent(restore -> {
             if (restore.status().status().ended()) {
@@ -243,7 +246,7 @@ public final class VolumeJobs {
         return correlation == null ? out : out.correlatedWith(correlation);
     }
 
-    /** What follows from a report, in one batch; unknown and foreign jobs change nothing. */
+    /** Adds a node's report and its consequences to the draft. Ignores unknown jobs and the jobs of other nodes. */
     void report(Draft draft, String nodeId, String jobId, JobEvent.StatusChanged said) {
         switch (jobId.substring(0, Math.max(0, jobId.indexOf('_')))) {
             case "snap" ->
@@ -293,7 +296,7 @@ public final class VolumeJobs {
         }
     }
 
-    /** A snapshot that was made for a backup goes with it, made or not. */
+    /** Deletes the snapshot of a backup that has ended, and cancels it first if it is unfinished. */
     private static void end(Draft draft, Snapshot snapshot) {
         if (snapshot.row().deleted()) {
             return;
@@ -307,7 +310,7 @@ public final class VolumeJobs {
         draft.append(event(snapshot.key(), snapshot.owner(), new JobEvent.SnapshotDeleted(), null));
     }
 
-    /** A restore that succeeded has verified its volume; one that failed leaves none (ST19). */
+    /** A successful restore makes its verified volume available. A drill or a failed restore leaves no volume. */
     void report(Draft draft, Restore restore, JobEvent.StatusChanged said) {
         draft.expect(restore.key(), restore.row().resourceVersion());
         boolean news = draft.decided(
@@ -325,7 +328,10 @@ public final class VolumeJobs {
         }
     }
 
-    /** The last good backup, and how long it and the last restore took; null where there was none. */
+    /**
+     * Returns the latest successful backup, its duration and the duration of the latest restore. Missing values are
+     * null.
+     */
     public static ObjectNode recovery(Handle handle, String volumeId) {
         ObjectNode out = Json.object();
         handle.createQuery("""
@@ -349,7 +355,7 @@ public final class VolumeJobs {
         return out;
     }
 
-    /** Snapshots of a node's volumes that stay, by volume; within the caller's transaction. */
+    /** Returns the ids of the completed snapshots that a node must retain, by volume id. */
     public static Map<String, List<String>> staying(Handle handle, String nodeId) {
         Map<String, List<String>> out = new HashMap<>();
         handle.createQuery("SELECT id, volume_id FROM snapshots WHERE source_node_id = :node"
@@ -361,7 +367,7 @@ public final class VolumeJobs {
         return out;
     }
 
-    /** What a node has to do, by job id; within the caller's transaction. */
+    /** Returns the jobs that a node must run. */
     public List<VolumeJob> of(Handle handle, String nodeId) {
         List<VolumeJob> out = new ArrayList<>();
         handle.createQuery("SELECT * FROM snapshots WHERE source_node_id = :node"
@@ -416,8 +422,9 @@ public final class VolumeJobs {
     }
 
     /**
-     * The volume's newest backups that were pruned or failed, and that no restore reads. By name, not as "all others": a log that was recovered
-     * from its own backup does not know the best ones (ADR 159).
+     * Returns the volume's newest pruned or failed backups that no restore is reading. The node deletes only these,
+     * never "all others", because an event log restored from its own backup does not know the most recent volume
+     * backups (ADR 159).
      */
     private static List<String> obsolete(Handle handle, Backup backup) {
         return handle.createQuery("""
@@ -436,9 +443,9 @@ public final class VolumeJobs {
     }
 
     /**
-     * Key and store of a job.
+     * The repository password and store of a job.
      *
-     * @param password the receiver's to wipe
+     * @param password the receiver must wipe it
      */
     public record Credentials(Owner owner, byte[] password, BackupStore store) {
         @Override
@@ -448,9 +455,9 @@ public final class VolumeJobs {
     }
 
     /**
-     * For a backup or restore that the node's plan has now; empty for any other.
+     * Returns the credentials of a backup or restore in the node's current plan; empty for any other job.
      *
-     * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if the master key is not here
+     * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if this server lacks the master key
      */
     public Optional<Credentials> credentials(String nodeId, String jobId) {
         boolean planned = state.read(handle -> of(handle, nodeId)).stream()

@@ -1,16 +1,18 @@
 /**
- * Work on volumes that ends: snapshots, backups and restores (storage.md §4–§6). All three live alike.
+ * Volume jobs: snapshots, backups and restores. All three have the same lifecycle.
  *
  * <pre>
- * queued ──► running ──► succeeded        the node reports; a snapshot is deleted, a backup pruned afterwards
+ * queued ──► running ──► succeeded        reported by the node; later a snapshot is deleted, a backup pruned
  *    └─────────┴───────► failed
  * </pre>
  *
- * <p>A backup reads a snapshot made for it, which goes when it ends. A restore always fills a new volume, which no instance gets
- * before its node has verified it. A backup exists if, and only if, its success is in the log (ST15).
+ * <p>A backup reads its own snapshot, which is deleted when the backup ends. A restore always fills a new volume, which
+ * no
+ * instance can use until the node has verified it. A backup counts as existing only if its success is in the event log.
  *
- * <p>The password of a volume's repository is a side record under the master key, made with its first backup, and handed to the
- * node that runs the job and to nobody else (ST12). What is to be made and pruned when is decided by {@link BackupPlanner}.
+ * <p>The password of a volume's repository is a side record under the master key. It is created with the first backup
+ * and
+ * delivered only to the node that runs a job. {@link BackupPlanner} schedules backups and pruning.
  */
 @NullMarked
 package dev.vt.control.storage.job;

@@ -10,10 +10,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A move as the view shows it.
+ * A volume move, as stored in the view.
  *
- * @param created what it is, with the newest backup
- * @param stepSince when the step began
+ * @param created its parameters, with the id of the latest backup
+ * @param stepSince when the current step started
  */
 record Move(
         AggregateRow row,

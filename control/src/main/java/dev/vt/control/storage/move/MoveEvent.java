@@ -2,10 +2,12 @@ package dev.vt.control.storage.move;
 
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a move (state.md §3). */
+/** The events of a volume move. */
 sealed interface MoveEvent {
     /**
-     * @param attachmentId by which a process has the volume; null: none has
+     * The move started.
+     *
+     * @param attachmentId the volume's attachment; null if it has none
      * @param backupId the first backup
      */
     record Created(
@@ -16,11 +18,11 @@ sealed interface MoveEvent {
             String backupId) implements MoveEvent {}
 
     /**
-     * The next step began.
+     * The next step started.
      *
-     * @param backupId that it makes; null: none
-     * @param restoreId that it makes; null: none
-     * @param newVolumeId that the restore fills
+     * @param backupId the backup that the step creates, if any
+     * @param restoreId the restore that the step creates, if any
+     * @param newVolumeId the volume that the restore fills
      */
     record Advanced(
             MoveStep step,

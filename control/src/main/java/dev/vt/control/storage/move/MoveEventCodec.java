@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Event types, versions and payloads; every form ever written has a golden file. */
+/** Converts move events to and from their stored form. Every form ever written has a golden file. */
 final class MoveEventCodec {
     static final String CREATED = "volume_move.created";
     static final String ADVANCED = "volume_move.advanced";
@@ -46,7 +46,7 @@ final class MoveEventCodec {
         return out;
     }
 
-    /** @throws IllegalArgumentException on a type that is not a move's */
+    /** @throws IllegalArgumentException if the type is not a move event */
     static MoveEvent parse(String type, JsonNode payload) {
         return switch (type) {
             case CREATED ->
@@ -67,7 +67,7 @@ final class MoveEventCodec {
                         MoveStatus.of(payload.path("status").asText()),
                         text(payload, "reason_code"),
                         text(payload, "detail"));
-            default -> throw new IllegalArgumentException("not a move's event: " + type);
+            default -> throw new IllegalArgumentException("not a move event: " + type);
         };
     }
 

@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for moves: parse, dispatch, view. */
+/** HTTP endpoints for volume moves. */
 final class MoveHandlers {
     record Body(@Nullable String targetNodeId) {}
 
@@ -106,8 +106,8 @@ final class MoveHandlers {
                     }
                     if (move.step() == MoveStep.STARTING) {
                         draft.refuse(
-                                Problem.of(ErrorCode.INVALID_STATE, "the new volume is in the old one's place already")
-                                        .withHint("to go back, move it again"));
+                                Problem.of(ErrorCode.INVALID_STATE, "the move cannot be cancelled: the new volume has already replaced the old one")
+                                        .withHint("to undo the move, move the volume back"));
                         return;
                     }
                     moves.end(draft, move, MoveStatus.CANCELLED, "cancelled", null);
@@ -116,7 +116,7 @@ final class MoveHandlers {
                 id -> moves.find(id).map(Move::json));
     }
 
-    /** It stops the process. */
+    /** A move stops the process, so a protected environment requires an admin. */
     private void requireAdmin(Call call, @Nullable String envId) {
         if (envId != null) {
             envs.find(call.org(), envId).ifPresent(env -> Protection.requireAdmin(call, env, "moving a volume"));

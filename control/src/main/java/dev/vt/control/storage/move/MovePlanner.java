@@ -4,19 +4,22 @@ import dev.vt.control.storage.job.VolumeJobs;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: what a move does next (storage.md §7). */
+/** Decides the next action of a move. Pure. */
 final class MovePlanner {
-    /** For a process to end, or its node to be fenced. */
+    /** The timeout for the process to stop, or for its node to be fenced. */
     static final Duration STOPS_WITHIN = Duration.ofHours(1);
 
-    /** For the process to be ready with the new volume; the old one is kept as long as it is not. */
+    /** The timeout for the process to become ready with the new volume. The old volume is retained until it is. */
     static final Duration STARTS_WITHIN = Duration.ofMinutes(15);
 
     /**
-     * @param asItWas the old volume is there, and has the attachment that it had when the move began, or none
-     * @param used an instance may write to it
+     * The state that the next action depends on.
+     *
+     * @param asItWas whether the old volume exists and its attachment, or lack of one, is unchanged since the move
+     *     started
+     * @param used whether an instance may still write to it
      * @param job the backup or restore of this step
-     * @param ready the process runs with the new volume, or is not to run
+     * @param ready whether the process is ready with the new volume, or is scaled to zero
      */
     record Facts(
             boolean asItWas,
@@ -30,11 +33,11 @@ final class MovePlanner {
     sealed interface Next {
         enum Act implements Next {
             WAIT,
-            /** Tell the process to stop, for {@link MoveStep#STOPPING}. */
+            /** Stop the process and enter {@link MoveStep#STOPPING}. */
             STOP,
             SAVE,
             RESTORE,
-            /** Put the new volume into the old one's place. */
+            /** Replace the old volume with the new one. */
             REPLACE,
             /** Delete the old volume: the move succeeded. */
             FINISH
@@ -47,16 +50,16 @@ final class MovePlanner {
 
     static Next next(MoveStep step, boolean attached, Facts facts) {
         if (step != MoveStep.STARTING && !facts.asItWas()) {
-            return new Next.Fail("volume_changed", "the volume was deleted, attached or detached meanwhile");
+            return new Next.Fail("volume_changed", "the volume was deleted, attached or detached during the move");
         }
         if (step != MoveStep.STARTING && !facts.targetOnline()) {
-            return new Next.Fail("node_offline", "the node that the volume was to go to is offline");
+            return new Next.Fail("node_offline", "the target node is offline");
         }
         if (step.compareTo(MoveStep.RESTORING) < 0 && !facts.sourceOnline()) {
-            return new Next.Fail("node_offline", "the node that has the volume is offline");
+            return new Next.Fail("node_offline", "the source node is offline");
         }
         return switch (step) {
-            // What nobody writes to needs no second backup.
+            // An unattached volume cannot change, so it needs no second backup.
             case COPYING -> after(facts, attached ? Next.Act.STOP : Next.Act.RESTORE);
             case STOPPING ->
                 facts.used()

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code volume_move.*} → the core view {@code volume_moves}. */
+/** Maintains the core view {@code volume_moves}. */
 final class MoveProjection implements Projection {
     private static final AggregateTable MOVES = AggregateTable.of(
                     "volume_moves",

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Takes each move a step further when it may. Runs on its reconciler thread only. */
+/** Advances each running move to its next step. Runs on its reconciler thread only. */
 final class MoveReconciler implements Reconciler {
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final Set<String> NEWS =
@@ -54,7 +54,9 @@ final class MoveReconciler implements Reconciler {
         return new ReconcileReport(running.size(), changed, problems);
     }
 
-    /** A refusal that does not pass by itself ends the move: its process is down for as long as it waits. */
+    /**
+     * A refusal that is not retryable fails the move, because its process may be down for as long as the move waits.
+     */
     private SystemMutations.Outcome advance(String id) {
         SystemMutations.Outcome outcome = system.asSystem("storage", draft -> moves.advance(draft, id));
         return outcome instanceof SystemMutations.Outcome.Refused(Problem problem)

@@ -2,7 +2,7 @@ package dev.vt.control.storage.move;
 
 import java.util.Locale;
 
-/** Whether a move goes on, and how it ended. */
+/** Whether a move is running, or how it ended. */
 enum MoveStatus {
     RUNNING,
     SUCCEEDED,
@@ -13,7 +13,7 @@ enum MoveStatus {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws IllegalArgumentException for a word that is no status */
+    /** @throws IllegalArgumentException if the word is not a status */
     static MoveStatus of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }

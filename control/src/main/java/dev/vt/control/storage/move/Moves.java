@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Moves, and each of their steps as one draft. Thread-safe. */
+/** Starts, advances and ends moves. Each step is one draft. Thread-safe. */
 final class Moves {
-    /** A volume moves once at a time. */
+    /** The claim scope that allows one running move per volume. */
     private static final String MOVING = "volume_move";
 
     private final StateReader state;
@@ -59,7 +59,7 @@ final class Moves {
                 .findOne());
     }
 
-    /** Those that are not over, by id. */
+    /** Returns the ids of running moves, sorted. */
     List<String> running() {
         return state.read(handle -> handle.createQuery(
                         "SELECT id FROM volume_moves WHERE status = 'running' ORDER BY id LIMIT 100")
@@ -67,7 +67,7 @@ final class Moves {
                 .list());
     }
 
-    /** Begins with a backup, while the process runs on; false if the draft is refused. */
+    /** Starts a move with a backup, while the process keeps running. Returns false if the draft is refused. */
     boolean begin(Draft draft, Volume volume, String id, String targetNodeId) {
         Optional<Problem> problem = handover.problem(volume, targetNodeId);
         if (problem.isPresent()) {
@@ -83,7 +83,7 @@ final class Moves {
                 .require(
                         new Precondition.Claim(MOVING, volume.id(), key),
                         ErrorCode.INVALID_STATE,
-                        "the volume moves already: vt moves list");
+                        "the volume is already being moved: vt moves list");
         handover.begin(draft, volume, key);
         Attachment attachment = volume.attachment();
         append(
@@ -99,7 +99,7 @@ final class Moves {
         return true;
     }
 
-    /** Does what is due; an empty draft if nothing is. */
+    /** Adds the next action to the draft, if one is due. */
     void advance(Draft draft, String id) {
         Move move = find(id).orElseThrow();
         if (!move.running()) {
@@ -117,7 +117,7 @@ final class Moves {
         }
     }
 
-    /** Ends one whose next step was refused. */
+    /** Fails a move whose next step was refused. */
     void fail(Draft draft, String id, Problem why) {
         find(id).filter(Move::running)
                 .ifPresent(
@@ -192,21 +192,21 @@ final class Moves {
                 append(draft, move, MoveEvent.Advanced.to(MoveStep.STARTING));
             }
             case FINISH -> {
-                // In this order: deleting takes a claim that the move may have.
+                // The order matters: the deletion takes a claim that the move may hold.
                 ended(draft, move, new MoveEvent.Ended(MoveStatus.SUCCEEDED, null, null));
                 handover.retire(draft, volume);
             }
         }
     }
 
-    /** Of the volume that is not in its place yet, or no more. */
+    /** Returns the name of the new volume before the replacement, or of the old one after it. */
     private static String name(Volume volume, String what, Move move) {
         String id = move.id();
         return volume.name().substring(0, Math.min(50, volume.name().length())) + "-" + what + "-"
                 + id.substring(id.length() - 4);
     }
 
-    /** Before the new volume is in place the old one goes on as if nothing had been. */
+    /** Ends a move early. Unless the new volume is already in place, the old one goes back into use unchanged. */
     void end(Draft draft, Move move, MoveStatus status, String reasonCode, @Nullable String detail) {
         draft.expect(move.key(), move.row().resourceVersion());
         if (move.step() != MoveStep.STARTING) {

@@ -16,7 +16,7 @@ import dev.vt.eventlog.Projection;
 import java.time.Clock;
 import java.util.List;
 
-/** Registers the noun. */
+/** Registers volume moves. */
 public final class VolumeMoveFeature implements Feature {
     private final MoveHandlers handlers;
     private final MoveReconciler reconciler;

@@ -1,5 +1,5 @@
 /**
- * A move: a volume and its process on their way to another node (storage.md §7, ADR 158).
+ * Volume moves, which transfer a volume and its process to another node by backup and restore (ADR 158).
  *
  * <pre>
  * copying ──► stopping ──► saving ──► restoring ──► starting ──► succeeded
@@ -7,10 +7,13 @@
  *    └───────────┴───────────┴───────────┴──► failed, cancelled: the old volume is in place, the new one is freed
  * </pre>
  *
- * <p>Nothing writes to the old volume after the backup that is restored: its attachment is held, or, if it has none, the move has the claim
- * that one would need. Each step is one batch, decided by {@link MovePlanner} from the views alone, so a new leader goes on where the last one was.
+ * <p>Nothing writes to the old volume after the final backup: its attachment is held or, if it has none, the move holds
+ * the claim
+ * that an attachment would need. Each step is one batch that {@link MovePlanner} decides from the views alone, so a new
+ * leader
+ * resumes where the previous one stopped.
  *
- * <p>Nodes know nothing of moves. They see backups, a restore, and instances that stop and start.
+ * <p>Nodes are unaware of moves. They see only backups, a restore, and instances that stop and start.
  */
 @NullMarked
 package dev.vt.control.storage.move;

@@ -8,9 +8,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * A volume at a path of a process type, as the view shows it.
+ * The attachment of a volume to a mount path of a process type, as stored in the view.
  *
- * @param held no instance runs with it
+ * @param held whether a move prevents instances from running with it
  */
 public record Attachment(AggregateRow row, AttachmentDefinition definition, boolean held) {
     static Attachment of(ResultSet row) throws SQLException {

@@ -14,8 +14,10 @@ import java.util.function.BiFunction;
 /** Attaches, detaches and replaces volumes in drafts. Thread-safe. */
 final class AttachmentChanges {
     /**
+     * The facts about a process that attaching a volume depends on.
+     *
      * @param known whether the environment has the process type
-     * @param neighbours its volumes
+     * @param neighbours its attached volumes
      */
     record ProcessFacts(boolean known, int replicas, List<AttachmentDecider.Neighbour> neighbours) {
         ProcessFacts {
@@ -37,7 +39,7 @@ final class AttachmentChanges {
         return facts.apply(env, processType);
     }
 
-    /** The new attachment's id, unless the draft is refused. */
+    /** Returns the new attachment's id, or empty if the draft is refused. */
     static Optional<String> attach(
             Draft draft, VolumeWriter writer, Env env, AttachmentDefinition wanted, Volume volume, ProcessFacts facts) {
         String id = draft.newId("att");
@@ -61,7 +63,7 @@ final class AttachmentChanges {
         return Optional.of(id);
     }
 
-    /** @param drain whether an instance that runs is stopped for it */
+    /** @param drain whether to stop a running instance rather than refuse */
     boolean detach(Draft draft, VolumeWriter writer, Attachment attachment, boolean drain) {
         String process = attachment.definition().processType();
         String envId = Objects.requireNonNull(attachment.row().envId());
@@ -75,7 +77,10 @@ final class AttachmentChanges {
         return writer.detach(attachment, volume.definition().homeNodeId(), volumes.user(volume.id()), drain, last);
     }
 
-    /** ST9: both in one batch, and only while no instance runs. The new attachment's id, unless the draft is refused. */
+    /**
+     * Detaches and attaches in one batch, and only while no instance uses the old volume. Returns the new attachment's
+     * id, or empty if the draft is refused.
+     */
     Optional<String> replace(Draft draft, VolumeWriter writer, Env env, Attachment old, Volume next) {
         AttachmentDefinition was = old.definition();
         Optional<Problem> running = AttachmentDecider.replacing(was.processType(), volumes.user(was.volumeId()));

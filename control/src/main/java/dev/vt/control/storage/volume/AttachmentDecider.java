@@ -10,24 +10,26 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: what is asked and what is known in, an event or a refusal out. */
+/** Decides the event or the refusal for attaching and detaching a volume. Pure. */
 final class AttachmentDecider {
-    /** Mounts of one process (runtime.md §2). */
+    /** The maximum number of volumes of one process. */
     static final int MAX_MOUNTS = 8;
 
     /**
      * Another volume of the same process type.
      *
-     * @param fsUuid a clone has its origin's
+     * @param fsUuid the UUID of its file system; a restored copy has the UUID of its source
      */
     record Neighbour(String volumeId, String homeNodeId, String fsUuid, String mountPath) {}
 
     /**
+     * The facts that attaching a volume depends on.
+     *
      * @param processKnown whether the environment has the process type
-     * @param replicas wanted of it
-     * @param volume to attach
-     * @param holderId the attachment that holds the volume and is not ended in this batch; null: none
-     * @param neighbours attachments of the process that stay
+     * @param replicas its desired number of replicas
+     * @param volume the volume to attach
+     * @param holderId the volume's current attachment, unless this batch deletes it; null if there is none
+     * @param neighbours the volumes that stay attached to the process
      */
     record Facts(
             boolean processKnown,
@@ -46,7 +48,7 @@ final class AttachmentDecider {
         if (!(facts.volume() instanceof VolumeState.Live(VolumeDefinition volume, var status, var reason))) {
             return Decision.refuse(
                     facts.volume() instanceof VolumeState.Absent
-                            ? Problem.of(ErrorCode.NOT_FOUND, "there is no such volume")
+                            ? Problem.of(ErrorCode.NOT_FOUND, "the volume does not exist")
                             : Refusals.deletedProblem());
         }
         Problem problem = problem(wanted, volume, facts);
@@ -60,7 +62,7 @@ final class AttachmentDecider {
                     .withHint("vt deploy");
         }
         if (facts.holderId() != null) {
-            return Problem.of(ErrorCode.VOLUME_IN_USE, "volume " + volume.name() + " is attached already")
+            return Problem.of(ErrorCode.VOLUME_IN_USE, "volume " + volume.name() + " is already attached")
                     .withHint("vt volumes detach " + facts.holderId())
                     .withDetails(Map.of("attachment_id", facts.holderId()));
         }
@@ -73,32 +75,32 @@ final class AttachmentDecider {
         if (facts.replicas() > 1) {
             return Problem.of(
                             ErrorCode.VOLUME_REPLICA_LIMIT,
-                            "a process with volumes has one instance; " + process + " shall have " + facts.replicas())
+                            "a process with volumes can have only one instance; " + process + " is scaled to " + facts.replicas())
                     .withHint("vt scale " + process + "=1");
         }
         if (facts.neighbours().size() >= MAX_MOUNTS) {
             return Problem.of(
-                    ErrorCode.VOLUME_CONSTRAINTS_INVALID, "process " + process + " has " + MAX_MOUNTS + " volumes");
+                    ErrorCode.VOLUME_CONSTRAINTS_INVALID, "process " + process + " already has the maximum of " + MAX_MOUNTS + " volumes");
         }
         for (Neighbour neighbour : facts.neighbours()) {
             if (!neighbour.homeNodeId().equals(volume.homeNodeId())) {
                 return Problem.of(
                         ErrorCode.VOLUME_CONSTRAINTS_INVALID,
-                        "all volumes of a process are on one node; those of " + process + " are on "
+                        "all volumes of a process must be on one node; those of " + process + " are on "
                                 + neighbour.homeNodeId() + ", this one is on " + volume.homeNodeId());
             }
             if (neighbour.fsUuid().equals(volume.fsUuid())) {
                 return Problem.of(
                         ErrorCode.VOLUME_CONSTRAINTS_INVALID,
-                        "process " + process + " has a copy of this volume's file system: " + neighbour.volumeId());
+                        "process " + process + " already has a copy of this volume's file system: " + neighbour.volumeId());
             }
         }
         return null;
     }
 
     /**
-     * @param instanceId that may use the volume; null: none does
-     * @param drain whether to stop that instance for it (ST7)
+     * @param instanceId the instance that may be using the volume; null if there is none
+     * @param drain whether to stop that instance rather than refuse
      */
     static Decision<AttachmentEvent> delete(boolean ended, @Nullable String instanceId, boolean drain) {
         if (ended) {
@@ -110,11 +112,11 @@ final class AttachmentDecider {
                         inUse(instanceId).withHint("vt volumes detach --drain, which stops the instance first"));
     }
 
-    /** ST9: nothing is swapped under a running instance. */
+    /** A volume is never replaced under a running instance. */
     static Optional<Problem> replacing(String processType, @Nullable String instanceId) {
         return instanceId == null
                 ? Optional.empty()
-                : Optional.of(inUse(instanceId).withHint("vt scale " + processType + "=0, and wait until it stopped"));
+                : Optional.of(inUse(instanceId).withHint("vt scale " + processType + "=0, and wait until it has stopped"));
     }
 
     private static Problem inUse(String instanceId) {

@@ -3,11 +3,11 @@ package dev.vt.control.storage.volume;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything an attachment is; it never changes.
+ * The immutable settings of an attachment.
  *
- * @param mountPath absolute, as {@code RT20} allows it
+ * @param mountPath an absolute path that {@code MountPaths} accepts
  * @param managedBy {@code manifest} or {@code api}
- * @param manifestName what the manifest calls the volume; null: it does not
+ * @param manifestName the volume's name in the manifest; null if it has none
  */
 public record AttachmentDefinition(
         String volumeId,
@@ -20,7 +20,7 @@ public record AttachmentDefinition(
         return new AttachmentDefinition(otherVolumeId, processType, mountPath, readOnly, managedBy, manifestName);
     }
 
-    /** {@code db:/var/lib/shop}. */
+    /** Returns the process type and path, for example {@code db:/var/lib/shop}. */
     String place() {
         return processType + ":" + mountPath;
     }

@@ -1,10 +1,10 @@
 package dev.vt.control.storage.volume;
 
-/** What happened to an attachment (state.md §3). */
+/** The events of an attachment. */
 sealed interface AttachmentEvent {
     record Created(AttachmentDefinition attachment) implements AttachmentEvent {}
 
-    /** No instance runs with the volume until it is released: it moves to another node. */
+    /** The volume is being moved, so no instance runs with it until the attachment is released. */
     record Held() implements AttachmentEvent {}
 
     record Released() implements AttachmentEvent {}

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 
-/** Event types, versions and payloads; every form ever written has a golden file. */
+/** Converts attachment events to and from their stored form. Every form ever written has a golden file. */
 final class AttachmentEventCodec {
     static final String CREATED = "attachment.created";
     static final String HELD = "attachment.held";
@@ -42,7 +42,7 @@ final class AttachmentEventCodec {
         return out;
     }
 
-    /** @throws IllegalArgumentException on a type that is not an attachment's */
+    /** @throws IllegalArgumentException if the type is not an attachment event */
     static AttachmentEvent parse(String type, JsonNode payload) {
         return switch (type) {
             case CREATED ->

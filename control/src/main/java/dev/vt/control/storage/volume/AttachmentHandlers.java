@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for attachments: parse, dispatch, view. */
+/** HTTP endpoints for volume attachments. */
 final class AttachmentHandlers {
     record Body(
             @Nullable String volumeId,
@@ -95,7 +95,7 @@ final class AttachmentHandlers {
                 draft -> {
                     Env env = envs.require(call.org(), call.pathParameter("env_id"));
                     Volume volume = visible(call.org(), env, Objects.requireNonNull(body.volumeId()));
-                    draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is gone")
+                    draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
                             .id("env", env.id())
                             .id("volume", volume.id())
                             .created();
@@ -117,7 +117,7 @@ final class AttachmentHandlers {
                 reader(call));
     }
 
-    /** A volume of another environment, or beyond what the token is bound to, is as unknown as any other. */
+    /** A volume of another environment, or outside the token's binding, is reported as not found. */
     private Volume visible(OrgScope org, Env env, String volumeId) {
         Volume volume = volumes.find(org, volumeId).orElseThrow(Refusals::notFound);
         Reach reach = org.reach();
@@ -154,7 +154,7 @@ final class AttachmentHandlers {
                 id -> Optional.empty());
     }
 
-    /** ST9: both in one batch, and only while no instance runs. */
+    /** Detaches and attaches in one batch, and only while no instance uses the old volume. */
     private Reply replace(Call call) {
         Replacement body = call.body(Replacement.class);
         new Checks().id("/volume_id", body.volumeId(), "vol").done();

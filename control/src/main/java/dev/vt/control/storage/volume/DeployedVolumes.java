@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Puts what {@link VolumePlanner} decided of one deploy into its draft (manifest.md M3). Used by one thread. */
+/** Adds the actions that {@link VolumePlanner} planned for a deploy to that deploy's draft. Used by one thread. */
 final class DeployedVolumes {
     private final Volumes volumes;
     private final Draft draft;
@@ -60,7 +60,7 @@ final class DeployedVolumes {
         writer.finish();
     }
 
-    /** All new volumes of a process go to one place, beside those it has. */
+    /** Places all new volumes of a process together, on the node of its existing volumes. */
     private void place(List<VolumeAction> actions, Map<String, List<AttachmentDecider.Neighbour>> neighbours) {
         Map<String, Long> sizes = new TreeMap<>();
         Map<String, String> given = new TreeMap<>();
@@ -84,7 +84,7 @@ final class DeployedVolumes {
         });
     }
 
-    /** What is mounted by no process goes anywhere; no process type has an empty name. */
+    /** Unmounted volumes are grouped under the empty string, which is never a process type. */
     private static String key(VolumeAction.Create create) {
         return Objects.requireNonNullElse(create.processType(), "");
     }
@@ -101,7 +101,7 @@ final class DeployedVolumes {
     private void create(VolumeAction.Create create) {
         Choice.Home home = homes.get(key(create));
         if (home == null) {
-            // The draft is refused already.
+            // The draft is already refused.
             return;
         }
         String id = draft.newId("vol");
@@ -175,7 +175,7 @@ final class DeployedVolumes {
         }
     }
 
-    /** An attachment in another environment; those here are known. */
+    /** Returns the volume's attachment if it is in another environment. The caller checks this environment. */
     private @Nullable String elsewhere(Volume volume) {
         Attachment attachment = volume.attachment();
         return attachment == null || env.id().equals(attachment.row().envId()) ? null : attachment.id();

@@ -18,14 +18,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What becomes of a volume and its process while another volume takes its place. Thread-safe. */
+/** The changes to volumes and attachments that replace one volume with another during a move. Thread-safe. */
 public final class Handover {
     private final Volumes volumes;
     private final Envs envs;
     private final AttachmentChanges changes;
     private final Place wanted;
 
-    /** What a node must be for a process and so many bytes. */
+    /** Returns the requirements that a process and a volume size put on a node. */
     interface Place {
         Wanted of(Env env, String processType, long sizeBytes, String nodeId);
     }
@@ -37,20 +37,20 @@ public final class Handover {
         this.wanted = wanted;
     }
 
-    /** Why a volume cannot go to a node, with its process; empty: it can. */
+    /** Returns the problem that prevents moving the volume and its process to a node, if any. */
     public Optional<Problem> problem(Volume volume, String nodeId) {
         Attachment attachment = volume.attachment();
         long size = volume.definition().sizeBytes();
         if (attachment == null && isUsed(volume)) {
             return Optional.of(
-                    Problem.of(ErrorCode.VOLUME_IN_USE, "the instance that had the volume may still write to it")
+                    Problem.of(ErrorCode.VOLUME_IN_USE, "the instance that used the volume may still write to it")
                             .withHint("wait until it has stopped: vt instances list"));
         }
         if (attachment == null) {
             return volume.definition().manifestName() == null
                     ? noRoom(new Wanted(size, nodeId, List.of(), 0, List.of()))
                     : Optional.of(
-                            Problem.of(ErrorCode.INVALID_STATE, "a manifest's volume moves while its process has it")
+                            Problem.of(ErrorCode.INVALID_STATE, "a volume of a manifest can be moved only while it is attached")
                                     .withHint("vt deploy, with the volume in the manifest"));
         }
         String process = attachment.definition().processType();
@@ -61,15 +61,16 @@ public final class Handover {
         if (together > 1) {
             return Optional.of(Problem.of(
                             ErrorCode.VOLUME_CONSTRAINTS_INVALID,
-                            "process " + process + " has " + together + " volumes, which have to be on one node")
+                            "process " + process + " has " + together + " volumes, which must be on one node")
                     .withHint("stop it and restore each to the other node: vt restores create --node"));
         }
         return noRoom(wanted.of(env(volume, envId), process, size, nodeId));
     }
 
     /**
-     * Asks for what the end will need, before a process is stopped for it: quota for the copy. And a volume without an attachment gets none
-     * until {@code by} gives up its claims, for what was written then would not be in the copy.
+     * Checks the quota for the copy now, so that the process is not stopped for a move that cannot finish. An
+     * unattached volume cannot be attached until {@code by} releases its claims, because later writes would be missing
+     * from the copy.
      */
     public void begin(Draft draft, Volume volume, AggregateKey by) {
         draft.require(Quotas.more(
@@ -99,17 +100,20 @@ public final class Handover {
                 .orElseThrow(Refusals::notFound);
     }
 
-    /** Whether an instance may use it: it was started with it, and nobody has proven that it ended (ST6). */
+    /**
+     * Whether an instance may be using the volume: it was allocated with it, and is neither reported stopped nor on a
+     * fenced node.
+     */
     public boolean isUsed(Volume volume) {
         return volumes.user(volume.id()) != null;
     }
 
-    /** From now on no instance runs with the volume, whatever is asked of its process. */
+    /** Prevents instances from running with the volume, regardless of the process's scale. */
     public void hold(Draft draft, Attachment attachment) {
         append(draft, attachment, new AttachmentEvent.Held());
     }
 
-    /** Its process runs again. */
+    /** Lets the process run again. */
     public void release(Draft draft, Attachment attachment) {
         if (attachment.held() && !attachment.row().deleted()) {
             append(draft, attachment, new AttachmentEvent.Released());
@@ -125,7 +129,9 @@ public final class Handover {
                 AttachmentEventCodec.payload(event)));
     }
 
-    /** Gives another volume the place and the name of this one, which is called {@code formerName} from then on. */
+    /**
+     * Gives the attachment and name of the old volume to the new one, and renames the old one to {@code formerName}.
+     */
     public void replace(Draft draft, Volume old, Volume next, String formerName) {
         String orgId = Objects.requireNonNull(old.row().orgId());
         VolumeWriter writer = new VolumeWriter(volumes, draft, orgId, null);
@@ -137,13 +143,13 @@ public final class Handover {
         writer.update(old, formerName, false);
         writer.update(next, old.name(), old.definition().backupEnabled());
         if (next.definition().sizeBytes() < old.definition().sizeBytes()) {
-            // It was made larger while it moved.
+            // The old volume was resized during the move.
             writer.grow(next, old.definition().sizeBytes());
         }
         writer.finish();
     }
 
-    /** Deletes what was replaced; its bytes are held as those of all deleted volumes (ST8). */
+    /** Deletes the replaced volume. Its data is retained for the undelete period, as for any deleted volume. */
     public void retire(Draft draft, Volume old) {
         VolumeWriter writer = new VolumeWriter(
                 volumes, draft, Objects.requireNonNull(old.row().orgId()), null);

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Lets the bytes of deleted volumes go when their hold is over (ST8). Runs on its reconciler thread only. */
+/**
+ * Ends the hold on deleted volumes when their undelete period is over, so that nodes free their data. Runs on its
+ * reconciler thread only.
+ */
 final class HoldReconciler implements Reconciler {
     private static final Duration PERIOD = Duration.ofMinutes(5);
     private static final int MOST = 100;

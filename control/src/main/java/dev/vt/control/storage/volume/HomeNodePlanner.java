@@ -9,11 +9,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: where a volume will be for life: constraints, then most free pool space, then node id (storage.md §3). */
+/**
+ * Chooses the home node and pool of a new volume: by constraints, then by most unallocated space, then by node id.
+ * Pure.
+ */
 final class HomeNodePlanner {
     /**
-     * @param acceptsWork active, online, and not on its way out
-     * @param memoryBytes that it may give to instances in all
+     * A node with its pools.
+     *
+     * @param acceptsWork whether it is active and online
+     * @param memoryBytes its total allocatable memory
      */
     record Candidate(
             String nodeId,
@@ -27,7 +32,7 @@ final class HomeNodePlanner {
             pools = List.copyOf(pools);
         }
 
-        /** As after so many bytes more were promised in the pool. */
+        /** Returns this node with the bytes added to the pool's allocation. */
         Candidate with(Pool taken, long bytes) {
             return new Candidate(
                     nodeId,
@@ -42,10 +47,12 @@ final class HomeNodePlanner {
     }
 
     /**
-     * @param allocatedBytes the sum of the sizes there, deleted ones included while their bytes are held
-     * @param freeBytes of the disk, as the node said last; null: it did not
-     * @param degraded nothing new is made there (ST2)
-     * @param lastEventId of the row that says what is allocated; 0: nothing ever was
+     * A storage pool of a node.
+     *
+     * @param allocatedBytes the sum of its volumes' sizes, including deleted volumes that are not yet freed
+     * @param freeBytes the free disk space that the node last reported; null if it reported none
+     * @param degraded whether it is degraded, and so accepts no new volumes
+     * @param lastEventId the version of its {@code pool_usage} row; 0 if it has none
      */
     record Pool(
             String name,
@@ -60,13 +67,13 @@ final class HomeNodePlanner {
     }
 
     /**
-     * What is to be placed.
+     * The requirements for a home node.
      *
-     * @param sizeBytes of all volumes that go there together
-     * @param nodeId the only node that will do; null: any
-     * @param architectures that the process's image has; empty: any
-     * @param memoryBytes one instance of the process needs
-     * @param require terms of the process's placement
+     * @param sizeBytes the total size of the volumes that are placed together
+     * @param nodeId the required node; null for any
+     * @param architectures the architectures of the process's image; empty for any
+     * @param memoryBytes the memory of one instance of the process
+     * @param require the label terms of the process's placement
      */
     record Wanted(
             long sizeBytes,
@@ -84,7 +91,11 @@ final class HomeNodePlanner {
         }
     }
 
-    /** @param overcommitPercent of the capacity (ST3) */
+    /**
+     * The limits on filling a pool.
+     *
+     * @param overcommitPercent how much may be allocated, as a percentage of the capacity
+     */
     record Limits(int overcommitPercent, int lowPercent) {}
 
     sealed interface Choice {
@@ -104,9 +115,9 @@ final class HomeNodePlanner {
             return new Choice.None(Problem.of(
                             ErrorCode.NODE_NOT_ELIGIBLE,
                             wanted.nodeId() == null
-                                    ? "no node takes new volumes for this: it must be active and online, and fit the"
+                                    ? "no node can take the volume: a node must be active and online, and match the"
                                             + " process's placement, architecture and memory"
-                                    : "node " + wanted.nodeId() + " takes no new volume for this")
+                                    : "node " + wanted.nodeId() + " cannot take the volume")
                     .withHint("vt nodes list"));
         }
         Choice.Home best = null;
@@ -122,7 +133,7 @@ final class HomeNodePlanner {
                 ? best
                 : new Choice.None(Problem.of(
                                 ErrorCode.POOL_LOW_SPACE,
-                                "no storage pool has room for " + Sizes.text(wanted.sizeBytes()))
+                                "no storage pool has enough free space for " + Sizes.text(wanted.sizeBytes()))
                         .withHint("delete volumes that are not needed, or add a node"));
     }
 
@@ -135,17 +146,17 @@ final class HomeNodePlanner {
                 && wanted.require().stream().allMatch(term -> term.holds(node.labels()));
     }
 
-    /** Whether so many bytes more may be promised there (ST3). */
+    /** Whether the pool can allocate this many more bytes. */
     static boolean takes(Pool pool, long bytes, Limits limits) {
         return !pool.degraded() && !isLow(pool, limits) && room(pool, limits) >= bytes;
     }
 
-    /** Whether its disk is so full that nothing new is made there, as far as its node has said. */
+    /** Whether the last reported free space is too low for new volumes and snapshots. */
     static boolean isLow(Pool pool, Limits limits) {
         return hasLessFree(pool, limits.lowPercent());
     }
 
-    /** @param percent of its capacity */
+    /** @param percent a percentage of the pool's capacity */
     static boolean hasLessFree(Pool pool, int percent) {
         Long free = pool.freeBytes();
         return free != null && free / Math.max(1, percent) < pool.capacityBytes() / 100;

@@ -14,7 +14,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads how full pools are from what nodes said last, so that none fills unannounced (storage.md ST3). Thread-safe. */
+/** Publishes the usage of storage pools as metrics, from the latest node heartbeats. Thread-safe. */
 public final class PoolGauges implements Runnable {
     private final ServerMetrics metrics;
     private final Volumes volumes;

@@ -11,12 +11,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A volume as the view shows it.
+ * A volume, as stored in the view.
  *
- * @param generation the version of what is wanted of it: reports of its node do not move it
- * @param made whether its node ever had it ready
- * @param reasonCode why it is in this status, if there is anything to say
- * @param attachment that holds it; null: none
+ * @param generation the version of the desired state; node reports do not change it
+ * @param made whether its node has ever reported it available
+ * @param reasonCode the reason for its status, if any
+ * @param attachment null if it is not attached
  */
 public record Volume(
         AggregateRow row,
@@ -51,7 +51,7 @@ public record Volume(
                 attachment);
     }
 
-    /** One that is made in the batch that asks. */
+    /** Returns a volume that the current batch creates, and that is not in the view yet. */
     static Volume fresh(String id, Owner owner, VolumeDefinition definition, Instant now) {
         return new Volume(
                 new AggregateRow(
@@ -82,7 +82,7 @@ public record Volume(
         return new AggregateKey("volume", id);
     }
 
-    /** Of the volume's events, and of what is made of it. */
+    /** Returns the owner of the volume's events, snapshots and backups. */
     public Owner owner() {
         return new Owner(row.orgId(), row.projectId(), row.appId(), row.envId());
     }
@@ -98,7 +98,7 @@ public record Volume(
         };
     }
 
-    /** @param hold how long a deleted volume's bytes are kept (ST8) */
+    /** @param hold how long the data of a deleted volume is retained */
     ObjectNode json(Duration hold) {
         ObjectNode out = row.json();
         out.setAll(VolumeEventCodec.payload(new VolumeEvent.Created(definition)));

@@ -2,9 +2,13 @@ package dev.vt.control.storage.volume;
 
 import org.jspecify.annotations.Nullable;
 
-/** A step of a deploy (manifest.md M3). */
+/** A change to volumes or attachments that a deploy makes. */
 public sealed interface VolumeAction {
-    /** @param processType that mounts it; null: none does */
+    /**
+     * Creates a volume.
+     *
+     * @param processType the process that mounts it; null if none does
+     */
     record Create(
             String manifestName,
             long sizeBytes,
@@ -17,7 +21,11 @@ public sealed interface VolumeAction {
 
     record Detach(Attachment attachment) implements VolumeAction {}
 
-    /** @param volume null: the one that the same plan creates under the name */
+    /**
+     * Attaches a volume.
+     *
+     * @param volume null for the volume that the same plan creates under this name
+     */
     record Attach(String manifestName, @Nullable Volume volume, String processType, String mountPath, boolean readOnly)
             implements VolumeAction {}
 }

@@ -2,29 +2,33 @@ package dev.vt.control.storage.volume;
 
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of a volume. */
+/** The commands of a volume. */
 sealed interface VolumeCommand {
     record Create(VolumeDefinition volume) implements VolumeCommand {}
 
     record Update(String name, boolean backupEnabled) implements VolumeCommand {}
 
-    /** Its disk is in another node now. */
+    /** Rehomes the volume after its disk was moved to another node. */
     record Adopt(String nodeId, String pool) implements VolumeCommand {}
 
     record Resize(long sizeBytes) implements VolumeCommand {}
 
-    /** @param atOnce without the hold */
+    /**
+     * Deletes the volume.
+     *
+     * @param atOnce whether to skip the undelete period and delete the backups too
+     */
     record Delete(boolean atOnce) implements VolumeCommand {}
 
     record Undelete() implements VolumeCommand {}
 
-    /** The hold is over: the node may free the bytes. */
+    /** Ends the undelete period, so that the node frees the data. */
     record EndHold() implements VolumeCommand {}
 
-    /** The home node was deleted, and the bytes with it. */
+    /** The home node was deleted, so the data is lost. */
     record Lose() implements VolumeCommand {}
 
-    /** What the home node says. */
+    /** A status report from the home node. */
     record Report(
             VolumeStatus status,
             @Nullable String reasonCode,

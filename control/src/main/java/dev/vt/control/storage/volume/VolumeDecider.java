@@ -15,20 +15,27 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: state, command and facts in, events or a refusal out. */
+/** Decides the events or the refusal for a volume command. Pure. */
 final class VolumeDecider {
-    /** @param attachmentId the attachment that holds it; null: none */
+    /**
+     * Facts from outside the volume's own state.
+     *
+     * @param attachmentId its attachment; null if it has none
+     */
     record Facts(@Nullable String attachmentId) {
         static final Facts NONE = new Facts(null);
     }
 
-    /** Why a volume is freed without a hold: its backups go, too. */
+    /** The reason code of a volume that is freed immediately, together with its backups. */
     static final String WITH_BACKUPS = "with_backups";
 
-    /** Why a volume has no bytes any more: nothing is left to hold, to free, or to hear of. */
+    /**
+     * The reason code of a volume whose data was lost with its node. There is nothing to retain or free, and no report
+     * will follow.
+     */
     static final String NODE_DELETED = "node_deleted";
 
-    /** What a node says of a volume whose device it does not have. */
+    /** The reason code that a node reports for a volume whose device is missing. */
     static final String NOT_ON_NODE = "not_on_node";
 
     private VolumeDecider() {}
@@ -38,7 +45,7 @@ final class VolumeDecider {
             case VolumeCommand.Create(VolumeDefinition volume) ->
                 state instanceof VolumeState.Absent
                         ? sized(volume.sizeBytes(), new VolumeEvent.Created(volume))
-                        : Decision.refuse(ErrorCode.INVALID_STATE, "the volume exists");
+                        : Decision.refuse(ErrorCode.INVALID_STATE, "the volume already exists");
             case VolumeCommand.Update(String name, boolean backup) ->
                 state instanceof Live live ? update(live.volume(), name, backup) : Decision.refuse(absent(state));
             case VolumeCommand.Resize(long size) ->
@@ -56,7 +63,10 @@ final class VolumeDecider {
         };
     }
 
-    /** Only what its own node cannot have any more: two nodes with one volume would be two writers. */
+    /**
+     * Allowed only if the home node is deleted or reports the device missing. Otherwise two nodes could write to the
+     * volume.
+     */
     private static Decision<VolumeEvent> adopt(Live live, String nodeId, String pool) {
         VolumeDefinition volume = live.volume();
         if (volume.homeNodeId().equals(nodeId) && volume.pool().equals(pool)) {
@@ -69,18 +79,18 @@ final class VolumeDecider {
                 : Decision.refuse(Problem.of(
                                 ErrorCode.INVALID_STATE,
                                 "the volume's node " + volume.homeNodeId() + " may still use it")
-                        .withHint("if that node is gone for good: vt nodes delete " + volume.homeNodeId()
+                        .withHint("if that node is permanently lost: vt nodes delete " + volume.homeNodeId()
                                 + " --force; to move a volume: vt volumes move"));
     }
 
-    /** What somebody has stays attached: a restored volume can take its place. */
+    /** A live volume stays attached, so that a restored volume can replace it. */
     private static Decision<VolumeEvent> lose(VolumeState state) {
         return switch (state) {
             case Live live ->
                 isLost(live)
                         ? Decision.unchanged()
                         : Decision.accept(new VolumeEvent.StatusChanged(
-                                VolumeStatus.ERROR, NODE_DELETED, "its node was deleted, and its bytes with it"));
+                                VolumeStatus.ERROR, NODE_DELETED, "the volume's node was deleted, so its data is lost"));
             case Held held -> Decision.accept(gone(null));
             case Deleting deleting ->
                 Decision.accept(new VolumeEvent.StatusChanged(VolumeStatus.DELETED, NODE_DELETED, null));
@@ -101,7 +111,7 @@ final class VolumeDecider {
 
     private static Problem absent(VolumeState state) {
         return state instanceof VolumeState.Absent
-                ? Problem.of(ErrorCode.NOT_FOUND, "there is no such volume")
+                ? Problem.of(ErrorCode.NOT_FOUND, "the volume does not exist")
                 : Refusals.deletedProblem();
     }
 
@@ -109,7 +119,7 @@ final class VolumeDecider {
         return bytes < VolumeDefinition.MIN_BYTES
                         || bytes > VolumeDefinition.MAX_BYTES
                         || bytes % VolumeDefinition.STEP_BYTES != 0
-                ? Decision.refuse(ErrorCode.INVALID_ARGUMENT, "a volume has 1 GiB to 64 TiB, and a whole number of MiB")
+                ? Decision.refuse(ErrorCode.INVALID_ARGUMENT, "the size of a volume must be a whole number of MiB from 1 GiB to 64 TiB")
                 : Decision.accept(event);
     }
 
@@ -129,11 +139,11 @@ final class VolumeDecider {
                 : sized(size, new VolumeEvent.Resized(size));
     }
 
-    /** Also what a manifest with a smaller size is told (manifest.md M3). */
+    /** Also used for a manifest that specifies a smaller size. */
     static Problem shrinking(String name, long sizeBytes) {
         return Problem.of(
                         ErrorCode.INVALID_ARGUMENT,
-                        "volume " + name + " has " + Sizes.text(sizeBytes) + "; volumes never shrink")
+                        "volume " + name + " has " + Sizes.text(sizeBytes) + "; volumes cannot shrink")
                 .withHint("copy what you need to a new, smaller volume");
     }
 
@@ -181,11 +191,11 @@ final class VolumeDecider {
     }
 
     private static Problem held() {
-        return Problem.of(ErrorCode.RESOURCE_DELETED, "the volume's bytes are not held any more")
+        return Problem.of(ErrorCode.RESOURCE_DELETED, "the volume's data is no longer retained")
                 .withHint("vt restores create --backup ID");
     }
 
-    /** Nothing revives what is to be freed, and nothing is freed because a node says so. */
+    /** A report can neither revive a volume that is being freed nor delete one that is not. */
     private static Decision<VolumeEvent> report(VolumeState state, Report report) {
         return switch (state) {
             case VolumeState.Absent absent -> Decision.refuse(absent(state));

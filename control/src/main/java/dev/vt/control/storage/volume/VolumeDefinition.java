@@ -3,17 +3,17 @@ package dev.vt.control.storage.volume;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a volume is from its creation on.
+ * The settings of a volume.
  *
  * @param name unique in the org
  * @param sizeBytes a multiple of 1 MiB, at least 1 GiB
  * @param filesystem {@code ext4}
- * @param fsUuid of its file system
- * @param pool of the home node
- * @param homeNodeId where it is, for as long as that node is there
- * @param restoreId the restore that fills it; null: it begins blank
+ * @param fsUuid the UUID of its file system
+ * @param pool its pool on the home node
+ * @param homeNodeId the node that stores it; changes only by adoption
+ * @param restoreId the restore that fills it; null if it starts blank
  * @param managedBy {@code manifest} or {@code api}
- * @param manifestName what the environment's manifest calls it; null: it does not
+ * @param manifestName its name in the environment's manifest; null if it has none
  */
 public record VolumeDefinition(
         String name,

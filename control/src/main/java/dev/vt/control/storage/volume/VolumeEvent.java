@@ -2,18 +2,18 @@ package dev.vt.control.storage.volume;
 
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a volume (state.md §3). */
+/** The events of a volume. */
 sealed interface VolumeEvent {
     record Created(VolumeDefinition volume) implements VolumeEvent {}
 
     record Updated(@Nullable String name, @Nullable Boolean backupEnabled) implements VolumeEvent {}
 
-    /** Its disk was brought to another node (storage.md §8). */
+    /** The volume's disk was moved to another node. */
     record Adopted(String homeNodeId, String pool) implements VolumeEvent {}
 
     record Resized(long sizeBytes) implements VolumeEvent {}
 
-    /** Its bytes are held from now on. */
+    /** The volume was deleted. Its data is retained for the undelete period. */
     record Deleted() implements VolumeEvent {}
 
     record Undeleted() implements VolumeEvent {}

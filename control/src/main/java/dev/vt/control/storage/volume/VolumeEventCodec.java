@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import org.jspecify.annotations.Nullable;
 
-/** Event types, versions and payloads; every form ever written has a golden file. */
+/** Converts volume events to and from their stored form. Every form ever written has a golden file. */
 final class VolumeEventCodec {
     static final String CREATED = "volume.created";
     static final String UPDATED = "volume.updated";
@@ -64,7 +64,7 @@ final class VolumeEventCodec {
         return out;
     }
 
-    /** @throws IllegalArgumentException on a type that is not a volume's */
+    /** @throws IllegalArgumentException if the type is not a volume event */
     static VolumeEvent parse(String type, JsonNode payload) {
         return switch (type) {
             case CREATED ->

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Registers the nouns. */
+/** Registers volumes, attachments and storage pools. */
 public final class VolumeFeature implements Feature {
     private final VolumeHandlers handlers;
     private final AttachmentHandlers attachments;
@@ -26,7 +26,9 @@ public final class VolumeFeature implements Feature {
     private final HoldReconciler hold;
     private final Handover handover;
 
-    /** @param config as of now: what woke the reconciler may be newer than what a watch has seen */
+    /**
+     * @param config the committed configuration; a cached one could be older than the event that woke the reconciler
+     */
     public VolumeFeature(
             Mutations mutations,
             SystemMutations system,
@@ -46,7 +48,6 @@ public final class VolumeFeature implements Feature {
         this.hold = new HoldReconciler(volumes, state, system, config, clock);
     }
 
-    /** For volumes that move. */
     public Handover handover() {
         return handover;
     }

@@ -34,9 +34,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP for volumes: parse, dispatch, view. */
+/** HTTP endpoints for volumes. */
 final class VolumeHandlers {
-    /** @param mountPath with {@code process_type}: attached at once, on the node of the process's other volumes */
+    /**
+     * The body of a create request.
+     *
+     * @param mountPath with {@code process_type}, attaches the volume immediately and places it on the node of the
+     *     process's other volumes
+     */
     record Body(
             @Nullable String name,
             @Nullable Long sizeBytes,
@@ -46,7 +51,11 @@ final class VolumeHandlers {
             @Nullable String mountPath,
             @Nullable Boolean readOnly) {}
 
-    /** @param pool null: the one that it was in, by name */
+    /**
+     * The body of an adopt request.
+     *
+     * @param pool null for a pool with the same name as before
+     */
     record Place(@Nullable String nodeId, @Nullable String pool) {}
 
     record Size(@Nullable Long sizeBytes) {}
@@ -103,7 +112,7 @@ final class VolumeHandlers {
                 .page(call, handle, (row, context) -> volumes.json(handle, Volumes.of(handle, row))));
     }
 
-    /** Also a deleted one, as long as its bytes are held: it can be had back. */
+    /** Also returns a deleted volume until its data is freed, so that it can be undeleted. */
     private Reply get(Call call) {
         Volume volume = find(call);
         if (volume.state() instanceof VolumeState.Gone) {
@@ -120,9 +129,9 @@ final class VolumeHandlers {
                 .that(
                         (body.processType() == null) == (body.mountPath() == null),
                         "/mount_path",
-                        "goes with process_type")
-                .that(body.processType() == null || body.envId() != null, "/env_id", "is required to attach")
-                .that(body.processType() != null || body.readOnly() == null, "/read_only", "goes with process_type");
+                        "must be given together with process_type")
+                .that(body.processType() == null || body.envId() != null, "/env_id", "is required to attach the volume")
+                .that(body.processType() != null || body.readOnly() == null, "/read_only", "requires process_type");
         checks.done();
         return mutations.run(
                 call,
@@ -130,7 +139,7 @@ final class VolumeHandlers {
                     Optional<Env> env = Optional.ofNullable(body.envId()).map(id -> envs.require(call.org(), id));
                     String id = draft.newId("vol");
                     env.ifPresent(found -> draft.require(
-                                    new Precondition.Alive(found.key()), ErrorCode.NOT_FOUND, "the environment is gone")
+                                    new Precondition.Alive(found.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
                             .id("env", found.id()));
                     draft.id("volume", id).resource(id).created();
                     VolumeWriter writer =
@@ -190,7 +199,7 @@ final class VolumeHandlers {
         return wanted(env.get(), processType, size, home);
     }
 
-    /** A place where the process can run. */
+    /** Returns the requirements for a node on which the process can run. */
     Wanted wanted(Env env, String processType, long size, @Nullable String nodeId) {
         return desired.process(env, processType)
                 .map(process -> new Wanted(
@@ -211,7 +220,7 @@ final class VolumeHandlers {
                 .toList();
     }
 
-    /** What deciding about an attachment needs of its process. */
+    /** Returns the facts about a process that attaching a volume depends on. */
     AttachmentChanges.ProcessFacts facts(Env env, String processType) {
         Optional<DesiredProcess> process = desired.process(env, processType);
         int replicas = process.map(found -> scales.of(env.id())
@@ -235,7 +244,7 @@ final class VolumeHandlers {
                         protection.requireAdmin(call, volume.id(), "renaming a volume");
                     }
                     if (!backup && volume.definition().backupEnabled()) {
-                        protection.requireAdmin(call, volume.id(), "switching backups off");
+                        protection.requireAdmin(call, volume.id(), "disabling backups");
                     }
                     target(draft, volume);
                     VolumeWriter writer =
@@ -272,7 +281,7 @@ final class VolumeHandlers {
                 reader(call));
     }
 
-    /** Storage.md §8: its disk was brought to another node, whose agent looks whether it is the right one. */
+    /** Rehomes a volume whose disk was moved to another node. That node's agent verifies that it is the right disk. */
     private Reply adopt(Call call) {
         Place body = call.body(Place.class);
         new Checks()
@@ -318,7 +327,7 @@ final class VolumeHandlers {
                             new VolumeWriter(volumes, draft, call.org().orgId(), null);
                     if (writer.delete(volume, atOnce)) {
                         String hold = atOnce
-                                ? "deleted at once"
+                                ? "deleted immediately"
                                 : "deleted; held for "
                                         + volumes.settings().undeleteWithin().toHours() + " hours";
                         draft.change(new Change("delete", "volume", volume.id(), volume.name(), hold, true));

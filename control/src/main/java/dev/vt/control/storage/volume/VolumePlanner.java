@@ -17,11 +17,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: the volumes and mounts a manifest asks for against what the environment has (manifest.md M3). */
+/** Compares the volumes and mounts of a manifest with those of the environment, and plans the changes. Pure. */
 public final class VolumePlanner {
     /**
-     * @param volumes living ones of the environment that have a name in its manifest, or are attached in it
-     * @param attachments living ones of the environment
+     * The current volumes and attachments of an environment.
+     *
+     * @param volumes the live volumes that have a name in its manifest or are attached in it
+     * @param attachments its live attachments
      */
     public record Present(List<Volume> volumes, List<Attachment> attachments) {
         public Present {
@@ -35,10 +37,13 @@ public final class VolumePlanner {
     }
 
     /**
-     * @param processes to deploy, all of them in the manifest
-     * @param whole whether all of the manifest is deployed: then what it does not name any more is detached
-     * @param shrinking what is done about a size that is smaller than the volume's: true leaves the volume as it is, which is
-     *     what a rollback past a resize wants
+     * The part of the manifest that is deployed.
+     *
+     * @param processes the processes to deploy; all must be in the manifest
+     * @param whole whether the whole manifest is deployed, which detaches the volumes of processes that it no longer
+     *     names
+     * @param shrinking whether to ignore a size below the volume's rather than refuse it, as a rollback past a resize
+     *     requires
      */
     public record Scope(Set<String> processes, boolean whole, boolean shrinking) {
         public Scope {
@@ -46,7 +51,11 @@ public final class VolumePlanner {
         }
     }
 
-    /** @param changes for people: volumes, then attachments, each by name */
+    /**
+     * The planned actions.
+     *
+     * @param changes the summary for users: volumes, then attachments, each sorted by name
+     */
     public record Result(List<VolumeAction> actions, List<Change> changes) {
         public Result {
             actions = List.copyOf(actions);
@@ -73,7 +82,7 @@ public final class VolumePlanner {
         present.volumes().forEach(volume -> byId.put(volume.id(), volume));
     }
 
-    /** @throws ProblemException {@code invalid_argument} if the manifest has a smaller size than a volume */
+    /** @throws ProblemException {@code invalid_argument} if the manifest would shrink a volume */
     public static Result plan(EffectiveManifest manifest, Present present, Scope scope) {
         return new VolumePlanner(present, scope).plan(manifest);
     }
@@ -118,7 +127,10 @@ public final class VolumePlanner {
         return new Result(actions, changes);
     }
 
-    /** Whether this deploy decides about it: the process is deployed, or is gone and everything is. */
+    /**
+     * Whether this deploy affects the attachment: its process is deployed, or a deploy of the whole manifest removes
+     * it.
+     */
     private boolean concerned(Attachment attachment, EffectiveManifest manifest) {
         String process = attachment.definition().processType();
         return scope.processes().contains(process)
@@ -136,7 +148,7 @@ public final class VolumePlanner {
                 + attachment.definition().place();
     }
 
-    /** What is attached under the name, else what was last. */
+    /** Returns the volume that is attached under the name, or else the one that last was. */
     private Optional<Volume> find(String manifestName) {
         return present.attachments().stream()
                 .filter(attachment ->
@@ -180,7 +192,7 @@ public final class VolumePlanner {
     }
 
     private void line(String op, String name, @Nullable String id, boolean destructive) {
-        // What is detached and attached anew at the same place is both lines.
+        // Detaching and reattaching at the same path shows as two lines.
         attachments.put(name + " " + op, new Change(op, "attachment", id, name, "", destructive));
     }
 }

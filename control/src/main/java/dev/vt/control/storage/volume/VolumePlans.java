@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** What a node should have of volumes: all whose home it is, until it says that the bytes are gone. */
+/**
+ * Builds the volume section of a node plan. It lists every volume whose home is the node, until the node reports it
+ * deleted.
+ */
 public final class VolumePlans {
     private VolumePlans() {}
 
     /**
-     * By volume id; within the caller's transaction.
+     * Returns the planned volumes sorted by id.
      *
-     * @param snapshots that stay, by volume id
+     * @param snapshots the snapshots to retain, by volume id
      */
     public static List<PlannedVolume> of(Handle handle, String nodeId, Map<String, List<String>> snapshots) {
         return handle.createQuery(
@@ -39,7 +42,10 @@ public final class VolumePlans {
                 snapshots.getOrDefault(volume.id(), List.of()));
     }
 
-    /** A volume that its node had once is never made again: its absence is told, not mended (ST10). */
+    /**
+     * A volume that has existed is never created again: if it is missing, the node reports an error instead of
+     * supplying an empty one.
+     */
     private static Desired desired(Volume volume) {
         if (volume.status() == VolumeStatus.DELETING) {
             return Desired.DELETED;

@@ -12,8 +12,9 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code volume.*}, {@code attachment.*} → the core views {@code volumes}, {@code attachments} and {@code pool_usage}: the sum of
- * the sizes in each pool of each node, whose row a creation requires to be the one it judged by (ST3).
+ * Maintains the core views {@code volumes}, {@code attachments} and {@code pool_usage}. The last holds the allocated
+ * size of each pool of each node. Creating a volume requires that the pool's row is unchanged since the pool was
+ * chosen.
  */
 final class VolumeProjection implements Projection {
     private static final AggregateTable VOLUMES = AggregateTable.of(
@@ -198,7 +199,7 @@ final class VolumeProjection implements Projection {
         }
     }
 
-    /** One volume of an environment has the name that its manifest gives: the last that got it. */
+    /** A manifest name belongs to one volume per environment: the last one that was given it. */
     private static void named(StoredEvent event, Handle tx, String volumeId, String manifestName) {
         ViewWrites.of(tx)
                 .update("""

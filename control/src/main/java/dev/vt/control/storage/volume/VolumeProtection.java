@@ -6,7 +6,10 @@ import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.resource.StateReader;
 import java.util.List;
 
-/** A volume is protected by the environment that owns it and by the one it is attached to. Thread-safe. */
+/**
+ * Enforces environment protection on volumes. A volume is protected by the environment that owns it and by the one it
+ * is attached to. Thread-safe.
+ */
 public final class VolumeProtection {
     private final StateReader state;
     private final Envs envs;

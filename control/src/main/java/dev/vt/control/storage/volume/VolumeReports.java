@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What nodes say of volumes. Thread-safe. */
+/** Receives node reports on volumes. Thread-safe. */
 public final class VolumeReports {
     private static final Logger log = LoggerFactory.getLogger(VolumeReports.class);
     private static final int MAX_DETAIL = 512;
@@ -21,7 +21,7 @@ public final class VolumeReports {
     private final SystemMutations mutations;
     private final BooleanSupplier leads;
 
-    /** @param leads whether this server appends by itself */
+    /** @param leads whether this server is the leader */
     public VolumeReports(Volumes volumes, SystemMutations mutations, BooleanSupplier leads) {
         this.volumes = volumes;
         this.mutations = mutations;
@@ -29,9 +29,9 @@ public final class VolumeReports {
     }
 
     /**
-     * As of instances: a server that does not lead leaves it to the leader, and takes it there when told again.
+     * As for instances, a follower leaves a first report to the leader and forwards a repeated one.
      *
-     * @param again whether this server was told before
+     * @param again whether this is a repeated report
      */
     public Taken report(
             String nodeId,
@@ -42,8 +42,8 @@ public final class VolumeReports {
             boolean again) {
         Optional<VolumeStatus> status = VolumeStatus.of(statusWord);
         if (status.isEmpty()) {
-            // Sending it again would not help.
-            log.warn("unknown volume status from a node node={} volume={}", nodeId, volumeId);
+            // Acknowledge it: resending would not help.
+            log.warn("node reported an unknown volume status node={} volume={}", nodeId, volumeId);
             return Taken.YES;
         }
         VolumeCommand.Report report = new VolumeCommand.Report(
@@ -59,7 +59,7 @@ public final class VolumeReports {
             case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
             case SystemMutations.Outcome.Refused(Problem problem) -> {
                 log.warn(
-                        "volume report not appended volume={} node={} code={}",
+                        "volume report not stored volume={} node={} code={}",
                         volumeId,
                         nodeId,
                         problem.code().code());
@@ -80,7 +80,7 @@ public final class VolumeReports {
         return mutations.run(new Actor("node", nodeId), draft -> {
             Optional<Volume> known = volumes.find(volumeId)
                     .filter(volume -> volume.definition().homeNodeId().equals(nodeId));
-            // Another node's volume, or none: nothing to learn from it.
+            // Ignore reports on unknown volumes and on volumes of other nodes.
             known.ifPresent(volume -> {
                 draft.expect(volume.key(), volume.row().resourceVersion());
                 draft.decided(

@@ -2,23 +2,23 @@ package dev.vt.control.storage.volume;
 
 import org.jspecify.annotations.Nullable;
 
-/** A volume as far as decisions need it. */
+/** The state of a volume that {@link VolumeDecider} works on. */
 sealed interface VolumeState {
     record Absent() implements VolumeState {}
 
-    /** Somebody has it. */
+    /** The volume exists and is not deleted. */
     record Live(
             VolumeDefinition volume,
             VolumeStatus status,
             @Nullable String reasonCode) implements VolumeState {}
 
-    /** Deleted, and its bytes are still there (ST8). */
+    /** The volume is deleted, but its data is retained and it can be undeleted. */
     record Held(
             VolumeDefinition volume,
             VolumeStatus status,
             @Nullable String reasonCode) implements VolumeState {}
 
-    /** The node frees the bytes. */
+    /** The node is freeing the data. */
     record Deleting(VolumeDefinition volume) implements VolumeState {}
 
     record Gone() implements VolumeState {}

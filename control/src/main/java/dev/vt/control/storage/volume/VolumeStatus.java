@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a volume's node said of it last, or the server decided (storage.md §3). */
+/** The status of a volume: the latest report of its node, or a later decision of the server. */
 public enum VolumeStatus {
     CREATING,
     AVAILABLE,
@@ -15,7 +15,7 @@ public enum VolumeStatus {
     DELETED,
     ERROR;
 
-    /** As events and answers have it. */
+    /** Returns the name used in events and responses. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -25,15 +25,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes volume and attachment events of one org into one draft, and at the end the claims that follow from all of them
- * together: what one detachment frees another attachment of the same batch may take. One thread.
+ * Writes the volume and attachment events of one org into one draft. Claims are added last, releases first, so that an
+ * attachment can take what a detachment in the same batch frees. Used by one thread.
  */
 final class VolumeWriter {
     private static final String NAME_SCOPE = "volume_name:";
     private static final String PATH_SCOPE = "attachment_path";
     static final String VOLUME_SCOPE = "attachment_volume";
     private static final String HOME_SCOPE = "process_volume_home";
-    static final String TAKEN = "the volume moves to another node, or was attached meanwhile";
+    static final String TAKEN = "the volume is being moved, or was attached concurrently";
 
     private final Volumes volumes;
     private final Draft draft;
@@ -56,7 +56,7 @@ final class VolumeWriter {
         return orgId;
     }
 
-    /** Where so much may go, seen what this draft has placed already; refuses the draft if nowhere. */
+    /** Chooses a home, counting what this draft has already placed. Refuses the draft if no pool fits. */
     Optional<Choice.Home> place(Wanted wanted) {
         List<HomeNodePlanner.Candidate> now = candidates == null ? volumes.candidates() : candidates;
         return switch (HomeNodePlanner.choose(now, wanted, volumes.limits())) {
@@ -79,12 +79,12 @@ final class VolumeWriter {
         pools.putIfAbsent(nodeId + "/" + pool.name(), pool);
     }
 
-    /** Of a volume's file system: what it is decides it, so that making it again makes the same. */
+    /** Derives the file system's UUID from the volume id, so that a retried creation gives the same result. */
     static String fsUuid(String volumeId) {
         return UUID.nameUUIDFromBytes(volumeId.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    /** @return whether there is something to append; so below */
+    /** @return whether an event was added; the methods below return the same */
     boolean create(String id, Owner owner, VolumeDefinition volume) {
         if (!volumes.supported()) {
             draft.refuse(Volumes.unsupported());
@@ -112,7 +112,7 @@ final class VolumeWriter {
         return changed;
     }
 
-    /** The claim of its process goes with it: the next instance runs there. */
+    /** Also moves the process's home claim, so that its next instance runs on the new node. */
     boolean adopt(Volume volume, String nodeId, String pool) {
         boolean changed = decided(volume, new VolumeCommand.Adopt(nodeId, pool));
         Attachment attachment = volume.attachment();
@@ -137,7 +137,7 @@ final class VolumeWriter {
             if (pool.isEmpty() || !HomeNodePlanner.takes(pool.get(), delta, volumes.limits())) {
                 draft.refuse(dev.vt.kernel.Problem.of(
                         ErrorCode.POOL_LOW_SPACE,
-                        "the pool of volume " + volume.name() + " has no room for " + Sizes.text(delta) + " more"));
+                        "the pool of volume " + volume.name() + " does not have enough free space for " + Sizes.text(delta) + " more"));
                 return false;
             }
             requirePool(volume.definition().homeNodeId(), pool.get());
@@ -154,7 +154,7 @@ final class VolumeWriter {
                 new VolumeDecider.Facts(attachment == null ? null : attachment.id()));
         if (changed) {
             releases.add(() -> draft.require(new Precondition.ReleaseAll(volume.key())));
-            // Nobody attaches it meanwhile: the claim is taken and given up in the same batch.
+            // Taking and releasing the claim in one batch rules out a concurrent attachment.
             claims.add(() -> draft.require(
                             new Precondition.Claim(VOLUME_SCOPE, volume.id(), volume.key()),
                             ErrorCode.VOLUME_IN_USE,
@@ -198,10 +198,10 @@ final class VolumeWriter {
         draft.require(
                 new Precondition.Claim(NAME_SCOPE + orgId, name, volume),
                 ErrorCode.NAME_TAKEN,
-                "the org has another volume named " + name);
+                "the org already has a volume named " + name);
     }
 
-    /** @param homeNodeId of the volume */
+    /** @param homeNodeId the volume's home node */
     boolean attach(String id, Env env, AttachmentDefinition wanted, String homeNodeId, AttachmentDecider.Facts facts) {
         AggregateKey key = Attachment.key(id);
         draft.expect(key, 0);
@@ -218,7 +218,7 @@ final class VolumeWriter {
                     .require(
                             new Precondition.Claim(PATH_SCOPE, process + wanted.mountPath(), key),
                             ErrorCode.CONCURRENT_UPDATE,
-                            "another volume was mounted at this path meanwhile")
+                            "another volume was mounted at this path concurrently")
                     .require(
                             new Precondition.Claim(HOME_SCOPE, process, new AggregateKey("node", homeNodeId)),
                             ErrorCode.VOLUME_CONSTRAINTS_INVALID,
@@ -229,8 +229,8 @@ final class VolumeWriter {
     }
 
     /**
-     * @param instanceId that may use the volume; null: none does
-     * @param last whether the process has no other volume: its next may be on another node
+     * @param instanceId the instance that may be using the volume; null if there is none
+     * @param last whether this is the process's last volume, so that its next one may be on another node
      */
     boolean detach(Attachment attachment, String homeNodeId, @Nullable String instanceId, boolean drain, boolean last) {
         draft.expect(attachment.key(), attachment.row().resourceVersion());
@@ -258,7 +258,7 @@ final class VolumeWriter {
         more.merge(dimension, delta, Long::sum);
     }
 
-    /** Adds the claims; nothing may be written afterwards. */
+    /** Adds the claims. Nothing may be written afterwards. */
     void finish() {
         releases.forEach(Runnable::run);
         claims.forEach(Runnable::run);

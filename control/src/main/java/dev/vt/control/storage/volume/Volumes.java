@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** What other nouns may know of volumes, and how a deploy changes those it manages. Thread-safe. */
+/** The facade for volumes and attachments: queries, and the changes that deploys and restores make. Thread-safe. */
 public final class Volumes {
-    /** The feature level that knows volumes (S25). */
+    /** The cluster feature level that introduced volumes. */
     private static final int LEVEL = 2;
 
     private final StateReader state;
@@ -58,22 +58,22 @@ public final class Volumes {
         this.recovery = recovery;
     }
 
-    /** What a volume's backups are worth: how old the last one is, and how long it takes to have it back (storage.md §1). */
+    /** Supplies a volume's recovery figures: the age of its latest backup and the duration of a restore. */
     public interface Recovery {
         ObjectNode of(Handle handle, String volumeId);
     }
 
-    /** Whether every server understands volumes. */
+    /** Whether every server supports volumes. */
     boolean supported() {
         return featureLevel.getAsInt() >= LEVEL;
     }
 
     static Problem unsupported() {
-        return Problem.of(ErrorCode.NOT_SUPPORTED, "not every server knows volumes yet")
-                .withHint("finish the upgrade of the servers");
+        return Problem.of(ErrorCode.NOT_SUPPORTED, "not all servers support volumes yet")
+                .withHint("finish upgrading the servers");
     }
 
-    /** Also one that was deleted. */
+    /** Returns the volume even if it is deleted. */
     public Optional<Volume> find(OrgScope org, String id) {
         return find(id).filter(volume -> org.orgId().equals(volume.row().orgId()));
     }
@@ -128,7 +128,7 @@ public final class Volumes {
                 .findOne());
     }
 
-    /** The living attachments of an environment, by id. */
+    /** Returns the live attachments of an environment, sorted by id. */
     List<Attachment> attachments(String envId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM attachments WHERE env_id = :env AND deleted_at IS NULL ORDER BY id")
@@ -137,7 +137,7 @@ public final class Volumes {
                 .list());
     }
 
-    /** Process types of an environment that have volumes, and so at most one instance (ST5). */
+    /** Returns the process types of an environment that have volumes. Each can have at most one instance. */
     public Set<String> processesWithVolumes(String envId) {
         Set<String> out = new HashSet<>();
         attachments(envId).forEach(attachment -> out.add(attachment.definition().processType()));
@@ -170,7 +170,7 @@ public final class Volumes {
         return out;
     }
 
-    /** What a plan compares with; see {@link VolumePlanner}. */
+    /** Returns the current state that {@link VolumePlanner} compares a manifest with. */
     public VolumePlanner.Present present(String envId) {
         return state.read(handle -> new VolumePlanner.Present(
                 handle.createQuery("""
@@ -185,7 +185,7 @@ public final class Volumes {
                 attachments(envId)));
     }
 
-    /** Nodes and their pools as homes, by id. */
+    /** Returns the nodes and their pools as candidate homes, sorted by id. */
     List<HomeNodePlanner.Candidate> candidates() {
         return state.read(handle -> {
             Map<String, long[]> used = new HashMap<>();
@@ -221,7 +221,7 @@ public final class Volumes {
                 pools);
     }
 
-    /** As the node said last; null if it did not. */
+    /** Returns the free space from the node's latest heartbeat, or null if it reported none. */
     private @Nullable Long freeBytes(String nodeId, String pool) {
         return heartbeats
                 .last(nodeId)
@@ -239,7 +239,7 @@ public final class Volumes {
                 .findFirst();
     }
 
-    /** Whether a node can be asked for what is in one of its pools. */
+    /** Whether the node is active and online and has this pool. */
     boolean hasPool(String nodeId, String pool) {
         return candidates().stream()
                 .filter(node -> node.nodeId().equals(nodeId) && node.acceptsWork())
@@ -266,13 +266,13 @@ public final class Volumes {
         return config.get();
     }
 
-    /** An instance that may use the volume: not proven to have stopped; null: none. */
+    /** Returns an instance that may be using the volume because it is not known to have stopped, or null. */
     @Nullable
     String user(String volumeId) {
         return instances.holding(volumeId).orElse(null);
     }
 
-    /** What a job on a volume needs of its place. */
+    /** The state of a volume's node and pool, which decides whether a job can start. */
     public record Condition(boolean nodeOnline, boolean poolLow) {}
 
     public Condition condition(Volume volume) {
@@ -286,7 +286,10 @@ public final class Volumes {
         return new Condition(onlineHomes().contains(volume.definition().homeNodeId()), low);
     }
 
-    /** Nodes that can be asked for work on the volumes that they have. One that drains or is degraded takes no new ones, and needs backups most. */
+    /**
+     * Returns the nodes that can run jobs on their volumes. This includes draining and degraded nodes, which accept no
+     * new volumes but need backups most.
+     */
     public Set<String> onlineHomes() {
         return state.read(Nodes::all).stream()
                 .filter(node ->
@@ -295,7 +298,7 @@ public final class Volumes {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Those that want backups and have something to back up, by id. */
+    /** Returns the created volumes that have backups enabled, sorted by id. */
     public List<Volume> backedUp() {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM volumes WHERE backup_enabled AND made AND deleted_at IS NULL ORDER BY id")
@@ -303,14 +306,14 @@ public final class Volumes {
                 .list());
     }
 
-    /** A volume that the batch makes. */
+    /** A volume that the batch creates. */
     public record Made(String volumeId, String nodeId) {}
 
     /**
-     * Puts a volume that a restore fills into the draft; empty if the draft is refused.
+     * Adds a new volume for a restore to the draft. Returns empty if the draft is refused.
      *
-     * @param fsUuid of the file system that will be in it
-     * @param nodeId where it shall be; null: as for a blank one
+     * @param fsUuid the UUID of the restored file system
+     * @param nodeId the required node; null to choose as for a blank volume
      */
     public Optional<Made> forRestore(
             Draft draft,
@@ -343,7 +346,7 @@ public final class Volumes {
         return made;
     }
 
-    /** A volume that its restore filled may be attached; its node says the same. */
+    /** Marks a restored volume available, without waiting for its node's volume report. */
     public void filled(Draft draft, String volumeId, String restoreId) {
         find(volumeId).filter(volume -> !volume.made()).ifPresent(volume -> {
             VolumeWriter writer = new VolumeWriter(
@@ -353,19 +356,19 @@ public final class Volumes {
         });
     }
 
-    /** Frees a volume that its restore did not fill. */
+    /** Frees the volume of a failed restore. */
     public void discard(Draft draft, String volumeId, String restoreId) {
         find(volumeId).filter(volume -> !volume.made()).ifPresent(volume -> free(draft, volume, restoreId));
     }
 
-    /** Frees what a restore made, which its node may have said to be there. */
+    /** Frees the volume of a restore, even if its node has reported it available. */
     public void free(Draft draft, String volumeId, String restoreId) {
         find(volumeId).ifPresent(volume -> free(draft, volume, restoreId));
     }
 
     private void free(Draft draft, Volume volume, String restoreId) {
         if (volume.attachment() != null) {
-            // Who took it deletes it: a refusal here would keep the restore from ending.
+            // The user who attached it must delete it: a refusal here would prevent the restore from ending.
             return;
         }
         VolumeWriter writer = new VolumeWriter(
@@ -374,7 +377,7 @@ public final class Volumes {
         writer.finish();
     }
 
-    /** The other volumes of a process type. */
+    /** Returns the volumes attached to a process type. */
     List<AttachmentDecider.Neighbour> neighbours(List<Attachment> of, String processType) {
         List<AttachmentDecider.Neighbour> out = new ArrayList<>();
         for (Attachment attachment : of) {
@@ -391,10 +394,10 @@ public final class Volumes {
     }
 
     /**
-     * What a deploy is for.
+     * The parameters of a deploy that affect volumes.
      *
-     * @param architectures that its image has; empty: any
-     * @param replicas wanted, by process type
+     * @param architectures the architectures of its image; empty for any
+     * @param replicas the desired replicas, by process type
      */
     public record Deployed(
             EffectiveManifest manifest, List<String> architectures, Map<String, Integer> replicas, String deployId) {
@@ -404,7 +407,7 @@ public final class Volumes {
         }
     }
 
-    /** Puts what a plan decided into a draft: events and claims. */
+    /** Adds the events and claims of the planned actions to a draft. */
     public void apply(Draft draft, Env env, List<VolumeAction> actions, Deployed deployed) {
         if (!actions.isEmpty()) {
             new DeployedVolumes(this, draft, env, deployed, appName(env)).apply(actions);

@@ -9,9 +9,9 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.List;
 
-/** The volumes of a node that is to be deleted (cluster.md D5). Thread-safe. */
+/** Lists the volumes of a node that is being deleted, and marks them lost. Thread-safe. */
 public final class VolumesOfNode implements NodeTenants {
-    /** Two events each fit into one batch with what else is in it. */
+    /** With up to two events per volume, this leaves space in the batch for the other events of the deletion. */
     private static final int MOST = 50;
 
     private final Volumes volumes;
@@ -24,7 +24,7 @@ public final class VolumesOfNode implements NodeTenants {
 
     @Override
     public List<String> on(Draft draft, String nodeId) {
-        // A volume that is made meanwhile changes its pool's row.
+        // A concurrent volume creation changes its pool's row.
         volumes.candidates().stream()
                 .filter(node -> node.nodeId().equals(nodeId))
                 .flatMap(node -> node.pools().stream())
@@ -33,7 +33,7 @@ public final class VolumesOfNode implements NodeTenants {
         return there(nodeId);
     }
 
-    /** What was lost before does not come back. */
+    /** Omits volumes that are already marked lost. */
     private List<String> there(String nodeId) {
         return state.read(handle -> handle.createQuery("""
                         SELECT id FROM volumes WHERE home_node_id = :node AND status <> 'deleted'
@@ -51,7 +51,7 @@ public final class VolumesOfNode implements NodeTenants {
         List<String> lost = there(nodeId);
         if (lost.size() > MOST) {
             draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MOST + " volumes")
-                    .withHint("delete those that nobody needs: vt nodes impact"));
+                    .withHint("delete unneeded volumes first; to list them: vt nodes impact"));
             return;
         }
         lost.forEach(id -> volumes.find(id).ifPresent(volume -> {

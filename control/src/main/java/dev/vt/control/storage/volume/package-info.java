@@ -1,5 +1,5 @@
 /**
- * A volume: a block device on one node, with one writer, and its attachment to a process type (storage.md §3).
+ * Volumes and their attachments. A volume is a block device on one node, with one writer.
  *
  * <pre>
  * Absent ──Create──► creating ──► available ⇄ attaching, in_use, detaching     (the node reports these; any ──► error)
@@ -8,18 +8,25 @@
  *                                      └──Undelete──┘
  * </pre>
  *
- * <p>Its home is chosen once ({@link HomeNodePlanner}) and kept, unless that node is lost and another adopts its disk;
- * the row of {@code pool_usage} by which it was chosen is a
- * precondition, so two creations cannot overfill a pool (ST3). A deleted volume keeps its bytes, its pool's room and its org's
- * quota until the hold is over and the node has freed it (ST8, K17).
+ * <p>{@link HomeNodePlanner} chooses a volume's home node once. It changes only if that node is lost and another adopts
+ * the disk.
+ * The pool's {@code pool_usage} row is a precondition of the creation, so concurrent creations cannot overfill a pool.
+ * A deleted
+ * volume retains its data, and counts against its pool and its org's quota, until the undelete period (the hold) ends
+ * and the node
+ * has freed it.
  *
- * <p>An attachment names a volume, a process type of an environment, and a path. Claims of the log hold that a volume has one
- * attachment, a path one volume, and that all volumes of a process type are on one node (ST5). It is part of the process's spec
- * hash: making or ending one replaces the instance in place. Whether the volume is free is never a guess: the scheduler waits
- * for the node's word that the last instance stopped, or for its fencing (ST6).
+ * <p>An attachment names a volume, a process type of an environment, and a path. Claims in the event log enforce that a
+ * volume has
+ * one attachment, that a path has one volume, and that all volumes of a process type are on one node. Attachments are
+ * part of the
+ * process's spec hash, so creating or deleting one replaces the instance in place. The scheduler never assumes that a
+ * volume is
+ * free: it waits until the node reports the previous instance stopped, or is fenced.
  *
- * <p>A manifest's volume is known by its name in the environment ({@code manifest_name}), which moves to whatever volume is
- * attached under it: a replaced volume stays replaced at the next deploy (ST9, manifest.md M3).
+ * <p>A manifest identifies a volume by its name in the environment ({@code manifest_name}). The name moves to whichever
+ * volume is
+ * attached under it, so the next deploy does not undo a replacement.
  */
 @NullMarked
 package dev.vt.control.storage.volume;
