@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/instances/{instance_id}/exec:
     post:
       operationId: exec_sessions.create
-      summary: A single-use grant to run a command in an instance
+      summary: Create a single-use grant to run a command in an instance
       requestBody:
         required: true
         content:
@@ -26,7 +26,7 @@ paths:
   /v1/orgs/{org_id}/instances/{instance_id}/port-forwards:
     post:
       operationId: port_forwards.create
-      summary: A single-use grant to connect to ports of an instance; the session is listed with the exec sessions
+      summary: Create a single-use grant to forward ports of an instance; the session is listed with the exec sessions
       requestBody:
         required: true
         content:
@@ -44,10 +44,10 @@ paths:
   /v1/orgs/{org_id}/exec-sessions:
     get:
       operationId: exec_sessions.list
-      summary: Exec sessions of an org
+      summary: List the exec sessions of an org
       responses:
         "200":
-          description: A page
+          description: A page of sessions
           content:
             application/json:
               schema:
@@ -59,7 +59,7 @@ paths:
   /v1/orgs/{org_id}/exec-sessions/{exec_id}:
     get:
       operationId: exec_sessions.get
-      summary: One exec session
+      summary: Get an exec session
       responses:
         "200":
           description: The session
@@ -68,13 +68,13 @@ paths:
               schema: { $ref: "#/components/schemas/ExecSession" }
     delete:
       operationId: exec_sessions.revoke
-      summary: End a session
+      summary: End an exec session
       responses:
         "200": { $ref: "#/components/responses/ExecSessionMutation" }
   /v1/orgs/{org_id}/exec-sessions/{exec_id}/resume:
     post:
       operationId: exec_sessions.resume
-      summary: Another single-use token for a session whose client was cut off
+      summary: Create a new single-use token for a session whose client was disconnected
       requestBody:
         required: false
         content:
@@ -87,7 +87,7 @@ paths:
 components:
   responses:
     ExecSessionMutation:
-      description: The session and the receipt; a grant shows its token once
+      description: The session and the receipt; the token of a grant is shown only once
       content:
         application/json:
           schema:
@@ -119,7 +119,7 @@ components:
         expires_at: { type: string }
         exit_code: { type: [integer, "null"] }
         end_reason: { type: [string, "null"] }
-        bytes_in: { type: [integer, "null"], description: "Sent by the client; null while it runs, or if nobody knows" }
-        bytes_out: { type: [integer, "null"], description: "Sent to the client" }
+        bytes_in: { type: [integer, "null"], description: "Bytes sent by the client; null while the session runs, or if unknown." }
+        bytes_out: { type: [integer, "null"], description: "Bytes sent to the client." }
         exec_id: { type: string }
         connect_url: { type: string }

@@ -2,10 +2,10 @@ paths:
   /v1/ipam:
     get:
       operationId: ipam.list
-      summary: Overlay addresses that somebody has, or had until a short while ago
+      summary: List overlay addresses that are allocated or in cooldown
       responses:
         "200":
-          description: A page, by address
+          description: A page of addresses, sorted by address
           content:
             application/json:
               schema:
@@ -17,10 +17,10 @@ paths:
   /v1/ipam/leaks:
     get:
       operationId: ipam.leaks
-      summary: Addresses whose owner is gone (leak), and addresses that a node has without allocation (stray)
+      summary: List addresses whose owner has stopped (leak), and addresses on a node that are not allocated (stray)
       responses:
         "200":
-          description: All of them, by address
+          description: All leaks and strays, sorted by address
           content:
             application/json:
               schema:
@@ -31,10 +31,10 @@ paths:
   /v1/ipam/{address}/reclaim:
     post:
       operationId: ipam.reclaim
-      summary: Let a leaked address cool down, unless a node still has it
+      summary: Release a leaked address into cooldown, unless a node still has it
       responses:
         "200":
-          description: It cools down
+          description: The address is in cooldown
           content:
             application/json:
               schema: { $ref: "#/components/schemas/NoResource" }
@@ -48,7 +48,7 @@ components:
         kind: { enum: [leak, stray] }
         owner_id: { type: [string, "null"] }
         node_id: { $ref: "#/components/schemas/Id" }
-        since: { type: [string, "null"], format: date-time, description: "When its owner came to its end; null if there is none, or none any more." }
+        since: { type: [string, "null"], format: date-time, description: "When its owner stopped; null if the owner is unknown or there is none." }
     OverlayAddress:
       type: object
       required:
@@ -68,7 +68,7 @@ components:
         address: { type: string }
         state:
           type: string
-          description: "`allocated`; `cooldown`: nobody gets it before `cooldown_until`"
+          description: "`allocated`, or `cooldown`: not reused before `cooldown_until`"
         org_id: { type: [string, "null"] }
         env_id: { type: [string, "null"] }
         owner_type: { type: string, description: "`instance`" }

@@ -2,10 +2,10 @@ paths:
   /v1/networks:
     get:
       operationId: networks.list
-      summary: Networks of VMs
+      summary: List VM networks
       responses:
         "200":
-          description: A page
+          description: A page of networks
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: networks.create
-      summary: Make a network that VMs can join, on whatever node they are
+      summary: Create a network that VMs on any node can join
       requestBody:
         required: true
         content:
@@ -26,18 +26,18 @@ paths:
               required: [name]
               properties:
                 name: { type: string, minLength: 1, maxLength: 64 }
-                cidr6: { type: [string, "null"], description: "/48 to /120; may be another network's too. Absent: a random local /64." }
-                cidr4: { type: [string, "null"], description: "Private, /16 to /29; absent: its VMs have no IPv4 address in it." }
-                mtu: { type: [integer, "null"], minimum: 1280, maximum: 9000, description: "More than 1350 only on one node. Absent: 1350." }
-                span: { enum: [node, cluster, null], description: "`node`: VMs on one node reach each other; absent: `cluster`." }
-                gateway: { enum: [none, null], description: "What leads out of it; the way out is a VM's first interface." }
+                cidr6: { type: [string, "null"], description: "/48 to /120; may overlap other networks. Defaults to a random unique local /64." }
+                cidr4: { type: [string, "null"], description: "A private prefix, /16 to /29. If absent, VMs get no IPv4 address in this network." }
+                mtu: { type: [integer, "null"], minimum: 1280, maximum: 9000, description: "Defaults to 1350. A larger value requires span `node`." }
+                span: { enum: [node, cluster, null], description: "With `node`, only VMs on the same node reach each other. Defaults to `cluster`." }
+                gateway: { enum: [none, null], description: "The network's gateway. There is none: a VM's default route uses its first interface." }
       responses:
         "201": { $ref: "#/components/responses/VmNetworkMutation" }
         "200": { $ref: "#/components/responses/VmNetworkMutation" }
   /v1/networks/{network_id}:
     get:
       operationId: networks.get
-      summary: One network and who is in it
+      summary: Get a network and its members
       responses:
         "200":
           description: The network
@@ -46,7 +46,7 @@ paths:
               schema: { $ref: "#/components/schemas/VmNetwork" }
     patch:
       operationId: networks.update
-      summary: Change a network; all but its name only while no VM is in it
+      summary: Update a network; while it has members, only its name can change
       requestBody:
         required: true
         content:
@@ -64,7 +64,7 @@ paths:
         "200": { $ref: "#/components/responses/VmNetworkMutation" }
     delete:
       operationId: networks.delete
-      summary: Delete a network that no VM is in
+      summary: Delete a network that has no members
       responses:
         "200":
           description: Deleted
@@ -74,7 +74,7 @@ paths:
   /v1/networks/{network_id}/vms:
     post:
       operationId: networks.join
-      summary: Give a stopped VM an interface in the network, from its next start on
+      summary: Add a stopped VM to the network; it gets the interface at its next start
       requestBody:
         required: true
         content:
@@ -84,14 +84,14 @@ paths:
               required: [vm_id]
               properties:
                 vm_id: { $ref: "#/components/schemas/Id" }
-                ipv6: { type: [string, "null"], description: "The next free one if absent." }
-                ipv4: { type: [string, "null"], description: "The next free one if absent." }
+                ipv6: { type: [string, "null"], description: "Defaults to the next free address." }
+                ipv4: { type: [string, "null"], description: "Defaults to the next free address." }
       responses:
         "200": { $ref: "#/components/responses/VmNetworkMutation" }
   /v1/networks/{network_id}/vms/{vm_id}:
     delete:
       operationId: networks.leave
-      summary: Take a stopped VM out of the network
+      summary: Remove a stopped VM from the network
       responses:
         "200": { $ref: "#/components/responses/VmNetworkMutation" }
 components:
@@ -116,11 +116,11 @@ components:
         updated_at: { $ref: "#/components/schemas/Time" }
         resource_version: { type: integer, minimum: 1 }
         name: { type: string }
-        vni: { type: integer, minimum: 1, description: "Its number between nodes (VXLAN)." }
+        vni: { type: integer, minimum: 1, description: "The VXLAN network identifier." }
         cidr6: { type: string }
         cidr4: { type: [string, "null"] }
         mtu: { type: integer }
-        span: { enum: [node, cluster], description: "Which of its VMs reach each other: those on one node, or all." }
+        span: { enum: [node, cluster], description: "Whether only VMs on the same node reach each other, or all members." }
         gateway: { enum: [none] }
         vms:
           type: array

@@ -2,10 +2,10 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/instances:
     get:
       operationId: instances.list
-      summary: Instances of an environment, stopped ones included
+      summary: List the instances of an environment, including stopped ones
       responses:
         "200":
-          description: A page
+          description: A page of instances
           content:
             application/json:
               schema:
@@ -17,7 +17,7 @@ paths:
   /v1/orgs/{org_id}/instances/{instance_id}:
     get:
       operationId: instances.get
-      summary: An instance
+      summary: Get an instance
       responses:
         "200":
           description: The instance
@@ -27,7 +27,7 @@ paths:
   /v1/orgs/{org_id}/instances/{instance_id}/restart:
     post:
       operationId: instances.restart
-      summary: Drain an instance; the scheduler starts another in its place
+      summary: Drain an instance so that the scheduler replaces it
       requestBody:
         required: false
         content:
@@ -38,10 +38,10 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/processes:
     get:
       operationId: processes.list
-      summary: Desired and actual of each process type, with the reason of each gap
+      summary: List the desired and actual state of each process type, with the reason for any difference
       responses:
         "200":
-          description: All of them
+          description: All process types
           content:
             application/json:
               schema:
@@ -53,7 +53,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/status:
     get:
       operationId: envs.status
-      summary: Whether an environment is what it should be
+      summary: Get whether an environment has converged to its desired state
       responses:
         "200":
           description: The environment with its process types
@@ -87,7 +87,7 @@ components:
         since: { $ref: "#/components/schemas/Time" }
     Instance:
       type: object
-      description: One VM of a process type. What it runs never changes; stopped is final.
+      description: One VM of a process type. Its workload is immutable, and the status stopped is final.
       required: [id, org_id, env_id, created_at, updated_at, resource_version, process_type, node_id, driver, release_id,
         secrets_version_id, deploy_id, group_spec_hash, overlay_ipv6, resources, status, reason_code, detail, boot_id,
         restart_count, exit_code, desired, actual, conditions]
@@ -104,7 +104,7 @@ components:
         node_id: { $ref: "#/components/schemas/Id" }
         driver: { type: string }
         isolation:
-          description: What stands between it and others on its node; containers share the node's kernel.
+          description: How it is isolated from other instances on its node. Containers share the node's kernel.
           enum: [vm, namespaces (weak), none]
         release_id: { $ref: "#/components/schemas/Id" }
         secrets_version_id: { $ref: "#/components/schemas/NullableText" }
@@ -156,7 +156,7 @@ components:
         group_spec_hash: { $ref: "#/components/schemas/NullableText" }
         schedule: { type: string, description: Present if the process runs as scheduled tasks. }
         wanted: { type: integer, minimum: 0 }
-        ready: { type: integer, minimum: 0, description: Of the desired release. An instance that has exited is not ready. }
+        ready: { type: integer, minimum: 0, description: "Ready instances of the desired release. An instance that has exited is not ready." }
         completed: { type: integer, minimum: 0, description: Exited with code 0 and not restarted by the restart policy. }
         failure:
           type: object
@@ -167,11 +167,11 @@ components:
             reason_code: { type: string }
             detail: { type: string }
             exit_code: { type: [integer, "null"] }
-        old: { type: integer, minimum: 0, description: Of another release or specification. }
+        old: { type: integer, minimum: 0, description: "Instances of another release or specification." }
         starting: { type: integer, minimum: 0 }
         reason_code: { $ref: "#/components/schemas/NullableText" }
         detail: { $ref: "#/components/schemas/NullableText" }
-        blocked: { type: boolean, description: Nothing moves without help. }
+        blocked: { type: boolean, description: "Whether the rollout cannot progress without intervention." }
         desired:
           type: object
           required: [wanted, release_id]
@@ -207,7 +207,7 @@ components:
         actual:
           type: object
           required: [converged]
-          properties: { converged: { type: integer, description: Process types that are what they should be. } }
+          properties: { converged: { type: integer, description: "The number of process types that have converged." } }
         conditions:
           type: array
           items: { $ref: "#/components/schemas/Condition" }

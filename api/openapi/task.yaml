@@ -2,10 +2,10 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/tasks:
     get:
       operationId: tasks.list
-      summary: Unfinished and recent tasks of an environment
+      summary: List the unfinished and recent tasks of an environment
       responses:
         "200":
-          description: A page
+          description: A page of tasks
           content:
             application/json:
               schema:
@@ -29,7 +29,7 @@ paths:
                   maxItems: 64
                   items: { type: string }
                   description: Replaces the image's CMD. Without it, a scheduled process runs its own command.
-                process_type: { type: string, description: "Whose settings apply; by default web, or the first." }
+                process_type: { type: string, description: "The process whose settings apply; by default web, or else the first." }
                 timeout_seconds: { type: integer, minimum: 1, maximum: 86400 }
                 reason: { type: string, maxLength: 500, description: Required in a protected environment. }
       responses:
@@ -38,7 +38,7 @@ paths:
   /v1/orgs/{org_id}/tasks/{task_id}:
     get:
       operationId: tasks.get
-      summary: A task
+      summary: Get a task
       responses:
         "200":
           description: The task
@@ -60,24 +60,24 @@ paths:
   /v1/orgs/{org_id}/tasks/{task_id}/output/stream:
     get:
       operationId: tasks.output
-      summary: The output of a task from its first line, as SSE or NDJSON
+      summary: Stream the output of a task from its first line, as SSE or NDJSON
       description: >-
         Log records, and an object of type task whenever the task changes. The last object has the type done, the task, and
         complete, which is false if the node could not be reached. With follow=true it is sent when the task has finished.
         After a lost connection, resume with the last cursor.
       responses:
         "200":
-          description: A stream
+          description: A stream of records
           content:
             text/event-stream: { schema: { type: string } }
             application/x-ndjson: { schema: { type: string } }
   /v1/orgs/{org_id}/envs/{env_id}/schedules:
     get:
       operationId: schedules.list
-      summary: Scheduled processes with their next and recent runs
+      summary: List scheduled processes with their next and recent runs
       responses:
         "200":
-          description: A page
+          description: A page of schedules
           content:
             application/json:
               schema:
@@ -117,7 +117,7 @@ components:
         kind: { enum: [release, run, scheduled] }
         process_type: { type: string }
         release_id: { $ref: "#/components/schemas/Id" }
-        deploy_id: { type: [string, "null"], description: Of a release command. }
+        deploy_id: { type: [string, "null"], description: "The deploy, if the task is a release command." }
         command: { type: array, items: { type: string }, description: "Redacted. Empty: the process's own command." }
         timeout_seconds: { type: integer, minimum: 1, description: Counted from started_at. }
         scheduled_for: { type: [string, "null"], description: Null unless a schedule created the task. }

@@ -2,10 +2,10 @@ paths:
   /v1/templates:
     get:
       operationId: templates.list
-      summary: Templates, of which VMs are made
+      summary: List VM templates
       responses:
         "200":
-          description: A page
+          description: A page of templates
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: templates.create
-      summary: Make a template of a VM, with its disk as it is now
+      summary: Create a template from the current disk of a VM
       requestBody:
         required: true
         content:
@@ -33,7 +33,7 @@ paths:
   /v1/templates/{template_id}:
     get:
       operationId: templates.get
-      summary: One template
+      summary: Get a template
       responses:
         "200":
           description: The template
@@ -42,7 +42,7 @@ paths:
               schema: { $ref: "#/components/schemas/Template" }
     patch:
       operationId: templates.update
-      summary: Change a template's name, labels or protection; its disk never changes
+      summary: Update a template's name, labels or protection; its disk is immutable
       requestBody:
         required: true
         content:
@@ -51,13 +51,13 @@ paths:
               type: object
               properties:
                 name: { type: string, minLength: 1, maxLength: 64 }
-                labels: { type: object, additionalProperties: { type: [string, "null"] }, description: "null removes one" }
+                labels: { type: object, additionalProperties: { type: [string, "null"] }, description: "A null value removes the label." }
                 protected: { type: boolean }
       responses:
         "200": { $ref: "#/components/responses/TemplateMutation" }
     delete:
       operationId: templates.delete
-      summary: Delete a template; VMs made of it stay
+      summary: Delete a template; VMs created from it are unaffected
       responses:
         "200": { $ref: "#/components/responses/TemplateMutation" }
 components:
@@ -101,8 +101,8 @@ components:
             memory_bytes: { type: integer }
             disk_bytes: { type: integer }
         labels: { type: object, additionalProperties: { type: string } }
-        protected: { type: boolean, description: "It cannot be deleted." }
+        protected: { type: boolean, description: "Whether deletion is refused." }
         status: { enum: [creating, available, error, deleting] }
         reason_code: { type: [string, "null"] }
-        node_id: { type: [string, "null"], description: "That has its disk; VMs of it are made there." }
-        source_id: { type: [string, "null"], description: "The VM that it was made of." }
+        node_id: { type: [string, "null"], description: "The node that has its disk. VMs are created from it on this node." }
+        source_id: { type: [string, "null"], description: "The VM that it was created from." }

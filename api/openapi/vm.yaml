@@ -2,10 +2,10 @@ paths:
   /v1/vms:
     get:
       operationId: vms.list
-      summary: VMs that people own
+      summary: List standalone VMs
       responses:
         "200":
-          description: A page
+          description: A page of VMs
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: vms.create
-      summary: Make a VM from an OCI image or a template, and perhaps start it
+      summary: Create a VM from an OCI image or a template, and optionally start it
       requestBody:
         required: true
         content:
@@ -26,12 +26,12 @@ paths:
               required: [name]
               properties:
                 name: { type: string, minLength: 1, maxLength: 64 }
-                image: { type: [string, "null"], maxLength: 512, description: "Tag or digest; resolved now, once." }
-                firmware: { type: [string, "null"], enum: [bios, uefi, null], description: "The image holds a disk with a system of its own, which this boots." }
-                ssh_keys: { type: array, maxItems: 32, items: { type: string }, description: "Public keys that the system on that disk lets in, if it runs cloud-init." }
-                template_id: { type: [string, "null"], description: "Instead of an image; what else is absent is as the template has it." }
-                command: { type: array, maxItems: 64, items: { type: string }, description: "Instead of the image's." }
-                driver: { type: [string, "null"], description: "The only one allowed; else the node's." }
+                image: { type: [string, "null"], maxLength: 512, description: "A reference with a tag or digest. It is resolved once, at creation." }
+                firmware: { type: [string, "null"], enum: [bios, uefi, null], description: "The firmware to boot with, for an image that holds a bootable disk." }
+                ssh_keys: { type: array, maxItems: 32, items: { type: string }, description: "SSH public keys to authorize, for a bootable disk that runs cloud-init." }
+                template_id: { type: [string, "null"], description: "An alternative to image. Absent settings are taken from the template." }
+                command: { type: array, maxItems: 64, items: { type: string }, description: "Replaces the image's command." }
+                driver: { type: [string, "null"], description: "The required driver. By default the node chooses." }
                 resources: { $ref: "#/components/schemas/VmSize" }
                 labels: { type: object, additionalProperties: { type: string } }
                 protected: { type: boolean }
@@ -42,7 +42,7 @@ paths:
   /v1/vms/{vm_id}:
     get:
       operationId: vms.get
-      summary: One VM
+      summary: Get a VM
       responses:
         "200":
           description: The VM
@@ -51,7 +51,7 @@ paths:
               schema: { $ref: "#/components/schemas/Vm" }
     patch:
       operationId: vms.update
-      summary: Change a VM; command and resources while it is stopped
+      summary: Update a VM; command and resources can change only while it is stopped
       requestBody:
         required: true
         content:
@@ -62,7 +62,7 @@ paths:
                 name: { type: string, minLength: 1, maxLength: 64 }
                 command: { type: array, maxItems: 64, items: { type: string } }
                 resources: { $ref: "#/components/schemas/VmSize" }
-                labels: { type: object, additionalProperties: { type: [string, "null"] }, description: "null removes one" }
+                labels: { type: object, additionalProperties: { type: [string, "null"] }, description: "A null value removes the label." }
                 protected: { type: boolean }
       responses:
         "200": { $ref: "#/components/responses/VmMutation" }
@@ -73,7 +73,7 @@ paths:
         - name: force
           in: query
           schema: { type: boolean, default: false }
-          description: Whatever it is doing.
+          description: Delete the VM even if it is not stopped.
       responses:
         "200": { $ref: "#/components/responses/VmMutation" }
   /v1/vms/{vm_id}/start:
@@ -86,42 +86,42 @@ paths:
   /v1/vms/{vm_id}/stop:
     post:
       operationId: vms.stop
-      summary: Ask a VM to stop, and end it after a while; its disk stays
+      summary: Shut a VM down, and kill it after a grace period; its disk is retained
       requestBody:
         content:
           application/json:
             schema:
               type: object
               properties:
-                grace_seconds: { type: integer, minimum: 1, maximum: 3600, description: "Until it is ended; 30 if absent." }
+                grace_seconds: { type: integer, minimum: 1, maximum: 3600, description: "The time until the VM is killed. Defaults to 30." }
       responses:
         "202": { $ref: "#/components/responses/VmMutation" }
         "200": { $ref: "#/components/responses/VmMutation" }
   /v1/vms/{vm_id}/reboot:
     post:
       operationId: vms.reboot
-      summary: Stop a VM and start it again, on the same node
+      summary: Reboot a VM on the same node
       responses:
         "200": { $ref: "#/components/responses/VmMutation" }
         "202": { $ref: "#/components/responses/VmMutation" }
   /v1/vms/{vm_id}/pause:
     post:
       operationId: vms.pause
-      summary: Hold a VM still, with everything it has in memory
+      summary: Pause a VM, retaining its memory
       responses:
         "202": { $ref: "#/components/responses/VmMutation" }
         "200": { $ref: "#/components/responses/VmMutation" }
   /v1/vms/{vm_id}/resume:
     post:
       operationId: vms.resume
-      summary: Let a paused VM go on
+      summary: Resume a paused VM
       responses:
         "202": { $ref: "#/components/responses/VmMutation" }
         "200": { $ref: "#/components/responses/VmMutation" }
   /v1/vms/{vm_id}/console:
     post:
       operationId: vms.console
-      summary: A single-use grant to run a command in a VM
+      summary: Create a single-use grant to run a command in a VM
       requestBody:
         required: true
         content:
@@ -145,10 +145,10 @@ paths:
   /v1/vms/{vm_id}/logs:
     get:
       operationId: vm_logs.list
-      summary: What a VM printed, the newest by default
+      summary: List the log records of a VM, by default the newest
       responses:
         "200":
-          description: A page; a node that did not answer is named by a record of type partial
+          description: A page of records; a record of type partial names a node that did not answer
           content:
             application/json:
               schema:
@@ -160,10 +160,10 @@ paths:
   /v1/vms/{vm_id}/logs/stream:
     get:
       operationId: vm_logs.stream
-      summary: What a VM prints, as it comes, as SSE or NDJSON
+      summary: Stream the log records of a VM as SSE or NDJSON
       responses:
         "200":
-          description: A stream
+          description: A stream of records
           content:
             text/event-stream: { schema: { type: string } }
             application/x-ndjson: { schema: { type: string } }
@@ -216,7 +216,7 @@ components:
       properties:
         cpu_millis: { type: integer, minimum: 50, description: "1000 per core; a weight, not a limit." }
         memory_bytes: { type: integer, minimum: 67108864, description: "A limit, never oversubscribed." }
-        disk_bytes: { type: integer, minimum: 268435456, description: "For what it writes; only grows." }
+        disk_bytes: { type: integer, minimum: 268435456, description: "The size of the writable disk. It can only grow." }
     Vm:
       type: object
       required: [id, created_at, updated_at, resource_version, name, image, command, resources, labels, protected, desired_state, status,
@@ -227,16 +227,16 @@ components:
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }
         resource_version: { type: integer }
-        name: { type: string, description: "Other VMs find it as <name>.vm.vt.internal." }
+        name: { type: string, description: "Other VMs resolve it as <name>.vm.vt.internal." }
         image:
           type: object
           required: [ref, digest]
           properties:
             ref: { type: string }
-            digest: { type: string, description: "What the reference named when the VM was made." }
-            firmware: { type: string, description: "What boots the disk in the image; absent: it is a root file system." }
-            ssh_keys: { type: array, items: { type: string }, description: "Whom the system on that disk lets in; absent without one." }
-        command: { type: array, items: { type: string }, description: "Empty: the image's." }
+            digest: { type: string, description: "The digest that the reference resolved to when the VM was created." }
+            firmware: { type: string, description: "The firmware that boots the disk in the image; absent if the image is a root file system." }
+            ssh_keys: { type: array, items: { type: string }, description: "The authorized SSH public keys; absent unless the image is a bootable disk." }
+        command: { type: array, items: { type: string }, description: "Empty if the image's command is used." }
         resources:
           type: object
           required: [cpu_millis, memory_bytes, disk_bytes]
@@ -245,20 +245,20 @@ components:
             memory_bytes: { type: integer }
             disk_bytes: { type: integer }
         labels: { type: object, additionalProperties: { type: string } }
-        protected: { type: boolean, description: "It cannot be deleted." }
+        protected: { type: boolean, description: "Whether deletion is refused." }
         desired_state: { enum: [running, paused, stopped] }
         status: { enum: [creating, stopped, scheduling, starting, running, paused, stopping, error, deleting] }
-        reason_code: { type: [string, "null"], description: "Why it is not as desired, or how it ended." }
+        reason_code: { type: [string, "null"], description: "Why it is not in the desired state, or how it stopped." }
         detail: { type: [string, "null"] }
-        exit_code: { type: [integer, "null"], description: "Of its command, if that ended by itself." }
+        exit_code: { type: [integer, "null"], description: "The exit code of its command, if that exited on its own." }
         status_since: { $ref: "#/components/schemas/Time" }
-        run_epoch: { type: integer, description: "Of its newest start; 0 before the first." }
-        node_id: { type: [string, "null"], description: "That has its disk; null before the first start." }
+        run_epoch: { type: integer, description: "Increases with each start; 0 before the first." }
+        node_id: { type: [string, "null"], description: "The node that has its disk; null before the first start." }
         driver: { type: [string, "null"] }
-        overlay_ipv6: { type: [string, "null"], description: "Kept until it is deleted." }
-        source_id: { type: [string, "null"], description: "The VM or template whose disk it began with." }
+        overlay_ipv6: { type: [string, "null"], description: "Its address, retained until the VM is deleted." }
+        source_id: { type: [string, "null"], description: "The VM or template whose disk it was copied from." }
         operation:
-          description: What it is busy with.
+          description: The disk operation in progress.
           oneOf:
             - type: object
               required: [id, kind]

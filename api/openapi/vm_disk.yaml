@@ -2,10 +2,10 @@ paths:
   /v1/vms/{vm_id}/snapshots:
     get:
       operationId: vm_snapshots.list
-      summary: Snapshots of a VM's disk
+      summary: List the snapshots of a VM's disk
       responses:
         "200":
-          description: A page
+          description: A page of snapshots
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: vm_snapshots.create
-      summary: Keep a VM's disk as it is now; a guest that runs is held still for a moment
+      summary: Create a snapshot of a VM's disk; a running guest is paused briefly
       requestBody:
         required: true
         content:
@@ -31,7 +31,7 @@ paths:
   /v1/vms/{vm_id}/snapshots/{snapshot_id}:
     get:
       operationId: vm_snapshots.get
-      summary: One snapshot
+      summary: Get a VM snapshot
       responses:
         "200":
           description: The snapshot
@@ -40,7 +40,7 @@ paths:
               schema: { $ref: "#/components/schemas/VmSnapshot" }
     delete:
       operationId: vm_snapshots.delete
-      summary: Delete a snapshot
+      summary: Delete a VM snapshot
       responses:
         "200":
           description: Deleted
@@ -50,7 +50,7 @@ paths:
   /v1/vms/{vm_id}/revert:
     post:
       operationId: vms.revert
-      summary: Give a stopped VM the disk of one of its snapshots
+      summary: Revert the disk of a stopped VM to a snapshot
       requestBody:
         required: true
         content:
@@ -58,14 +58,14 @@ paths:
             schema:
               type: object
               properties:
-                snapshot_id: { type: [string, "null"], description: "The newest if absent." }
+                snapshot_id: { type: [string, "null"], description: "Defaults to the newest snapshot." }
       responses:
         "202": { $ref: "#/components/responses/VmMutation" }
         "200": { $ref: "#/components/responses/VmMutation" }
   /v1/vms/{vm_id}/clone:
     post:
       operationId: vms.clone
-      summary: Make another VM with a VM's disk, as it is now or was at a snapshot
+      summary: Clone a VM from its current disk or from a snapshot
       requestBody:
         required: true
         content:
@@ -75,15 +75,15 @@ paths:
               required: [name]
               properties:
                 name: { type: string, minLength: 1, maxLength: 64 }
-                snapshot_id: { type: [string, "null"], description: "The disk as it is now if absent." }
-                start: { type: boolean, description: "Also starts it, once it is made." }
+                snapshot_id: { type: [string, "null"], description: "Defaults to the current disk." }
+                start: { type: boolean, description: "Start the clone when it is complete." }
       responses:
         "202": { $ref: "#/components/responses/VmMutation" }
         "200": { $ref: "#/components/responses/VmMutation" }
   /v1/vms/{vm_id}/migrate:
     post:
       operationId: vms.migrate
-      summary: Move a VM with its disk and address to another node; one that runs goes on there
+      summary: Migrate a VM with its disk and address to another node; a running VM continues to run there
       requestBody:
         required: true
         content:
@@ -99,10 +99,10 @@ paths:
   /v1/operations:
     get:
       operationId: operations.list
-      summary: What is, or was, done with disks of VMs
+      summary: List running and past VM disk operations
       responses:
         "200":
-          description: A page
+          description: A page of operations
           content:
             application/json:
               schema:
@@ -114,7 +114,7 @@ paths:
   /v1/operations/{operation_id}:
     get:
       operationId: operations.get
-      summary: One operation
+      summary: Get an operation
       responses:
         "200":
           description: The operation
@@ -124,7 +124,7 @@ paths:
   /v1/operations/{operation_id}/cancel:
     post:
       operationId: operations.cancel
-      summary: End an operation; what it would have made is not there
+      summary: Cancel an operation and discard its result
       responses:
         "200":
           description: The operation and the receipt
@@ -160,9 +160,9 @@ components:
         resource_version: { type: integer }
         vm_id: { type: string }
         note: { type: [string, "null"] }
-        status: { enum: [running, succeeded, failed], description: "running: it is being made." }
+        status: { enum: [running, succeeded, failed], description: "running means that the snapshot is being created." }
         size_bytes: { type: integer }
-        consistency: { type: [string, "null"], description: "application: its file system was in order; crash: as after a loss of power." }
+        consistency: { type: [string, "null"], description: "application: the file system was consistent; crash: as after a power loss." }
     Operation:
       type: object
       required: [id, created_at, updated_at, resource_version, vm_id, kind, status, reason_code, detail, snapshot_id, source_id, target_id,
@@ -173,13 +173,13 @@ components:
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }
         resource_version: { type: integer }
-        vm_id: { type: string, description: "Whose disk is read or written; it is busy meanwhile." }
+        vm_id: { type: string, description: "The VM whose disk is read or written. It is busy until the operation ends." }
         kind: { enum: [snapshot, revert, clone, create, migrate] }
         status: { enum: [running, succeeded, failed] }
         reason_code: { type: [string, "null"], description: "Why it failed." }
         detail: { type: [string, "null"] }
-        snapshot_id: { type: [string, "null"], description: "That is made or read." }
-        source_id: { type: [string, "null"], description: "The template that a VM is made of." }
-        target_id: { type: [string, "null"], description: "The VM or template that gets a clone." }
-        node_id: { type: [string, "null"], description: "Where a VM moves to." }
+        snapshot_id: { type: [string, "null"], description: "The snapshot that is created or read." }
+        source_id: { type: [string, "null"], description: "The template that a VM is created from." }
+        target_id: { type: [string, "null"], description: "The VM or template that a clone creates." }
+        node_id: { type: [string, "null"], description: "The target node of a migration." }
         deadline: { $ref: "#/components/schemas/Time" }

@@ -2,10 +2,10 @@ paths:
   /v1/orgs/{org_id}/volumes:
     get:
       operationId: volumes.list
-      summary: Volumes of the org
+      summary: List the volumes of an org
       responses:
         "200":
-          description: A page
+          description: A page of volumes
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: volumes.create
-      summary: Make a blank volume, and attach it if a process is named
+      summary: Create a blank volume, and attach it if a process is named
       requestBody:
         required: true
         content:
@@ -27,9 +27,9 @@ paths:
               properties:
                 name: { type: string }
                 size_bytes: { type: integer, minimum: 1073741824, description: A whole number of MiB. }
-                backup_enabled: { type: boolean, description: true unless given. }
+                backup_enabled: { type: boolean, description: "Defaults to true." }
                 env_id: { $ref: "#/components/schemas/Id" }
-                process_type: { type: string, description: With env_id and mount_path; attaches the volume at once. }
+                process_type: { type: string, description: "With env_id and mount_path, attaches the volume immediately." }
                 mount_path: { type: string }
                 read_only: { type: boolean }
       responses:
@@ -38,7 +38,7 @@ paths:
   /v1/orgs/{org_id}/volumes/{volume_id}:
     get:
       operationId: volumes.get
-      summary: A volume; also a deleted one while its bytes are held
+      summary: Get a volume, including a deleted one whose data is still retained
       responses:
         "200":
           description: The volume
@@ -47,7 +47,7 @@ paths:
               schema: { $ref: "#/components/schemas/Volume" }
     patch:
       operationId: volumes.update
-      summary: Rename a volume, or switch its backups
+      summary: Rename a volume, or enable or disable its backups
       requestBody:
         required: true
         content:
@@ -61,7 +61,7 @@ paths:
         "200": { $ref: "#/components/responses/VolumeMutation" }
     delete:
       operationId: volumes.delete
-      summary: Delete a volume that is not attached; its bytes are held for a while
+      summary: Delete an unattached volume; its data is retained for the undelete period
       responses:
         "200":
           description: Deleted
@@ -71,7 +71,7 @@ paths:
   /v1/orgs/{org_id}/volumes/{volume_id}/resize:
     post:
       operationId: volumes.resize
-      summary: Grow a volume; it is larger at the next start of its process
+      summary: Grow a volume; the new size applies at the next start of its process
       requestBody:
         required: true
         content:
@@ -86,7 +86,7 @@ paths:
   /v1/orgs/{org_id}/volumes/{volume_id}/adopt:
     post:
       operationId: volumes.adopt
-      summary: Say that a volume's disk is in another node now
+      summary: Rehome a volume whose disk was moved to another node
       requestBody:
         required: true
         content:
@@ -96,13 +96,13 @@ paths:
               required: [node_id]
               properties:
                 node_id: { $ref: "#/components/schemas/Id" }
-                pool: { type: string, description: "Of that node; without it the one of the same name." }
+                pool: { type: string, description: "The pool on that node. Defaults to the name of the volume's current pool." }
       responses:
         "200": { $ref: "#/components/responses/VolumeMutation" }
   /v1/orgs/{org_id}/volumes/{volume_id}/undelete:
     post:
       operationId: volumes.undelete
-      summary: Take a deletion back while the bytes are held
+      summary: Undelete a volume whose data is still retained
       requestBody:
         required: false
         content:
@@ -113,10 +113,10 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/attachments:
     get:
       operationId: attachments.list
-      summary: Which volumes the process types of an environment have, and where
+      summary: List the volume attachments of an environment
       responses:
         "200":
-          description: A page
+          description: A page of attachments
           content:
             application/json:
               schema:
@@ -127,7 +127,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: attachments.create
-      summary: Give a process type a volume; its instance is replaced in place
+      summary: Attach a volume to a process type; its instance is replaced in place
       requestBody:
         required: true
         content:
@@ -146,7 +146,7 @@ paths:
   /v1/orgs/{org_id}/attachments/{attachment_id}:
     get:
       operationId: attachments.get
-      summary: An attachment
+      summary: Get an attachment
       responses:
         "200":
           description: The attachment
@@ -155,7 +155,7 @@ paths:
               schema: { $ref: "#/components/schemas/Attachment" }
     delete:
       operationId: attachments.delete
-      summary: Detach a volume; with drain=true even while an instance uses it, which is then stopped
+      summary: Detach a volume; drain=true stops an instance that is using it
       responses:
         "200":
           description: Detached
@@ -165,7 +165,7 @@ paths:
   /v1/orgs/{org_id}/attachments/{attachment_id}/replace:
     post:
       operationId: attachments.replace
-      summary: Put another volume in the place of this one, while no instance runs
+      summary: Replace the attached volume with another, while no instance is running
       requestBody:
         required: true
         content:
@@ -181,10 +181,10 @@ paths:
   /v1/pools:
     get:
       operationId: pools.list
-      summary: The storage pools of all nodes, and how full they are
+      summary: List the storage pools of all nodes with their usage
       responses:
         "200":
-          description: All of them, by node
+          description: All pools, sorted by node
           content:
             application/json:
               schema:
@@ -225,12 +225,12 @@ components:
         node_name: { type: string }
         name: { type: string }
         kind: { type: string }
-        method: { type: string, description: "How snapshots are made: `reflink` or `copy`." }
-        state: { type: string, description: "`ok`, `filling` (a warning), `low` or `degraded` (nothing new is made there)." }
+        method: { type: string, description: "How snapshots are created: `reflink` or `copy`." }
+        state: { type: string, description: "`ok`, `filling` (a warning), `low` or `degraded`. The last two accept no new volumes." }
         detail: { type: [string, "null"], description: Why it is degraded. }
         capacity_bytes: { type: integer }
-        allocated_bytes: { type: integer, description: "The sizes of its volumes, deleted ones among them while they are held." }
-        free_bytes: { type: [integer, "null"], description: "Of its disk, as the node said last; null if it did not." }
+        allocated_bytes: { type: integer, description: "The total size of its volumes, including deleted ones that are not yet freed." }
+        free_bytes: { type: [integer, "null"], description: "The free disk space that the node last reported; null if it reported none." }
     Volume:
       type: object
       required: [id, org_id, name, size_bytes, filesystem, fs_uuid, pool, backup_enabled, home_node_id, managed_by,
@@ -250,7 +250,7 @@ components:
         home_node_id: { $ref: "#/components/schemas/Id" }
         restore_id: { $ref: "#/components/schemas/Id" }
         managed_by: { enum: [manifest, api] }
-        manifest_name: { type: string, description: What the environment's manifest calls it. }
+        manifest_name: { type: string, description: "Its name in the environment's manifest." }
         status: { enum: [creating, available, attaching, in_use, detaching, deleting, deleted, error] }
         reason_code: { type: [string, "null"] }
         detail: { type: [string, "null"] }
@@ -265,13 +265,13 @@ components:
         resource_version: { type: integer, minimum: 1 }
     Recovery:
       type: object
-      description: What its last good backup is worth; null where there was none.
+      description: The latest successful backup and restore; values are null where there was none.
       required: [last_backup_id, last_backup_at, backup_seconds, restore_seconds]
       properties:
         last_backup_id: { $ref: "#/components/schemas/NullableText" }
         last_backup_at: { type: [string, "null"], format: date-time }
-        backup_seconds: { type: [integer, "null"], description: How long it took. }
-        restore_seconds: { type: [integer, "null"], description: How long the last restore of the volume took. }
+        backup_seconds: { type: [integer, "null"], description: "The duration of that backup." }
+        restore_seconds: { type: [integer, "null"], description: "The duration of the volume's latest restore." }
     Attachment:
       type: object
       required: [id, org_id, project_id, app_id, env_id, volume_id, process_type, mount_path, read_only, managed_by,
@@ -288,7 +288,7 @@ components:
         read_only: { type: boolean }
         managed_by: { enum: [manifest, api] }
         manifest_name: { type: string }
-        held: { type: boolean, description: "No instance runs with the volume; it moves to another node." }
+        held: { type: boolean, description: "Whether a move prevents instances from running with the volume." }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }

@@ -2,10 +2,10 @@ paths:
   /v1/orgs/{org_id}/volumes/{volume_id}/snapshots:
     get:
       operationId: snapshots.list
-      summary: Snapshots of a volume
+      summary: List the snapshots of a volume
       responses:
         "200":
-          description: A page
+          description: A page of snapshots
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: snapshots.create
-      summary: Make a snapshot; it stays on the node of the volume
+      summary: Create a snapshot, stored on the volume's node
       requestBody:
         required: true
         content:
@@ -25,14 +25,14 @@ paths:
               type: object
               properties:
                 note: { type: string, maxLength: 256 }
-                kept: { type: boolean, description: Does not expire by itself. }
+                kept: { type: boolean, description: "Exempts the snapshot from expiry." }
       responses:
         "202": { $ref: "#/components/responses/VolumeSnapshotMutation" }
         "200": { $ref: "#/components/responses/VolumeSnapshotMutation" }
   /v1/orgs/{org_id}/snapshots/{snapshot_id}:
     get:
       operationId: snapshots.get
-      summary: A snapshot
+      summary: Get a snapshot
       responses:
         "200":
           description: The snapshot
@@ -51,10 +51,10 @@ paths:
   /v1/orgs/{org_id}/volumes/{volume_id}/backups:
     get:
       operationId: backups.list
-      summary: Backups of a volume
+      summary: List the backups of a volume
       responses:
         "200":
-          description: A page
+          description: A page of backups
           content:
             application/json:
               schema:
@@ -65,7 +65,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: backups.create
-      summary: Back a volume up now
+      summary: Start a backup of a volume
       requestBody:
         required: true
         content:
@@ -79,7 +79,7 @@ paths:
   /v1/orgs/{org_id}/backups/{backup_id}:
     get:
       operationId: backups.get
-      summary: A backup
+      summary: Get a backup
       responses:
         "200":
           description: The backup
@@ -89,7 +89,7 @@ paths:
   /v1/orgs/{org_id}/backups/{backup_id}/verify:
     post:
       operationId: backups.verify
-      summary: Restore a backup to a volume that goes again when every byte was checked
+      summary: Verify a backup by restoring it to a temporary volume and checking every byte
       requestBody:
         required: true
         content:
@@ -103,10 +103,10 @@ paths:
   /v1/orgs/{org_id}/restores:
     get:
       operationId: restores.list
-      summary: Restores
+      summary: List restores
       responses:
         "200":
-          description: A page
+          description: A page of restores
           content:
             application/json:
               schema:
@@ -135,7 +135,7 @@ paths:
   /v1/orgs/{org_id}/restores/{restore_id}:
     get:
       operationId: restores.get
-      summary: A restore
+      summary: Get a restore
       responses:
         "200":
           description: The restore
@@ -145,7 +145,7 @@ paths:
   /v1/nodes/{node_id}/impact:
     get:
       operationId: node_impact.get
-      summary: Which volumes are on a node, and what would be lost with it
+      summary: List the volumes on a node and the data that would be lost with it
       responses:
         "200":
           description: The volumes, at most 1000
@@ -208,7 +208,7 @@ components:
         status: { enum: [queued, running, succeeded, failed] }
         reason_code: { type: [string, "null"] }
         detail: { type: [string, "null"] }
-        size_bytes: { type: [integer, "null"], description: Read or written. }
+        size_bytes: { type: [integer, "null"], description: "Bytes read or written." }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }
@@ -224,7 +224,7 @@ components:
         cause: { enum: [schedule, api] }
         volume_name: { type: string }
         volume_size_bytes: { type: integer }
-        stored_bytes: { type: [integer, "null"], description: Added to the store. }
+        stored_bytes: { type: [integer, "null"], description: "Bytes added to the store." }
         id: { $ref: "#/components/schemas/Id" }
         org_id: { $ref: "#/components/schemas/Id" }
         project_id: { $ref: "#/components/schemas/Id" }
@@ -233,7 +233,7 @@ components:
         status: { enum: [queued, running, succeeded, failed] }
         reason_code: { type: [string, "null"] }
         detail: { type: [string, "null"] }
-        size_bytes: { type: [integer, "null"], description: Read or written. }
+        size_bytes: { type: [integer, "null"], description: "Bytes read or written." }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }
@@ -256,7 +256,7 @@ components:
         status: { enum: [queued, running, succeeded, failed] }
         reason_code: { type: [string, "null"] }
         detail: { type: [string, "null"] }
-        size_bytes: { type: [integer, "null"], description: Read or written. }
+        size_bytes: { type: [integer, "null"], description: "Bytes read or written." }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }
@@ -282,4 +282,4 @@ components:
               process_type: { $ref: "#/components/schemas/NullableText" }
               last_backup_id: { $ref: "#/components/schemas/NullableText" }
               last_backup_at: { type: [string, "null"], format: date-time }
-              loss_seconds: { type: [integer, "null"], description: "Since the last good backup; null if there is none." }
+              loss_seconds: { type: [integer, "null"], description: "The age of the latest successful backup; null if there is none." }

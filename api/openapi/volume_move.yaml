@@ -18,10 +18,10 @@ paths:
   /v1/orgs/{org_id}/moves:
     get:
       operationId: moves.list
-      summary: Moves of volumes
+      summary: List volume moves
       responses:
         "200":
-          description: A page
+          description: A page of moves
           content:
             application/json:
               schema:
@@ -33,7 +33,7 @@ paths:
   /v1/orgs/{org_id}/moves/{volume_move_id}:
     get:
       operationId: moves.get
-      summary: A move
+      summary: Get a volume move
       responses:
         "200":
           description: The move
@@ -43,7 +43,7 @@ paths:
   /v1/orgs/{org_id}/moves/{volume_move_id}/cancel:
     post:
       operationId: moves.cancel
-      summary: End a move before the new volume is in the old one's place; the process goes on as it was
+      summary: Cancel a move before the new volume replaces the old one; the process resumes with the old volume
       requestBody:
         required: true
         content:
@@ -84,7 +84,7 @@ components:
         status: { enum: [running, succeeded, failed, cancelled] }
         step:
           enum: [copying, stopping, saving, restoring, starting]
-          description: "From stopping to starting the process does not run."
+          description: The process does not run between the steps stopping and starting.
         step_since: { $ref: "#/components/schemas/Time" }
         reason_code: { type: [string, "null"] }
         detail: { type: [string, "null"] }

@@ -8,20 +8,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Takes secrets, and what is likely to be one, out of a command before it is written down (exec-and-logs.md §5). */
+/** Removes known and likely secrets from a command before it is stored. */
 public final class ArgvRedaction {
     private static final Pattern TELLING =
             Pattern.compile("pass|secret|token|key|credential|auth", Pattern.CASE_INSENSITIVE);
     private static final String REDACTED = "[redacted]";
     private static final int MAX_WORD = 256;
-    /** A shorter value is replaced only where it is a word of its own: elsewhere it would be found in everything. */
+    /**
+     * A shorter secret is replaced only where it is a whole argument, because as a substring it would match too much.
+     */
     private static final int MIN_PART = 8;
 
     private ArgvRedaction() {}
 
     /**
-     * The value of every flag or assignment whose name sounds like a secret is replaced, and so is every value of the environment; long words
-     * are cut.
+     * Replaces the value of every flag or assignment whose name suggests a secret, and every secret value of the
+     * environment. Truncates long arguments.
      */
     public static List<String> redact(List<String> argv, SecretBundle secrets) {
         List<String> out = new ArrayList<>();
@@ -46,13 +48,13 @@ public final class ArgvRedaction {
         return out;
     }
 
-    /** The same of a sentence: only whole values are looked for. */
+    /** Replaces the environment's secret values in free text. */
     public static String redact(String text, SecretBundle secrets) {
         return without(texts(secrets), text);
     }
 
     private static Map<String, String> texts(SecretBundle secrets) {
-        // Strings stay until they are collected; so do the words of the command, which hold the same.
+        // These strings cannot be wiped, but neither can the command's arguments, which hold the same values.
         Map<String, String> texts = new TreeMap<>();
         secrets.values().forEach((key, value) -> texts.put(key, new String(value.reveal(), StandardCharsets.UTF_8)));
         return texts;

@@ -13,15 +13,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what becomes of the sessions that this server relays: by itself where it leads, through the leader where it does not.
- * While nobody leads it waits, within bounds. Thread-safe.
+ * Stores the state changes of the sessions that this server relays: locally on the leader, otherwise through the
+ * leader. While there is no leader, it waits for a bounded time. Thread-safe.
  */
 final class ExecAuthority {
-    /** What a leader does by itself. */
+    /** The writes that the leader performs locally. */
     interface Writer {
         ExecConnection spend(String execId, String tokenSha256, String sourceNet, String serverId);
 
-        /** False if it was not written down. */
+        /** Returns false if the end was not stored. */
         boolean end(String execId, ExecEnd end);
     }
 
@@ -36,7 +36,7 @@ final class ExecAuthority {
 
     /**
      * @param self this server's id
-     * @param within how long it waits for a leader
+     * @param within how long to wait for a leader
      */
     ExecAuthority(Writer sessions, ExecServers servers, String self, Duration within) {
         this.within = within;
@@ -45,7 +45,7 @@ final class ExecAuthority {
         this.self = self;
     }
 
-    /** Spends the grant of a client that came to this server (EX2). */
+    /** Redeems the single-use grant of a client that connected to this server. */
     ExecConnection connect(String execId, String token, String sourceNet) {
         String hash = TokenSecrets.hash(token);
         long deadline = System.nanoTime() + within.toNanos();
@@ -60,7 +60,7 @@ final class ExecAuthority {
                     break;
                 }
             } catch (IOException e) {
-                log.info("the leader was lost while it spent a grant exec={}", execId, e);
+                log.info("lost the leader while redeeming an exec grant exec={}", execId, e);
                 lost = true;
             }
         } while (lookAgainBefore(deadline));
@@ -89,7 +89,10 @@ final class ExecAuthority {
         }
     }
 
-    /** Ends a session that this server relayed; if nobody writes it down in time, the reaper will. */
+    /**
+     * Ends a session that this server relayed. If that cannot be stored in time, {@link ExecReaper} ends the session
+     * later.
+     */
     void end(String execId, ExecEnd end) {
         long deadline = System.nanoTime() + within.toNanos();
         do {
@@ -103,14 +106,14 @@ final class ExecAuthority {
                     leader.get().end(execId, end);
                     return;
                 } catch (IOException e) {
-                    log.info("the leader was lost while it ended a session exec={}", execId, e);
+                    log.info("lost the leader while ending an exec session exec={}", execId, e);
                 }
             }
         } while (lookAgainBefore(deadline));
-        log.warn("nobody wrote down the end of a session exec={} reason={}", execId, end.reason());
+        log.warn("could not store the end of an exec session exec={} reason={}", execId, end.reason());
     }
 
-    /** False if it is too late, or if the thread shall end. */
+    /** Pauses before a retry. Returns false if the deadline has passed or the thread is interrupted. */
     private static boolean lookAgainBefore(long deadline) {
         LockSupport.parkNanos(LOOK_AGAIN.toNanos());
         return System.nanoTime() < deadline && !Thread.currentThread().isInterrupted();

@@ -2,20 +2,22 @@ package dev.vt.control.compute.exec;
 
 import java.time.Instant;
 
-/** What may be asked of an exec session. */
+/** The commands of an exec session. */
 sealed interface ExecCommand {
     record Grant(ExecEvent.Granted granted) implements ExecCommand {}
 
     /**
-     * @param serverId that relays it
+     * A client redeems the grant.
+     *
+     * @param serverId the server that relays the session
      * @param now decides whether the grant has expired
      */
     record Connect(String sourceNet, String serverId, Instant now) implements ExecCommand {}
 
     /**
-     * Another connection to a session that lost its client (EX10).
+     * A client reconnects to a session after losing its connection.
      *
-     * @param expiresAt of the token that it came with
+     * @param expiresAt the expiry of the resume token
      */
     record Resume(String sourceNet, String serverId, Instant expiresAt, Instant now) implements ExecCommand {}
 

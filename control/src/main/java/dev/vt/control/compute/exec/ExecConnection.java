@@ -1,6 +1,6 @@
 package dev.vt.control.compute.exec;
 
-/** What became of a client that came with a token. */
+/** The result of a client's attempt to connect with a token. */
 sealed interface ExecConnection {
     record Granted(ExecRequest request) implements ExecConnection {}
 
@@ -8,9 +8,9 @@ sealed interface ExecConnection {
     record Refused() implements ExecConnection {}
 
     /**
-     * Nobody could say in time, so nothing runs; the grant may be spent.
+     * No leader answered in time, so nothing runs. The grant may have been consumed.
      *
-     * @param code of api.md §5
+     * @param code an API error code
      */
     record Unavailable(String code) implements ExecConnection {}
 }

@@ -4,12 +4,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a session ended, and how much went through it (§5).
+ * How a session ended, and how many bytes it carried.
  *
- * @param exitCode null if the command did not end by itself
- * @param reason of api.md A16
- * @param bytesIn that the client sent; null if nobody knows any more
- * @param bytesOut that it was sent
+ * @param exitCode null if the command did not exit on its own
+ * @param reason the {@code end_reason} of the API
+ * @param bytesIn bytes from the client; null if unknown
+ * @param bytesOut bytes to the client; null if unknown
  */
 public record ExecEnd(
         @Nullable Integer exitCode,

@@ -2,12 +2,14 @@ package dev.vt.control.compute.exec;
 
 import java.util.List;
 
-/** What happened to an exec session (state.md §3). */
+/** The events of an exec session. */
 sealed interface ExecEvent {
     /**
-     * @param command redacted (§5); empty for connections to ports
-     * @param ports that connections may go to; empty for a command
-     * @param reason as given, redacted too; empty if none was
+     * A session was authorized.
+     *
+     * @param command redacted; empty for a port forward
+     * @param ports the ports that may be forwarded; empty for a command
+     * @param reason the user's justification, redacted; empty if none was given
      */
     record Granted(
             String instanceId, List<String> command, boolean tty, String expiresAt, List<Integer> ports, String reason)
@@ -19,8 +21,10 @@ sealed interface ExecEvent {
     }
 
     /**
+     * A client connected.
+     *
      * @param sourceNet the client's network, /24 or /48
-     * @param serverId that relays it; empty in events of the time when only the leader did
+     * @param serverId the server that relays the session; empty in older events, where it is always the leader
      */
     record Connected(String sourceNet, String serverId) implements ExecEvent {}
 

@@ -7,7 +7,7 @@ import dev.vt.kernel.Json;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Event types, versions and payloads; every form ever written has a golden file. */
+/** Converts exec session events to and from their stored form. Every form ever written has a golden file. */
 final class ExecEventCodec {
     static final String GRANTED = "exec_session.granted";
     static final String CONNECTED = "exec_session.connected";
@@ -58,7 +58,7 @@ final class ExecEventCodec {
         return out;
     }
 
-    /** @throws IllegalArgumentException on a type that is not an exec session's */
+    /** @throws IllegalArgumentException if the type is not an exec session event */
     static ExecEvent parse(String type, JsonNode payload) {
         return switch (type) {
             case GRANTED -> {

@@ -25,7 +25,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Registers the noun. */
+/** Registers exec sessions and port forwards. */
 public final class ExecFeature implements Feature {
     private final ExecHandlers handlers;
     private final ExecSessions sessions;
@@ -35,9 +35,9 @@ public final class ExecFeature implements Feature {
     private final ExecRights rights;
 
     /**
-     * @param vms by id
-     * @param envProtected (org id, env id)
-     * @param secrets what must not be written down with a command
+     * @param vms looks up a VM by id
+     * @param envProtected tests (org id, env id)
+     * @param secrets the values to redact from stored commands
      * @param self this server's id
      */
     public ExecFeature(
@@ -98,7 +98,7 @@ public final class ExecFeature implements Feature {
         schemas.resource(ExecFeature.class, "exec_session.events.json");
     }
 
-    /** What other servers may ask. */
+    /** Returns the gRPC service for other servers. */
     public BindableService forServers() {
         return new ExecPlaneService(sessions, relays::isOpen);
     }

@@ -5,7 +5,7 @@ import dev.vt.kernel.Json;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The payload of a WebSocket message: byte 0 is the type (exec-and-logs.md §2). */
+/** Encodes and decodes the payload of a WebSocket message. Byte 0 is the frame type. */
 final class ExecFrame {
     static final byte STDIN = 0x01;
     static final byte CONTROL = 0x10;
@@ -26,7 +26,9 @@ final class ExecFrame {
         return of(CONTROL, Json.bytes(message));
     }
 
-    /** The message of a control frame; empty for any other frame, and for one that is too large or not an object. */
+    /**
+     * Parses a control frame. Returns empty for any other frame, and for one that is too large or not a JSON object.
+     */
     static Optional<ObjectNode> control(byte[] frame) {
         if (frame.length < 2 || frame[0] != CONTROL || frame.length > MAX_CONTROL + 1) {
             return Optional.empty();

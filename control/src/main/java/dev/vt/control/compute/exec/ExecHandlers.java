@@ -42,9 +42,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** HTTP: grants, and what became of them. */
+/** HTTP endpoints to grant, resume, list and revoke exec sessions and port forwards. */
 final class ExecHandlers {
-    /** Body of a grant (exec-and-logs.md §1). */
+    /** The body of an exec request. */
     record Grant(
             @Nullable List<String> command,
             @Nullable Boolean tty,
@@ -61,16 +61,19 @@ final class ExecHandlers {
         }
     }
 
-    /** Body of a resumption: none. */
+    /** The body of a resume request, which has no fields. */
     record Resume() {}
 
-    /** Body of a grant to connect to ports. */
+    /** The body of a port forward request. */
     record Forward(
             @Nullable List<Integer> ports,
             @Nullable String reason,
             @Nullable Integer maxDurationS) {}
 
-    /** An instance that never becomes healthy needs a shell most; its node says whether its guest runs. */
+    /**
+     * Includes booting, because an instance that never becomes healthy needs a shell most. The node checks that the
+     * guest is running.
+     */
     private static final Set<String> MAY_RUN = Set.of("booting", "ready");
 
     private static final String FORWARD = "/v1/orgs/{org_id}/instances/{instance_id}/port-forwards";
@@ -154,13 +157,13 @@ final class ExecHandlers {
         return grant(call, target, request(call, target, body), body.reason(), "exec.grant");
     }
 
-    /** The same in a VM, for an operator. */
+    /** Grants an operator a session in a standalone VM. */
     private Reply console(Call call) {
         Grant body = call.body(Grant.class);
         check(body);
         if (orElse(body.resumeGraceS(), 0) > 0) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.NOT_SUPPORTED, "sessions in VMs cannot be resumed; leave resume_grace_s out"));
+                    Problem.of(ErrorCode.NOT_SUPPORTED, "sessions in VMs cannot be resumed; omit resume_grace_s"));
         }
         ExecTarget vm = vms.apply(call.pathParameter("vm_id")).orElseThrow(Refusals::notFound);
         refuseUnlessReachable(vm);
@@ -253,7 +256,7 @@ final class ExecHandlers {
                 this::connectable);
     }
 
-    /** A VM has no environment, so no secrets. */
+    /** Returns the secrets to redact. A VM has no environment, and so has none. */
     private SecretBundle known(@Nullable String envId) {
         if (envId == null) {
             return SecretBundle.empty();
@@ -261,13 +264,16 @@ final class ExecHandlers {
         try {
             return secrets.of(envId);
         } catch (MasterKeyUnavailableException | SealBrokenException e) {
-            // Who must find out why needs a shell most; what sounds like a secret is still taken out.
-            log.warn("secrets of an environment cannot be looked for in a command env={}", envId, e);
+            // Allow the session, which may be needed to diagnose this failure. Likely secrets are still redacted.
+            log.warn("cannot read the secrets of an environment to redact a command env={}", envId, e);
             return SecretBundle.empty();
         }
     }
 
-    /** Another token for a session whose client was cut off: only for whoever began it (EX10). */
+    /**
+     * Issues a new token for a session whose client was disconnected. Only the principal that started the session may
+     * resume it.
+     */
     private Reply resume(Call call) {
         if (call.bodyBytes().length > 0) {
             call.body(Resume.class);
@@ -282,14 +288,14 @@ final class ExecHandlers {
                     draft.expect(ExecSession.key(id), session.row().resourceVersion());
                     Optional<ExecRequest> waiting = sessions.resumable(id);
                     if (!(session.state() instanceof ExecState.Connected) || waiting.isEmpty()) {
-                        draft.refuse(Problem.of(
-                                ErrorCode.INVALID_STATE, "the session is over, or was not to outlive its connection"));
+                        draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "the session has ended or is not resumable"));
                         return;
                     }
                     ExecRequest.Holder holder = waiting.get().holder();
                     if (!holder.type().equals(call.caller().actor().type())
                             || !holder.id().equals(call.caller().actor().id())) {
-                        draft.refuse(Problem.of(ErrorCode.FORBIDDEN, "only who began the session may resume it"));
+                        draft.refuse(Problem.of(
+                                ErrorCode.FORBIDDEN, "only the principal that started the session may resume it"));
                         return;
                     }
                     sessions.keepGrant(draft, id, token, waiting.get());
@@ -313,12 +319,12 @@ final class ExecHandlers {
         new Checks()
                 .that(!command.isEmpty() && command.size() <= 64, "/command", "must have 1 to 64 words")
                 .that(bytes <= MAX_COMMAND_BYTES, "/command", "must be at most 8 KiB")
-                .that(command.stream().noneMatch(word -> word.indexOf('\0') >= 0), "/command", "must not hold NUL")
+                .that(command.stream().noneMatch(word -> word.indexOf('\0') >= 0), "/command", "must not contain NUL")
                 .that(env.size() <= 64, "/env", "must have at most 64 variables")
                 .that(
                         env.keySet().stream().allMatch(key -> key.matches("[A-Za-z_][A-Za-z0-9_]{0,127}")),
                         "/env",
-                        "has a name that is not a variable's")
+                        "contains an invalid variable name")
                 .between("/cols", (long) orElse(body.cols(), 80), 1, 1000)
                 .between("/rows", (long) orElse(body.rows(), 24), 1, 1000)
                 .between("/max_duration_s", (long) orElse(body.maxDurationS(), 3600), 60, MAX_SECONDS)
@@ -359,7 +365,7 @@ final class ExecHandlers {
                 >= most.execGrantsPerHour()) {
             throw new ProblemException(Problem.of(
                             ErrorCode.EXEC_LIMIT,
-                            "the org has begun " + most.execGrantsPerHour() + " sessions within an hour")
+                            "the org has started " + most.execGrantsPerHour() + " sessions within an hour")
                     .withHint("run several commands in one session, or raise limits.exec_grants_per_hour"));
         }
         return target;
@@ -368,11 +374,12 @@ final class ExecHandlers {
     private void refuseUnlessReachable(ExecTarget target) {
         if (!target.isRunning()) {
             throw new ProblemException(Problem.of(
-                    ErrorCode.INSTANCE_NOT_RUNNING, target.id() + " is " + target.status() + ", it takes no command"));
+                    ErrorCode.INSTANCE_NOT_RUNNING,
+                    target.id() + " is " + target.status() + " and cannot run a command"));
         }
         if (!links.isConnected(target.nodeId())) {
             throw new ProblemException(Problem.of(
-                    ErrorCode.NODE_UNREACHABLE, "the node of " + target.id() + " has no link to this server"));
+                    ErrorCode.NODE_UNREACHABLE, "the node of " + target.id() + " is not connected to this server"));
         }
     }
 

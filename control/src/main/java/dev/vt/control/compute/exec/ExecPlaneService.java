@@ -16,7 +16,10 @@ import dev.vt.kernel.Problem;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Predicate;
 
-/** What a server that relays sessions asks the leader, and the leader those that relay. */
+/**
+ * The gRPC service between servers. A relaying server asks the leader to connect and end sessions, and the leader asks
+ * which sessions a server still relays.
+ */
 final class ExecPlaneService extends ExecPlaneGrpc.ExecPlaneImplBase {
     static final int MAX_ASKED = 100;
 
@@ -41,7 +44,8 @@ final class ExecPlaneService extends ExecPlaneGrpc.ExecPlaneImplBase {
                                 .build());
             case ExecConnection.Refused() -> answer(out, ExecConnectResponse.getDefaultInstance());
             case ExecConnection.Unavailable(String code) ->
-                out.onError(GrpcProblems.exception(Problem.of(ErrorCode.NO_LEADER, "nothing was written: " + code)));
+                out.onError(GrpcProblems.exception(
+                        Problem.of(ErrorCode.NO_LEADER, "the connection was not stored: " + code)));
         }
     }
 
@@ -55,7 +59,8 @@ final class ExecPlaneService extends ExecPlaneGrpc.ExecPlaneImplBase {
         if (sessions.end(request.getExecId(), end)) {
             answer(out, ExecEndResponse.getDefaultInstance());
         } else {
-            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.NO_LEADER, "the end was not written down")));
+            out.onError(
+                    GrpcProblems.exception(Problem.of(ErrorCode.NO_LEADER, "the end of the session was not stored")));
         }
     }
 

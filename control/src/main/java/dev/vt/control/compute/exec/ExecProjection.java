@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code exec_session.*} → the core view {@code exec_sessions}. */
+/** Maintains the core view {@code exec_sessions}. */
 final class ExecProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "exec_sessions",

@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Ends sessions whose grant nobody used in time (EX4), and those that say they are connected but are not: their server died with
- * them, or could not tell the leader of their end. A server that does not answer keeps its sessions while it is a member; one that waits for
- * its client is left alone as long as it may wait (EX10). Runs on one thread.
+ * Ends sessions whose grant expired unused, and sessions that are recorded as connected but have no relay, because
+ * their server crashed or could not reach the leader. The sessions of an unreachable server are left open while it is a
+ * cluster member. A resumable session is left open for its grace period. Runs on one thread.
  */
 final class ExecReaper implements Reconciler {
     private final StateReader state;
-    /** Between the commit of the connection and its relay. */
+    /** The time allowed between storing a connection and opening its relay. */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
     private final ExecSessions sessions;
@@ -31,7 +31,7 @@ final class ExecReaper implements Reconciler {
     private final ExecServers servers;
     private final String self;
     private final Clock clock;
-    /** Since when nobody relays them. */
+    /** When each session was first seen without a relay. */
     private final Map<String, Instant> alone = new HashMap<>();
 
     /**

@@ -10,9 +10,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One session between a client's socket and an agent's stream. Frames from the node wait in a queue of {@link #WINDOW}; the node
- * is asked for one more only when one was written to the client. Frames to the node block while the stream is not ready. So a slow side
- * slows the other, and at most {@code WINDOW × 64 KiB} is held in each direction (EX8).
+ * Relays one session between a client's socket and an agent's stream, with back-pressure in both directions. Frames
+ * from the node wait in a queue of {@link #WINDOW}, and another is requested only when one is taken for the client.
+ * Writes to the node block while the stream is not ready. So at most {@code WINDOW × 64 KiB} is buffered in each
+ * direction.
  */
 final class ExecRelay implements AutoCloseable {
     static final int WINDOW = 4;
@@ -24,7 +25,7 @@ final class ExecRelay implements AutoCloseable {
     private @Nullable ServerCallStreamObserver<ExecToNode> out;
     private boolean closed;
     private boolean completed;
-    /** Without control frames. */
+    /** Excludes control frames. */
     private long bytesIn;
 
     private long bytesOut;
@@ -37,7 +38,7 @@ final class ExecRelay implements AutoCloseable {
         return nodeId;
     }
 
-    /** Called by the stream's thread; false if there was one before. */
+    /** Called by the stream's thread. Returns false if a stream is already attached or the relay is closed. */
     synchronized boolean attach(ServerCallStreamObserver<ExecToNode> stream) {
         if (out != null || closed) {
             return false;
@@ -48,7 +49,7 @@ final class ExecRelay implements AutoCloseable {
         return true;
     }
 
-    /** The stream may take more. */
+    /** Signals that the stream is ready for more frames. */
     synchronized void wake() {
         notifyAll();
     }
@@ -75,12 +76,12 @@ final class ExecRelay implements AutoCloseable {
         closed = true;
         notifyAll();
         if (!fromNode.offer(GONE)) {
-            // Full of frames that the reader still takes; it sees `closed` after the last.
+            // The queue is full; the reader sees `closed` after it takes the last frame.
             return;
         }
     }
 
-    /** The next frame; null if none came in time; empty array when the node is gone. */
+    /** Returns the next frame, null on timeout, or an empty array when the node has disconnected. */
     byte @Nullable [] next(Duration limit) throws InterruptedException {
         byte[] frame = fromNode.poll(limit.toMillis(), TimeUnit.MILLISECONDS);
         synchronized (this) {
@@ -95,7 +96,7 @@ final class ExecRelay implements AutoCloseable {
         return frame;
     }
 
-    /** Blocks until the stream takes it; false if the node is gone. */
+    /** Blocks until the stream accepts the frame. Returns false if the node has disconnected. */
     synchronized boolean toNode(byte[] frame) throws InterruptedException {
         while (true) {
             ServerCallStreamObserver<ExecToNode> stream = out;
@@ -117,12 +118,15 @@ final class ExecRelay implements AutoCloseable {
         return frame.length == 0 || frame[0] == ExecFrame.CONTROL || frame[0] == ExecFrame.EXIT ? 0 : frame.length - 1;
     }
 
-    /** With what went through here. */
+    /** Returns an end with this relay's byte counts. */
     synchronized ExecEnd counted(@Nullable Integer exitCode, String reason) {
         return new ExecEnd(exitCode, reason, bytesIn, bytesOut);
     }
 
-    /** Ends our half of the agent's call too, also when the agent has ended its own: a call left open would stay for ever. */
+    /**
+     * Completes the server's half of the agent's call, even if the agent has completed its own. Otherwise the call
+     * would leak.
+     */
     @Override
     public synchronized void close() {
         closed = true;

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sessions that are connected through this server, by id; joins what agents dial back to what waits for it. Thread-safe. */
+/**
+ * The registry of sessions that are connected through this server. Matches each stream that an agent opens to the relay
+ * that waits for it. Thread-safe.
+ */
 public final class ExecRelays implements ExecDialBack {
     private static final Logger log = LoggerFactory.getLogger(ExecRelays.class);
 
@@ -29,9 +32,9 @@ public final class ExecRelays implements ExecDialBack {
     }
 
     /**
-     * Asks the node for the session; empty if it has no link here.
+     * Asks the node to open the session. Returns empty if the node is not connected to this server.
      *
-     * @param received how many bytes of output the client has, of a session that is resumed
+     * @param received for a resumed session, the number of output bytes that the client already has
      */
     Optional<ExecRelay> open(String execId, ExecRequest request, int cols, int rows, long received) {
         ExecRelay relay = new ExecRelay(request.nodeId());
@@ -63,13 +66,13 @@ public final class ExecRelays implements ExecDialBack {
         return Optional.of(relay);
     }
 
-    /** Lets go of a relay, and of nothing that has taken its place. */
+    /** Closes and removes a relay, but not a newer one for the same session. */
     void forget(String execId, ExecRelay relay) {
         relays.remove(execId, relay);
         relay.close();
     }
 
-    /** Ends a session that is connected here; the agent kills its processes (EX11). */
+    /** Ends a session that is connected through this server. The agent kills its processes. */
     void revoke(String execId) {
         ExecRelay relay = relays.get(execId);
         if (relay != null) {
@@ -77,7 +80,7 @@ public final class ExecRelays implements ExecDialBack {
         }
     }
 
-    /** As above, of a session that another server may relay: every server hears every agent. */
+    /** Ends a session that any server may be relaying. This works because every agent is connected to every server. */
     void revoke(String execId, String nodeId) {
         links.send(
                 nodeId,
@@ -94,8 +97,8 @@ public final class ExecRelays implements ExecDialBack {
     @Override
     public StreamObserver<ExecFromNode> attach(String nodeId, ServerCallStreamObserver<ExecToNode> out) {
         NodeEnd end = new NodeEnd(nodeId, out);
-        // gRPC takes these before this method returns, and not later; with the second, writing to a dead call is
-        // harmless.
+        // gRPC accepts these handlers only before this method returns. With a cancel handler, writing to a cancelled
+        // call does not throw.
         out.setOnReadyHandler(end::ready);
         out.setOnCancelHandler(end::gone);
         out.disableAutoRequest();
@@ -108,7 +111,7 @@ public final class ExecRelays implements ExecDialBack {
         return relays.containsKey(execId);
     }
 
-    /** What an agent sends; the first message names the session. Called by the stream's thread. */
+    /** Receives an agent's messages; the first one names the session. Called by the stream's thread. */
     private final class NodeEnd implements StreamObserver<ExecFromNode> {
         private final String nodeId;
         private final ServerCallStreamObserver<ExecToNode> out;
@@ -136,7 +139,7 @@ public final class ExecRelays implements ExecDialBack {
 
         @Override
         public void onError(Throwable error) {
-            log.debug("exec stream of a node broke node={}", nodeId, error);
+            log.debug("exec stream from a node failed node={}", nodeId, error);
             gone();
         }
 

@@ -8,12 +8,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a grant lets its holder run; kept encrypted until it is used.
+ * The session that a grant authorizes. It is stored encrypted until the grant is redeemed.
  *
- * @param command empty for a session that carries connections
- * @param ports that connections may go to; empty for a command
- * @param resumeGraceS how long a session waits for a client that was cut off; 0 ends it at once
- * @param resumed whether the session runs already, and waits for its client (EX10)
+ * @param command empty for a port forward
+ * @param ports the ports that may be forwarded; empty for a command
+ * @param resumeGraceS how long the session waits for a disconnected client; 0 ends it immediately
+ * @param resumed whether the session is already running and waiting for its client
  */
 @JsonNaming(SnakeCaseStrategy.class)
 record ExecRequest(
@@ -32,11 +32,11 @@ record ExecRequest(
         boolean resumed,
         Holder holder) {
     /**
-     * Who was granted it, so that it ends with their rights (EX12).
+     * The principal that was granted the session. The session ends when this principal loses permission.
      *
-     * @param tokenId of the credential that asked, never the credential
-     * @param scopes of that credential
-     * @param orgId absent, as the environment, for a VM
+     * @param tokenId the id of the credential used, never the credential itself
+     * @param scopes the scopes of that credential
+     * @param orgId null for a VM, as is the environment
      */
     @JsonNaming(SnakeCaseStrategy.class)
     record Holder(
@@ -57,7 +57,7 @@ record ExecRequest(
         ports = List.copyOf(ports);
     }
 
-    /** What is left to say once it runs; holds no secret. */
+    /** Returns the request for resuming the session. It omits the command and variables, so it holds no secret. */
     ExecRequest resume() {
         return new ExecRequest(
                 instanceId,

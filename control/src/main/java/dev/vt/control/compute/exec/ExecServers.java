@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 
-/** What servers of the cluster ask each other about exec sessions. Thread-safe. */
+/** The calls about exec sessions that one server makes to others. Thread-safe. */
 public interface ExecServers {
-    /** No other server; the log refuses what this one may not do. */
+    /** For a server without peers. The event log rejects any write that it is not allowed to make. */
     ExecServers ALONE = new ExecServers() {
         @Override
         public boolean leads() {
@@ -24,30 +24,31 @@ public interface ExecServers {
         }
     };
 
-    /** Another server, which leads. */
+    /** The leader, when it is another server. */
     interface Leader {
         /**
-         * Spends a grant for this server.
+         * Redeems a grant on behalf of this server.
          *
-         * @return what the grant lets run, as JSON; empty if the token is wrong, used or expired
-         * @throws IOException if it does not answer, or leads no more: the grant may be spent all the same
+         * @return the authorized request as JSON; empty if the token is wrong, used or expired
+         * @throws IOException if the server does not answer or is no longer the leader; the grant may still have been
+         *     consumed
          */
         Optional<byte[]> connect(String execId, String tokenSha256, String sourceNet) throws IOException;
 
-        /** @throws IOException as above */
+        /** @throws IOException if the server does not answer or is no longer the leader */
         void end(String execId, ExecEnd end) throws IOException;
     }
 
-    /** Whether this server writes by itself. */
+    /** Whether this server is the leader. */
     boolean leads();
 
-    /** Empty if none is known, or if it is this server. */
+    /** Returns empty if the leader is unknown or is this server. */
     Optional<Leader> leader();
 
     /**
-     * Which of the sessions another server relays.
+     * Returns those of the sessions that another server is relaying.
      *
-     * @return none if it is no member any more; empty if it does not answer, though it is
+     * @return an empty set if it is no longer a member; an empty optional if it is a member but does not answer
      */
     Optional<Set<String>> relayed(String serverId, Set<String> execIds);
 }

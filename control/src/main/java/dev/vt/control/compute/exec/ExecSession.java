@@ -14,11 +14,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An exec session as the view shows it.
+ * An exec session, as stored in the view.
  *
  * @param status {@code granted}, {@code connected} or {@code ended}
- * @param serverId that relays it or did; empty before it was connected
- * @param ports that its connections may go to; null for a command
+ * @param serverId the server that relays or relayed it; empty until it is connected
+ * @param ports the ports that may be forwarded; null for a command
  */
 record ExecSession(
         AggregateRow row,

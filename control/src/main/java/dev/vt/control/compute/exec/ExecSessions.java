@@ -21,13 +21,13 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Grants and the states of sessions. Thread-safe. */
+/** Stores and redeems grants, and queries and ends sessions. Thread-safe. */
 final class ExecSessions implements ExecAuthority.Writer {
     static final String GRANT_PREFIX = "vt_xg_";
     static final Duration GRANT_LIFE = Duration.ofSeconds(60);
 
     private static final String GRANT = "exec_grant";
-    /** What a client that was cut off may go on with; goes with the session. */
+    /** The side record that holds the request for resuming a session. It is deleted when the session ends. */
     private static final String RESUME = "exec_resume";
 
     private final StateReader state;
@@ -53,7 +53,11 @@ final class ExecSessions implements ExecAuthority.Writer {
         return find(id).filter(session -> orgId.equals(session.row().orgId()));
     }
 
-    /** @param forward whether those are counted that carry connections, or those that run a command */
+    /**
+     * Counts open sessions.
+     *
+     * @param forward true to count port forwards, false to count commands
+     */
     long open(String column, String value, boolean forward) {
         return state.read(handle -> handle.createQuery("SELECT count(*) FROM exec_sessions WHERE " + column
                         + " = :value AND ports IS " + (forward ? "NOT NULL" : "NULL")
@@ -73,7 +77,7 @@ final class ExecSessions implements ExecAuthority.Writer {
                 .one());
     }
 
-    /** Keeps the token's hash, and the full request under the master key, until use or expiry (EX1). */
+    /** Stores the token's hash, and the full request under the master key, until the grant is redeemed or expires. */
     void keepGrant(Draft draft, String execId, String token, ExecRequest request) {
         byte[] plain = Json.bytes(request);
         byte[] sealed = keys.wrap(plain, context(execId));
@@ -97,7 +101,7 @@ final class ExecSessions implements ExecAuthority.Writer {
         }
     }
 
-    /** What a session that lost its client goes on with; empty if it does not wait for one. */
+    /** Returns the request for resuming a session; empty if the session is not resumable. */
     Optional<ExecRequest> resumable(String execId) {
         return state.side(RESUME, execId).map(record -> Json.read(record.content(), ExecRequest.class));
     }
@@ -107,9 +111,9 @@ final class ExecSessions implements ExecAuthority.Writer {
     }
 
     /**
-     * Spends a grant: exactly one caller, on any server, gets the request (EX2). Only the leader can.
+     * Redeems a grant. Exactly one caller in the cluster gets the request. Succeeds only on the leader.
      *
-     * @param serverId that will relay the session
+     * @param serverId the server that will relay the session
      */
     @Override
     public ExecConnection spend(String execId, String tokenSha256, String sourceNet, String serverId) {
@@ -161,9 +165,9 @@ final class ExecSessions implements ExecAuthority.Writer {
     }
 
     /**
-     * Ends a session; one that has ended stays as it is. Only the leader can.
+     * Ends a session unless it has already ended. Succeeds only on the leader.
      *
-     * @return false if it was not written down
+     * @return false if the end was not stored
      */
     @Override
     public boolean end(String execId, ExecEnd end) {

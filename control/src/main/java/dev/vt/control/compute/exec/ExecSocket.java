@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's WebSocket (exec-and-logs.md §2). Incoming frames run on the connection's virtual thread, which may block: that is the
- * back-pressure towards the client. Frames to the client are written by one pump thread; both writers share {@link #lock}.
+ * Handles one client's WebSocket. Incoming frames are handled on the connection's virtual thread, which may block to
+ * apply back-pressure to the client. One pump thread writes the node's frames to the client. Both threads write under
+ * {@link #lock}.
  */
 final class ExecSocket implements WsListener {
     static final String SUBPROTOCOL = "vt.exec.v1";
@@ -69,7 +70,7 @@ final class ExecSocket implements WsListener {
     @Override
     public Optional<Headers> onHttpUpgrade(HttpPrologue prologue, Headers headers) throws WsUpgradeException {
         if (!fromHere(headers)) {
-            throw new WsUpgradeException("the page that asks is not of this server");
+            throw new WsUpgradeException("cross-origin WebSocket requests are not allowed");
         }
         String[] parts = prologue.uriPath().path().split("/", -1);
         execId = parts.length >= 4 ? parts[3] : "";
@@ -86,7 +87,10 @@ final class ExecSocket implements WsListener {
         return Optional.of(answer);
     }
 
-    /** A browser says which page asks, and only our own may (A21, SC-16); other programs say nothing. */
+    /**
+     * Prevents cross-site WebSocket hijacking. Browsers send an Origin header, which must match this server; other
+     * clients send none.
+     */
     private static boolean fromHere(Headers headers) {
         String origin = headers.first(HeaderNames.ORIGIN).orElse("");
         String host = headers.first(HeaderNames.HOST).orElse("");
@@ -95,7 +99,9 @@ final class ExecSocket implements WsListener {
                 || Gatekeeper.sameOrigin(origin, host, false);
     }
 
-    /** Helidon ends the connection's thread, and tells nobody, when a client just vanishes; so somebody waits for its end. */
+    /**
+     * When a client disappears, Helidon ends the connection's thread without a callback, so a watcher thread joins it.
+     */
     @Override
     public void onOpen(WsSession session) {
         Thread connection = Thread.currentThread();
@@ -109,7 +115,7 @@ final class ExecSocket implements WsListener {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (RuntimeException e) {
-                log.debug("exec socket broke exec={}", execId, e);
+                log.debug("exec socket failed exec={}", execId, e);
                 gone();
             }
         });
@@ -209,7 +215,7 @@ final class ExecSocket implements WsListener {
     private void granted(WsSession session, ObjectNode hello, ExecRequest granted) {
         request = granted;
         try {
-            // Access may have been lost since the grant, and a command needs no time to do harm.
+            // Check before starting: access may have been lost since the grant, and a command can do harm immediately.
             rights.require(granted.holder());
         } catch (ProblemException refused) {
             relays.revoke(execId, granted.nodeId());
@@ -228,7 +234,7 @@ final class ExecSocket implements WsListener {
         ExecRelay to = opened.get();
         relay = to;
         if (!granted.resumed()) {
-            // Of a session that is resumed only the node knows what is left to replay.
+            // For a resumed session the node sends the welcome, because only it knows what is left to replay.
             ObjectNode welcome = Json.object().put("type", "welcome").put("v", 1);
             send(session, ExecFrame.control(welcome.put("replay_bytes", 0).put("missed_bytes", 0)));
         }
@@ -243,7 +249,7 @@ final class ExecSocket implements WsListener {
         }
     }
 
-    /** Node → client, until the exit frame or until either side is gone. */
+    /** Copies frames from the node to the client, until the exit frame or until either side disconnects. */
     private void pump(WsSession session, ExecRequest granted, ExecRelay from) {
         try (AccessWatch _ = rights.watch(granted.holder(), cause -> accessLost(granted, from, cause))) {
             if (!from.awaitAttached(ATTACH_LIMIT) && loss == null) {
@@ -282,7 +288,7 @@ final class ExecSocket implements WsListener {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            log.debug("exec socket broke exec={}", execId, e);
+            log.debug("exec socket failed exec={}", execId, e);
             gone();
         }
     }
@@ -318,7 +324,8 @@ final class ExecSocket implements WsListener {
         JsonNode exit = Json.parse(Arrays.copyOfRange(frame, 1, frame.length));
         Integer code = exit.hasNonNull("exit_code") ? exit.path("exit_code").asInt() : null;
         String reason = ExecEnd.recordedReason(exit.path("reason").asText("exited"));
-        // The node has counted over all connections of the session; of forwarded ports there is one.
+        // The node's counts cover all connections of the session. A port forward has only this one, so the relay's
+        // counts suffice.
         sessions.end(
                 execId,
                 exit.hasNonNull("bytes_in")
@@ -333,7 +340,7 @@ final class ExecSocket implements WsListener {
         close(session, CLOSE_NORMAL, reason);
     }
 
-    /** With the bytes that went through here, unless there may have been other connections. */
+    /** Includes the relay's byte counts, unless the session is resumable and may have had other connections. */
     private ExecEnd ended(@Nullable ExecRelay through, @Nullable Integer exitCode, String reason) {
         ExecRequest granted = request;
         return through == null || granted == null || granted.resumeGraceS() > 0
@@ -341,7 +348,7 @@ final class ExecSocket implements WsListener {
                 : through.counted(exitCode, reason);
     }
 
-    /** The node has no link here any more, or none yet. A session that waits for its client may still run there. */
+    /** Handles a node that is not connected to this server. A resumable session may still be running there. */
     private void lost(WsSession session, @Nullable ExecRelay to) {
         ExecRequest granted = request;
         if (granted != null && granted.resumeGraceS() > 0) {
@@ -358,7 +365,7 @@ final class ExecSocket implements WsListener {
         try {
             sessions.end(execId, ended(to, null, reason));
         } finally {
-            // The client hears of it also from a server that cannot write any more; whoever reaps ends the record.
+            // Notify the client even if the end could not be stored. The reaper then ends the session.
             if (to != null) {
                 relays.forget(execId, to);
             }
@@ -392,7 +399,7 @@ final class ExecSocket implements WsListener {
 
     @Override
     public void onError(WsSession session, Throwable error) {
-        log.debug("exec socket broke exec={}", execId, error);
+        log.debug("exec socket failed exec={}", execId, error);
         gone();
     }
 
@@ -407,7 +414,10 @@ final class ExecSocket implements WsListener {
         }
     }
 
-    /** Ends the session, unless it waits: then the node alone keeps it, and the reaper ends the record (EX10). */
+    /**
+     * Ends the session unless it is resumable. A resumable session continues on the node, and the reaper ends it after
+     * the grace period.
+     */
     private void clientGone() {
         ExecRequest granted = request;
         ExecRelay to = relay;

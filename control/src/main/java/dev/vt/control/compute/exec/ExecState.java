@@ -2,7 +2,7 @@ package dev.vt.control.compute.exec;
 
 import java.time.Instant;
 
-/** What an exec session is, by its events. */
+/** The state of an exec session that {@link ExecDecider} works on. */
 sealed interface ExecState {
     record Absent() implements ExecState {}
 

@@ -3,10 +3,10 @@ package dev.vt.control.compute.exec;
 import dev.vt.eventlog.Owner;
 
 /**
- * What a command can run in: an instance, or a VM that a person owns.
+ * The instance or standalone VM in which a command runs.
  *
- * @param nodeId that has it; empty if none has yet
- * @param isRunning whether its guest takes commands
- * @param status for people
+ * @param nodeId its node; empty if it has none yet
+ * @param isRunning whether its guest accepts commands
+ * @param status its status, for error messages
  */
 public record ExecTarget(String id, Owner owner, String nodeId, boolean isRunning, String status) {}

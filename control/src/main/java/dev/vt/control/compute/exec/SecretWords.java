@@ -2,9 +2,9 @@ package dev.vt.control.compute.exec;
 
 import dev.vt.manifest.secrets.SecretBundle;
 
-/** The secrets of an environment, to be found in what people type (exec-and-logs.md §5). Thread-safe. */
+/** Supplies the secrets of an environment, for redacting them from user input. Thread-safe. */
 @FunctionalInterface
 public interface SecretWords {
-    /** The current values; the caller closes them. */
+    /** Returns the current values. The caller must close the bundle. */
     SecretBundle of(String envId);
 }

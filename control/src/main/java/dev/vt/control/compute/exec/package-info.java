@@ -1,19 +1,23 @@
 /**
- * Exec sessions: a command in a running instance, relayed (exec-and-logs.md §§1–5).
+ * Exec sessions, which relay a command in a running instance or VM to a client.
  *
  * <pre>
  * granted → connected ⟲ → ended;  granted → ended (connect_timeout, operator_revoked)
  * client ⇄ WebSocket ⇄ ExecRelay ⇄ gRPC stream the agent dialled back ⇄ agent ⇄ guest
  * </pre>
  *
- * <p>A grant is used once, and the log decides by whom: {@code exec_session.connected} carries the expected sequence and removes the grant in
- * one batch (EX2). The token travels in the first frame only (EX3).
+ * <p>A grant is single-use. The event log enforces that: one batch appends {@code exec_session.connected} at the
+ * expected sequence
+ * number and deletes the grant. The token is sent only in the first frame, never in a URL.
  *
- * <p>A session that may wait for a client that was cut off stays connected meanwhile: the node holds its output, and whoever began it gets another
- * token, for any server (EX10). A port forward is a session that carries connections instead of a command
- * ({@link dev.vt.kernel.tunnel}, ADR 89): the same grant, path, limits, audit and end.
+ * <p>A resumable session stays connected after its client is disconnected. The node buffers its output, and the
+ * principal that
+ * started it can get a new token, valid on any server. A port forward is a session that carries connections instead of
+ * a command
+ * ({@link dev.vt.kernel.tunnel}, ADR 89), with the same grant, path, limits, audit and lifecycle.
  *
- * <p><b>Architecture Invariant:</b> bytes are relayed under back-pressure and never dropped (EX8); content is never recorded (§5).
+ * <p><b>Architecture Invariant:</b> bytes are relayed with back-pressure and never dropped. Session content is never
+ * recorded.
  */
 @NullMarked
 package dev.vt.control.compute.exec;

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where a reader is in all instances of its query (LG9): per instance {@code boot:seq} of the last record, bound to the filters.
- * Mutable; used by one thread.
+ * A reader's position in each instance of its query: the {@code boot:seq} of the last record. It is valid only with the
+ * same filters. Mutable; used by one thread.
  */
 final class LogCursor {
     private final String filters;
@@ -24,7 +24,7 @@ final class LogCursor {
         this.filters = filters;
     }
 
-    /** @param filters a canonical text of everything that decides which records are seen */
+    /** @param filters a canonical form of all filters that select records */
     static LogCursor start(String filters) {
         return new LogCursor(
                 Digests.sha256Hex(filters.getBytes(StandardCharsets.UTF_8)).substring(0, 16));
@@ -43,9 +43,9 @@ final class LogCursor {
                 return cursor;
             }
         } catch (IllegalArgumentException malformed) {
-            // Falls through to the refusal: a cursor is opaque, and any other text is equally wrong.
+            // Fall through to the refusal: a cursor is opaque, so malformed and foreign ones get the same error.
         }
-        throw new ProblemException(Problem.of(ErrorCode.CURSOR_INVALID, "the cursor is not one of this query")
+        throw new ProblemException(Problem.of(ErrorCode.CURSOR_INVALID, "the cursor does not belong to this query")
                 .withHint("start again without a cursor"));
     }
 
@@ -53,7 +53,6 @@ final class LogCursor {
         return Map.copyOf(after);
     }
 
-    /** Another one at the same place. */
     LogCursor copy() {
         LogCursor copy = new LogCursor(filters);
         copy.after.putAll(after);
@@ -66,7 +65,7 @@ final class LogCursor {
 
     void passed(ObjectNode record) {
         String instance = record.path("instance_id").asText();
-        // A gap is passed with the last number that it covers.
+        // A gap record advances the cursor to the last sequence number that it covers.
         long last = record.path("seq").asLong(record.path("to_seq").asLong());
         if (!instance.isEmpty() && last > 0) {
             after.put(instance, record.path("boot_id").asText() + ":" + last);

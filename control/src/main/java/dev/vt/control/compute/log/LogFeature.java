@@ -18,9 +18,9 @@ public final class LogFeature implements Feature {
     private final LogHandlers handlers;
 
     /**
-     * @param envExists (org id, env id)
-     * @param vmNodes where a VM is, by its id; an empty text: nowhere yet
-     * @param readAudit told before logs of an env are read; refuses by exception
+     * @param envExists tests (org id, env id)
+     * @param vmNodes returns the node of a VM by its id; an empty string if it has none yet
+     * @param readAudit called before the logs of an environment are read; throws to refuse
      */
     public LogFeature(
             InstanceDirectory instances,

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a reader wants to see (exec-and-logs.md §8). */
+/** The filters of a log query. */
 record LogFilter(
         @Nullable String processType,
         @Nullable String instanceId,
@@ -73,7 +73,7 @@ record LogFilter(
                 && (releaseId == null || releaseId.equals(instance.releaseId()));
     }
 
-    /** All that decides which records are seen; not how many at a time. */
+    /** Returns the canonical form of the filters that select records. It excludes the page size. */
     String identity(String envId) {
         return String.join(
                 "\n",

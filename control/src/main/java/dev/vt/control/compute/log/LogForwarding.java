@@ -9,20 +9,21 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where nodes send lines of workloads, as the cluster's configuration says it: {@code NAME=URL ENV}. The environment's secrets whose names begin with the
- * forwarder's are its credentials, and nodes get these and no others (ADR 151). Thread-safe.
+ * Supplies nodes with the log forwarders of the cluster configuration: {@code NAME=URL ENV}. A forwarder's credentials
+ * are the secrets of that environment whose names start with the forwarder's name, and nodes receive only those (ADR
+ * 151). Thread-safe.
  */
 public final class LogForwarding {
     private final Supplier<List<String>> configured;
     private final SecretDelivery secrets;
 
-    /** @param configured asked for each plan */
+    /** @param configured read for each plan */
     public LogForwarding(Supplier<List<String>> configured, SecretDelivery secrets) {
         this.configured = configured;
         this.secrets = secrets;
     }
 
-    /** For every node; in the order of the configuration. */
+    /** Returns the forwarders in configuration order. They are the same for every node. */
     public List<NodePlan.LogForwarder> plan() {
         return configured.get().stream()
                 .map(text -> {
@@ -36,14 +37,14 @@ public final class LogForwarding {
                 .toList();
     }
 
-    /** Whether this version has the forwarder's credentials now. */
+    /** Whether this version of the secrets holds the forwarder's current credentials. */
     public boolean uses(String name, String versionId) {
         return plan().stream()
                 .anyMatch(
                         each -> each.destination().startsWith(name + "=") && versionId.equals(each.secretsVersionId()));
     }
 
-    /** Its credentials as a canonical file, to be closed. */
+    /** Returns the forwarder's credentials as a canonical secrets file. The caller must close it. */
     public Optional<SecretBytes> open(String name, String versionId) {
         String prefix = name.toUpperCase(Locale.ROOT).replace('-', '_') + "_";
         return secrets.open(versionId, key -> key.startsWith(prefix));

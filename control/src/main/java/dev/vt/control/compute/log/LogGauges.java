@@ -9,7 +9,7 @@ import dev.vt.control.fleet.node.Nodes;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads from what nodes said last how many lines are missing, and why (LG6). Thread-safe. */
+/** Publishes the number of dropped log lines by reason, from the latest node heartbeats. Thread-safe. */
 public final class LogGauges implements Runnable {
     private final ServerMetrics metrics;
     private final Nodes nodes;
@@ -31,7 +31,7 @@ public final class LogGauges implements Runnable {
                     .ifPresent(last -> last.observed()
                             .path("log_losses")
                             .properties()
-                            // Whatever else a node says is no series.
+                            // Ignore unknown reasons, so that a node cannot create metric series.
                             .forEach(each -> dropped.computeIfPresent(
                                     each.getKey(),
                                     (reason, sum) -> sum + each.getValue().asLong())));

@@ -30,14 +30,14 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** HTTP: the newest lines, history by cursor, and following. */
+/** HTTP endpoints to read the newest log lines, page through history, and follow logs. */
 final class LogHandlers {
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/logs";
     private static final String VM = "/v1/vms/{vm_id}/logs";
     private static final Set<String> VM_PARAMETERS =
             Set.of("stream", "since", "until", "tail_lines", "contains", "limit", "cursor");
     private static final Duration NODE_LIMIT = Duration.ofSeconds(5);
-    /** A node that searches for longer is left out of a page, which says so (LG13). */
+    /** A node that searches for longer is omitted from the page, which marks it as partial. */
     private static final Duration SEARCH_LIMIT = Duration.ofSeconds(30);
 
     private static final Duration ASK_AGAIN = Duration.ofSeconds(30);
@@ -45,7 +45,7 @@ final class LogHandlers {
     private static final Duration JOIN_PERIOD = Duration.ofSeconds(2);
     private static final Duration HEAD_PERIOD = Duration.ofSeconds(10);
     private static final int MAX_LIMIT = 10_000;
-    /** Records held for the merge window, and characters of their lines; beyond it nodes wait (LG12). */
+    /** Limits on the records and characters buffered for the merge window. Beyond them, nodes are not read. */
     private static final int MAX_HELD = 4096;
 
     private static final int MAX_HELD_CHARACTERS = 1 << 20;
@@ -60,9 +60,9 @@ final class LogHandlers {
     private final Clock clock;
 
     /**
-     * @param envExists (org id, env id)
-     * @param vmNodes where a VM is, by its id; an empty text: nowhere yet
-     * @param readAudit told before logs of an env are read; refuses by exception
+     * @param envExists tests (org id, env id)
+     * @param vmNodes returns the node of a VM by its id; an empty string if it has none yet
+     * @param readAudit called before the logs of an environment are read; throws to refuse
      */
     LogHandlers(
             InstanceDirectory instances,
@@ -105,11 +105,10 @@ final class LogHandlers {
     }
 
     /**
-     * What logs are read of.
+     * The environment or VM whose logs are read.
      *
-     * @param id of an environment or a VM
-     * @param byNode the instances whose lines are wanted now, by node
-     * @param audit called before anything is read; refuses by exception
+     * @param byNode returns the instances that currently match the filter, by node
+     * @param audit called before anything is read; throws to refuse
      */
     private record Source(String id, Function<LogFilter, Map<String, List<String>>> byNode, Runnable audit) {}
 
@@ -122,7 +121,6 @@ final class LogHandlers {
         return new Source(envId, filter -> byNode(orgId, envId, filter), () -> readAudit.accept(call, envId));
     }
 
-    /** Of a VM that a person owns. */
     private Source vm(Call call) {
         String vmId = call.pathParameter("vm_id");
         if (vmNodes.apply(vmId).isEmpty()) {
@@ -148,7 +146,7 @@ final class LogHandlers {
         source.byNode().apply(filter).forEach((nodeId, ids) -> {
             NodeLog node = queries.open(nodeId, filter.query(ids, cursor.after(), false))
                     .orElse(null);
-            // A node sends in the order of time, so no later record of it can be on this page.
+            // A node sends records in time order, so none beyond the limit can be on this page.
             int enough = newest ? Integer.MAX_VALUE : limit + 1;
             if (node == null || !readHistory(node, records, enough)) {
                 partial.add(partial(nodeId));
@@ -167,7 +165,7 @@ final class LogHandlers {
         return Reply.page(items, records.size() > limit && !newest ? cursor.text() : null);
     }
 
-    /** Reads until the node says it is done, or there are enough; false if it fell silent. */
+    /** Reads until the node is done or enough records have arrived. Returns false on a timeout. */
     private boolean readHistory(NodeLog node, List<ObjectNode> into, int enough) {
         try {
             Instant latest = clock.instant().plus(SEARCH_LIMIT);
@@ -203,7 +201,7 @@ final class LogHandlers {
         LogCursor cursor = cursor(call, filter, source.id());
         if (!queries.hasRoom()) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "this server follows logs for too many already"));
+                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "this server has too many open log streams"));
         }
         source.audit().run();
         return new Reply.Stream(
@@ -217,7 +215,10 @@ final class LogHandlers {
                 takeSlots(owner, call.caller().tokenId()));
     }
 
-    /** So that nobody has all that a server follows (api.md §8). Returns what gives them back. */
+    /**
+     * Takes a stream slot of the token and of the org, so that neither can use all of the server's streams. Returns the
+     * action that releases them.
+     */
     private Runnable takeSlots(String owner, String tokenId) {
         StreamSlots.Slot token = ofTokens.take(tokenId);
         try {
@@ -255,27 +256,27 @@ final class LogHandlers {
     }
 
     /**
-     * One follower: reads its nodes in turn, holds records for the merge window, and joins new instances (LG8, LG10). Used by the
-     * connection's thread.
+     * One following client. Polls its nodes in turn, buffers records for the merge window to sort them by time, and
+     * adds new instances as they appear. Used by the connection's thread.
      */
     private final class Following implements AutoCloseable {
         private record Held(ObjectNode record, Instant arrived) {}
 
         private final Source source;
         private final LogFilter filter;
-        /** What the client has seen. */
+        /** The position of the records sent to the client. */
         private final LogCursor cursor;
-        /** What was read of nodes; ahead of {@link #cursor} by what is held. */
+        /** The position of the records read from nodes; ahead of {@link #cursor} by the buffered records. */
         private final LogCursor taken;
 
         private record Asked(List<String> instances, Instant since) {}
 
-        /** Each open query and what it is about. */
+        /** The open queries, with the instances that each covers. */
         private final Map<NodeLog, Asked> nodes = new LinkedHashMap<>();
 
         private final Set<String> covered = new HashSet<>();
         private final Set<String> silent = new HashSet<>();
-        /** Nodes that answered since it was last looked. */
+        /** Nodes that have answered since the last iteration. */
         private final Set<String> back = new HashSet<>();
 
         private final List<Held> held = new ArrayList<>();
@@ -346,7 +347,7 @@ final class LogHandlers {
                 }
                 case NodeLog.Item.Reading reading -> true;
                 case NodeLog.Item.End end -> {
-                    // Its instances are asked for again at the next join, after what was read of them.
+                    // The next join queries its instances again, from the last record read.
                     drop(node);
                     yield true;
                 }
@@ -366,8 +367,8 @@ final class LogHandlers {
         }
 
         /**
-         * A node that has a link and does not answer is a hole like one without (LG11). It may still answer; after a while it is asked again,
-         * for it may have lost the question with its link.
+         * Reports a connected node that does not answer as partial, like a disconnected one. It may still answer. After
+         * a while it is queried again, because it may have lost the query in a reconnect.
          */
         private void lookForSilent(StreamSink sink) {
             Instant now = clock.instant();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The queries that nodes are being asked, by id. Thread-safe. */
+/** The registry of log queries that are open on nodes. Thread-safe. */
 public final class LogQueries implements LogDialBack {
     private static final Logger log = LoggerFactory.getLogger(LogQueries.class);
     private static final int MAX_OPEN = 200;
@@ -34,12 +34,15 @@ public final class LogQueries implements LogDialBack {
         this.ids = ids;
     }
 
-    /** Whether another query may start (LG13). */
+    /** Whether another query may start. */
     boolean hasRoom() {
         return open.size() < MAX_OPEN;
     }
 
-    /** Asks a node; empty if it has no link to this server. Close what is returned. */
+    /**
+     * Sends a query to a node. Returns empty if the node is not connected to this server. The caller must close the
+     * result.
+     */
     Optional<NodeLog> open(String nodeId, LogQuery query) {
         String queryId = ids.next("lq");
         NodeLog answer = new NodeLog(nodeId);
@@ -62,9 +65,9 @@ public final class LogQueries implements LogDialBack {
 
     @Override
     public StreamObserver<LogsFromNode> attach(String nodeId, ServerCallStreamObserver<LogsToNode> out) {
-        // Before this method returns, as gRPC wants it; without it, writing to a call that the node has cut would
-        // throw.
-        out.setOnCancelHandler(() -> log.debug("log stream of a node is cut node={}", nodeId));
+        // gRPC accepts the handler only before this method returns. Without it, writing to a call that the node
+        // cancelled would throw.
+        out.setOnCancelHandler(() -> log.debug("log stream from a node was cancelled node={}", nodeId));
         out.disableAutoRequest();
         out.request(1);
         return new StreamObserver<>() {
@@ -89,7 +92,7 @@ public final class LogQueries implements LogDialBack {
 
             @Override
             public void onError(Throwable error) {
-                log.debug("log stream of a node broke node={}", nodeId, error);
+                log.debug("log stream from a node failed node={}", nodeId, error);
                 end();
             }
 

@@ -13,27 +13,27 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's answer to one query. The stream's thread puts records in, one reader takes them out; the node is asked for another only
- * when one was taken, so that a slow reader slows the node and nothing piles up here (LG12).
+ * One node's response to one query, as a bounded queue. The stream's thread adds records and one reader takes them.
+ * Another record is requested only when one is taken, so a slow reader applies back-pressure to the node.
  */
 final class NodeLog implements AutoCloseable {
     private static final int WINDOW = 256;
 
-    /** What the reader gets. */
+    /** An element of the response. */
     sealed interface Item {
         record Line(ObjectNode record) implements Item {}
 
-        /** History is done; what follows happens now. */
+        /** The end of the stored history; later records are live. */
         record Head() implements Item {}
 
-        /** It is still reading, and has found nothing for a while. */
+        /** A keep-alive: the node is still searching and has found nothing for a while. */
         record Reading() implements Item {}
 
         record End() implements Item {}
     }
 
     private final String nodeId;
-    // WINDOW records, a head and an end: the node never sends more than was asked for.
+    // WINDOW records, a head and an end: the node never sends more than was requested.
     private final BlockingQueue<Item> items = new LinkedBlockingQueue<>(WINDOW + 2);
     private @Nullable ServerCallStreamObserver<LogsToNode> out;
     private boolean closed;
@@ -60,7 +60,7 @@ final class NodeLog implements AutoCloseable {
         }
     }
 
-    /** What the node sends after the query's id. */
+    /** Handles a message that follows the query id. */
     void receive(LogsFromNode message) {
         switch (message.getMessageCase()) {
             case RECORD_JSON -> {
@@ -80,7 +80,7 @@ final class NodeLog implements AutoCloseable {
 
     private void put(Item item) {
         if (!items.offer(item)) {
-            // A node that sends more than it was asked for has broken the protocol.
+            // A node that sends more than was requested has violated the protocol.
             close();
             items.clear();
             items.add(new Item.End());

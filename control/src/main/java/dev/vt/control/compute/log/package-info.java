@@ -1,13 +1,15 @@
 /**
- * Reading workload logs (exec-and-logs.md §8): they stay on the nodes, a query is fanned out to those that hold instances and
+ * Reads workload logs. Logs are stored on the nodes; a query is fanned out to the nodes of its instances, and the
+ * results are
  * merged by time.
  *
  * <pre>
- * handler → LogQueries.open(node) → OpenLogs ──link──► agent; agent ──Logs stream──► LogQueries.attach → NodeLog (bounded) → LogMerge → client
+ * handler → LogQueries.open(node) → OpenLogs ──link──► agent; agent ──Logs stream──► LogQueries.attach → NodeLog (bounded) → LogHandlers → client
  * </pre>
  *
- * <p><b>Architecture Invariant:</b> no log line is kept here; a node that does not answer is named ({@code partial}), never left out in
- * silence (LG11).
+ * <p><b>Architecture Invariant:</b> the server stores no log lines. A node that does not answer is reported as
+ * {@code partial}, never
+ * omitted silently.
  */
 @NullMarked
 package dev.vt.control.compute.log;

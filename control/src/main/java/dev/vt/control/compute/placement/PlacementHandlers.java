@@ -147,8 +147,7 @@ final class PlacementHandlers {
                     }
                     if (instance.desired() != DesiredState.RUNNING || instance.status() == InstanceStatus.STOPPED) {
                         draft.refuse(Problem.of(
-                                ErrorCode.INSTANCE_NOT_RUNNING,
-                                "the instance is already stopping or has stopped"));
+                                ErrorCode.INSTANCE_NOT_RUNNING, "the instance is already stopping or has stopped"));
                         return;
                     }
                     InstanceEvent event = new InstanceEvent.DesiredStateChanged(

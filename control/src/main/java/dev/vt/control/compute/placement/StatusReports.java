@@ -101,7 +101,8 @@ public final class StatusReports implements Sources.StatusIntake {
         try {
             return Optional.of(BootPhases.parse(status.getTimingsJson().toByteArray()));
         } catch (IllegalArgumentException e) {
-            log.warn("cannot parse the boot timings from a node node={} instance={}", nodeId, status.getInstanceId(), e);
+            log.warn(
+                    "cannot parse the boot timings from a node node={} instance={}", nodeId, status.getInstanceId(), e);
             return Optional.empty();
         }
     }

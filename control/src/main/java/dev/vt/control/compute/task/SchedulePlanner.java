@@ -12,7 +12,11 @@ final class SchedulePlanner {
     /** After downtime, the latest missed run still starts if it is no later than this. */
     static final Duration MAX_DELAY = Duration.ofHours(1);
 
-    /** @param skipped null: the run starts */
+    /**
+     * A scheduled time that has come.
+     *
+     * @param skipped null if the run starts
+     */
     record Due(Instant scheduledFor, TaskEvent.@Nullable Finished skipped) {}
 
     private SchedulePlanner() {}

@@ -14,9 +14,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task as the view shows it.
+ * A task, as stored in the view.
  *
- * @param command redacted; empty: the process's own
+ * @param command redacted; empty for the process's own
  * @param stopping whether a stop was requested; {@code reasonCode} and {@code detail} then hold its cause
  * @param reasonCode why it waits, stops or did not succeed
  * @param detail the same as a phrase for users

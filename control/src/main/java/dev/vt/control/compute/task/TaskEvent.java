@@ -6,13 +6,15 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a task. Each record is the payload of its event. */
+/** The events of a task. Each record is the payload of its event. */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 sealed interface TaskEvent {
     /**
+     * The task was created.
+     *
      * @param envName selects the manifest's overrides
-     * @param command redacted; empty: the process's own
+     * @param command redacted; empty for the process's own
      * @param scheduledFor RFC 3339; absent unless a schedule created the task
      * @param reason the user's justification, redacted
      */
@@ -32,21 +34,25 @@ sealed interface TaskEvent {
         }
     }
 
-    /** It cannot start yet. */
+    /** The task cannot start yet. */
     record Blocked(String reasonCode, String detail) implements TaskEvent {}
 
     record Started(String instanceId, String nodeId) implements TaskEvent {}
 
-    /** The reason becomes the task's result, unless the command exits first. */
+    /** A stop was requested. The reason becomes the task's result, unless the command exits first. */
     record StopRequested(String reasonCode, String detail) implements TaskEvent {}
 
-    /** @param exitCode absent if the command did not start, or its end is unknown */
+    /**
+     * The task ended.
+     *
+     * @param exitCode absent if the command did not start, or its result is unknown
+     */
     record Finished(
             TaskStatus status,
             @Nullable Integer exitCode,
             @Nullable String reasonCode,
             @Nullable String detail) implements TaskEvent {}
 
-    /** The task and its instance leave the views. */
+    /** The task and its instance are removed from the views. */
     record Pruned(@Nullable String instanceId) implements TaskEvent {}
 }

@@ -7,7 +7,7 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Json;
 
-/** Event types and payloads; every form ever written has a golden file. */
+/** Converts task events to and from their stored form. Every form ever written has a golden file. */
 final class TaskEventCodec {
     static final String CREATED = "task.created";
     static final String BLOCKED = "task.blocked";

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /** Registers tasks and schedules. */
 public final class TaskFeature implements Feature {
-    /** What tasks need of other resources. */
+    /** The dependencies of the task feature. */
     public record Wiring(
             Mutations mutations,
             SystemMutations system,

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** HTTP: parse, authorize, dispatch, view. Starting and cancelling a task need the permissions of exec. */
+/** HTTP endpoints for tasks and schedules. Starting and cancelling a task need the permissions of exec. */
 final class TaskHandlers {
     private static final String ENV = "/v1/orgs/{org_id}/envs/{env_id}";
     private static final String ITEM = "/v1/orgs/{org_id}/tasks/{task_id}";

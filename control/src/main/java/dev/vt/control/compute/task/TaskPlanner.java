@@ -25,6 +25,8 @@ final class TaskPlanner {
             @Nullable Integer exitCode) {}
 
     /**
+     * The state that the next step depends on.
+     *
      * @param report null while the task is pending
      * @param predecessor a task that must end before this one starts
      */

@@ -14,7 +14,7 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code task.*} → the core views {@code tasks} and {@code task_schedules}. The second has a row per scheduled process that
+ * Maintains the core views {@code tasks} and {@code task_schedules}. The second has a row per scheduled process that
  * changes with each of its runs, and holds the last scheduled time that was handled.
  */
 final class TaskProjection implements Projection {

@@ -14,7 +14,7 @@ import dev.vt.manifest.secrets.SecretBundle;
 import java.util.List;
 import java.util.Optional;
 
-/** What other resources may know of tasks, and the one place that writes their events. Thread-safe. */
+/** The facade for tasks, and the only writer of their events. Thread-safe. */
 public final class Tasks {
     public static final String FINISHED = TaskEventCodec.FINISHED;
 

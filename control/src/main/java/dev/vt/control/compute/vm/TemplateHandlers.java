@@ -79,8 +79,8 @@ final class TemplateHandlers {
                 draft -> {
                     Vm vm = vms.find(Objects.requireNonNull(body.vmId()))
                             .filter(found -> found.status() != VmStatus.DELETED)
-                            .orElseThrow(
-                                    () -> new ProblemException(Problem.of(ErrorCode.NOT_FOUND, "the VM does not exist")));
+                            .orElseThrow(() ->
+                                    new ProblemException(Problem.of(ErrorCode.NOT_FOUND, "the VM does not exist")));
                     String id = draft.newId(VmOperation.TEMPLATE);
                     String operation = draft.newId("op");
                     draft.expect(vm.key(), vm.row().resourceVersion())
@@ -121,8 +121,9 @@ final class TemplateHandlers {
     private Reply delete(Call call) {
         List<String> users = operations.madeOf(changes.find(call).id());
         if (!users.isEmpty()) {
-            throw new ProblemException(Problem.of(ErrorCode.IN_USE, "the template is in use: VMs are being created from it")
-                    .withDetails(Map.of("users", users)));
+            throw new ProblemException(
+                    Problem.of(ErrorCode.IN_USE, "the template is in use: VMs are being created from it")
+                            .withDetails(Map.of("users", users)));
         }
         return changes.delete(call, false);
     }

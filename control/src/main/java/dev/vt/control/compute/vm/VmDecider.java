@@ -160,8 +160,8 @@ final class VmDecider {
         if (live.operation() != null) {
             events.add(VmEvent.OperationEnded.failed(live.operation().id(), NODE_DELETED, null));
         }
-        events.add(
-                VmEvent.StatusChanged.own(VmStatus.ERROR, NODE_DELETED, "the VM's node was deleted, so its disk is lost"));
+        events.add(VmEvent.StatusChanged.own(
+                VmStatus.ERROR, NODE_DELETED, "the VM's node was deleted, so its disk is lost"));
         return Decision.accept(events);
     }
 

@@ -154,9 +154,10 @@ final class VmDiskHandlers {
                 ? operations.newestSnapshot(vm.id())
                 : operations.snapshot(vm.id(), wanted).filter(VmSnapshot::isMade);
         return found.map(snapshot -> snapshot.row().id())
-                .orElseThrow(() -> new ProblemException(
-                        Problem.of(ErrorCode.NOT_FOUND, "VM " + vm.name() + " has no such snapshot, or the snapshot is not complete")
-                                .withHint("vt vms snapshots " + vm.name())));
+                .orElseThrow(() -> new ProblemException(Problem.of(
+                                ErrorCode.NOT_FOUND,
+                                "VM " + vm.name() + " has no such snapshot, or the snapshot is not complete")
+                        .withHint("vt vms snapshots " + vm.name())));
     }
 
     private Reply revert(Call call) {
@@ -258,8 +259,9 @@ final class VmDiskHandlers {
             draft.refuse(Problem.of(ErrorCode.IN_USE, "a VM with snapshots cannot be migrated")
                     .withHint("delete them: vt vms snapshots " + vm.name()));
         } else if (operations.isComing(vm.id(), nodeId).isPresent()) {
-            draft.refuse(Problem.of(ErrorCode.IN_USE, "the target node has not yet freed its previous copy of the VM's disk")
-                    .withHint("try again in a moment"));
+            draft.refuse(
+                    Problem.of(ErrorCode.IN_USE, "the target node has not yet freed its previous copy of the VM's disk")
+                            .withHint("try again in a moment"));
         }
     }
 

@@ -201,7 +201,10 @@ final class VmHandlers {
     private Reply createOf(Call call, Body body, String templateId) {
         Checks given = new Checks().name("/name", body.name());
         if (body.image() != null || body.driver() != null || body.firmware() != null) {
-            given.error("/template_id", "invalid", "cannot be combined with image, firmware or driver, which the template sets");
+            given.error(
+                    "/template_id",
+                    "invalid",
+                    "cannot be combined with image, firmware or driver, which the template sets");
         }
         given.done();
         boolean start = Boolean.TRUE.equals(body.start());
@@ -210,8 +213,8 @@ final class VmHandlers {
                 draft -> {
                     Vm template = vms.find(templateId)
                             .filter(vm -> vm.definition().isTemplate() && vm.status() == VmStatus.STOPPED)
-                            .orElseThrow(() -> new ProblemException(
-                                    Problem.of(ErrorCode.NOT_FOUND, "the template does not exist or is not available yet")));
+                            .orElseThrow(() -> new ProblemException(Problem.of(
+                                    ErrorCode.NOT_FOUND, "the template does not exist or is not available yet")));
                     VmDefinition definition = madeOf(template, body);
                     String id = draft.newId("vm");
                     String operation = draft.newId("op");

@@ -45,7 +45,9 @@ final class VmOperationDeadlines implements Reconciler {
             switch (mutations.asSystem(
                     "vms",
                     draft -> operations.end(
-                            draft, VmEvent.OperationEnded.failed(id, "timeout", "the node did not report a result before the deadline")))) {
+                            draft,
+                            VmEvent.OperationEnded.failed(
+                                    id, "timeout", "the node did not report a result before the deadline")))) {
                 case SystemMutations.Outcome.Applied applied -> changed++;
                 case SystemMutations.Outcome.Unchanged unchanged -> {}
                 case SystemMutations.Outcome.Refused(Problem problem) ->

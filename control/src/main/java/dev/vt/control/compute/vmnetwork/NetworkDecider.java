@@ -108,7 +108,8 @@ final class NetworkDecider {
                     ? cidr6.contains(Ipv6Prefix.parse(asked)) && !asked.equals(cidr6.address())
                     : cidr4 != null && hosts(cidr4).anyMatch(asked::equals);
             if (!inside) {
-                return Decision.refuse(ErrorCode.INVALID_ARGUMENT, asked + " is not a valid host address in this network");
+                return Decision.refuse(
+                        ErrorCode.INVALID_ARGUMENT, asked + " is not a valid host address in this network");
             }
             if (taken.contains(asked)) {
                 return Decision.refuse(ErrorCode.ADDRESS_IN_USE, "another VM already has the address " + asked);

@@ -233,7 +233,8 @@ final class BackupReconciler implements Reconciler {
     }
 
     private void give(Draft draft, String jobId) {
-        JobEvent.StatusChanged timeout = JobEvent.StatusChanged.failed("timeout", "the node did not report a result before the deadline");
+        JobEvent.StatusChanged timeout =
+                JobEvent.StatusChanged.failed("timeout", "the node did not report a result before the deadline");
         jobs.backup(jobId).ifPresent(backup -> jobs.report(draft, backup, timeout));
         jobs.restore(jobId).ifPresent(restore -> jobs.report(draft, restore, timeout));
         jobs.snapshot(jobId)

@@ -105,9 +105,10 @@ final class MoveHandlers {
                         return;
                     }
                     if (move.step() == MoveStep.STARTING) {
-                        draft.refuse(
-                                Problem.of(ErrorCode.INVALID_STATE, "the move cannot be cancelled: the new volume has already replaced the old one")
-                                        .withHint("to undo the move, move the volume back"));
+                        draft.refuse(Problem.of(
+                                        ErrorCode.INVALID_STATE,
+                                        "the move cannot be cancelled: the new volume has already replaced the old one")
+                                .withHint("to undo the move, move the volume back"));
                         return;
                     }
                     moves.end(draft, move, MoveStatus.CANCELLED, "cancelled", null);

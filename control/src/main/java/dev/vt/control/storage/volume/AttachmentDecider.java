@@ -75,12 +75,14 @@ final class AttachmentDecider {
         if (facts.replicas() > 1) {
             return Problem.of(
                             ErrorCode.VOLUME_REPLICA_LIMIT,
-                            "a process with volumes can have only one instance; " + process + " is scaled to " + facts.replicas())
+                            "a process with volumes can have only one instance; " + process + " is scaled to "
+                                    + facts.replicas())
                     .withHint("vt scale " + process + "=1");
         }
         if (facts.neighbours().size() >= MAX_MOUNTS) {
             return Problem.of(
-                    ErrorCode.VOLUME_CONSTRAINTS_INVALID, "process " + process + " already has the maximum of " + MAX_MOUNTS + " volumes");
+                    ErrorCode.VOLUME_CONSTRAINTS_INVALID,
+                    "process " + process + " already has the maximum of " + MAX_MOUNTS + " volumes");
         }
         for (Neighbour neighbour : facts.neighbours()) {
             if (!neighbour.homeNodeId().equals(volume.homeNodeId())) {
@@ -92,7 +94,8 @@ final class AttachmentDecider {
             if (neighbour.fsUuid().equals(volume.fsUuid())) {
                 return Problem.of(
                         ErrorCode.VOLUME_CONSTRAINTS_INVALID,
-                        "process " + process + " already has a copy of this volume's file system: " + neighbour.volumeId());
+                        "process " + process + " already has a copy of this volume's file system: "
+                                + neighbour.volumeId());
             }
         }
         return null;
@@ -116,7 +119,8 @@ final class AttachmentDecider {
     static Optional<Problem> replacing(String processType, @Nullable String instanceId) {
         return instanceId == null
                 ? Optional.empty()
-                : Optional.of(inUse(instanceId).withHint("vt scale " + processType + "=0, and wait until it has stopped"));
+                : Optional.of(
+                        inUse(instanceId).withHint("vt scale " + processType + "=0, and wait until it has stopped"));
     }
 
     private static Problem inUse(String instanceId) {

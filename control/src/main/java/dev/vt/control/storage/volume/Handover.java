@@ -49,9 +49,10 @@ public final class Handover {
         if (attachment == null) {
             return volume.definition().manifestName() == null
                     ? noRoom(new Wanted(size, nodeId, List.of(), 0, List.of()))
-                    : Optional.of(
-                            Problem.of(ErrorCode.INVALID_STATE, "a volume of a manifest can be moved only while it is attached")
-                                    .withHint("vt deploy, with the volume in the manifest"));
+                    : Optional.of(Problem.of(
+                                    ErrorCode.INVALID_STATE,
+                                    "a volume of a manifest can be moved only while it is attached")
+                            .withHint("vt deploy, with the volume in the manifest"));
         }
         String process = attachment.definition().processType();
         String envId = Objects.requireNonNull(attachment.row().envId());

@@ -90,7 +90,9 @@ final class VolumeDecider {
                 isLost(live)
                         ? Decision.unchanged()
                         : Decision.accept(new VolumeEvent.StatusChanged(
-                                VolumeStatus.ERROR, NODE_DELETED, "the volume's node was deleted, so its data is lost"));
+                                VolumeStatus.ERROR,
+                                NODE_DELETED,
+                                "the volume's node was deleted, so its data is lost"));
             case Held held -> Decision.accept(gone(null));
             case Deleting deleting ->
                 Decision.accept(new VolumeEvent.StatusChanged(VolumeStatus.DELETED, NODE_DELETED, null));
@@ -119,7 +121,9 @@ final class VolumeDecider {
         return bytes < VolumeDefinition.MIN_BYTES
                         || bytes > VolumeDefinition.MAX_BYTES
                         || bytes % VolumeDefinition.STEP_BYTES != 0
-                ? Decision.refuse(ErrorCode.INVALID_ARGUMENT, "the size of a volume must be a whole number of MiB from 1 GiB to 64 TiB")
+                ? Decision.refuse(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "the size of a volume must be a whole number of MiB from 1 GiB to 64 TiB")
                 : Decision.accept(event);
     }
 

@@ -139,7 +139,9 @@ final class VolumeHandlers {
                     Optional<Env> env = Optional.ofNullable(body.envId()).map(id -> envs.require(call.org(), id));
                     String id = draft.newId("vol");
                     env.ifPresent(found -> draft.require(
-                                    new Precondition.Alive(found.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
+                                    new Precondition.Alive(found.key()),
+                                    ErrorCode.NOT_FOUND,
+                                    "the environment was deleted")
                             .id("env", found.id()));
                     draft.id("volume", id).resource(id).created();
                     VolumeWriter writer =

@@ -137,7 +137,8 @@ final class VolumeWriter {
             if (pool.isEmpty() || !HomeNodePlanner.takes(pool.get(), delta, volumes.limits())) {
                 draft.refuse(dev.vt.kernel.Problem.of(
                         ErrorCode.POOL_LOW_SPACE,
-                        "the pool of volume " + volume.name() + " does not have enough free space for " + Sizes.text(delta) + " more"));
+                        "the pool of volume " + volume.name() + " does not have enough free space for "
+                                + Sizes.text(delta) + " more"));
                 return false;
             }
             requirePool(volume.definition().homeNodeId(), pool.get());

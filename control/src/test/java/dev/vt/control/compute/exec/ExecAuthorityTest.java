@@ -16,7 +16,7 @@ import java.util.Queue;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** EX2 at a server that does not lead: it asks the leader, and says the truth when nobody answers. */
+/** Redeeming a grant on a follower: it asks the leader, and reports an unknown outcome when no leader answers. */
 class ExecAuthorityTest {
     private static final String TOKEN = "vt_xg_" + "A".repeat(43);
     private static final ExecRequest REQUEST = new ExecRequest(
@@ -35,7 +35,7 @@ class ExecAuthorityTest {
             false,
             new ExecRequest.Holder("user", "usr_1", "tok_1", Set.of("exec:write"), "org_1", "env_1"));
 
-    /** What is asked of this server and of the leader, in order. */
+    /** The calls to this server and to the leader, in order. */
     private final List<String> asked = new ArrayList<>();
 
     private final Queue<LeaderAnswer> answers = new ArrayDeque<>();
@@ -113,7 +113,7 @@ class ExecAuthorityTest {
         assertThat(connect()).isEqualTo(new ExecConnection.Refused());
     }
 
-    /** It may have been spent by the question that was lost: that is no wrong token. */
+    /** The lost request may have consumed the grant, so the token must not be reported as invalid. */
     @Test
     void aRefusalAfterALostAnswerIsNotTheClientsFault() {
         answers.add(ExecAuthorityTest::lost);

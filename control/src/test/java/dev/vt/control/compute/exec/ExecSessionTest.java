@@ -70,7 +70,7 @@ class ExecSessionTest {
         node.close();
     }
 
-    /** ADR 155: who is to find out why needs a shell. */
+    /** ADR 155: diagnosing an unhealthy instance needs a shell. */
     @Test
     void anInstanceThatIsNotHealthyTakesCommands() {
         node.report(instance, "booting");
@@ -155,7 +155,7 @@ class ExecSessionTest {
                 .doesNotContain(token(grant));
     }
 
-    /** What a server does that found itself to differ; {@code RaftServersTest} has the finding. */
+    /** The behaviour of a server whose state has diverged; {@code RaftServersTest} covers the detection. */
     @Test
     void aSessionEndsAtAServerThatMustNotServe_S13() {
         TestReply grant = grant(command("cat"));
@@ -172,7 +172,7 @@ class ExecSessionTest {
             assertThat(Json.parse(socket.next(EXIT)).path("reason").asText()).isEqualTo("node_lost");
             assertThat(socket.closeCode()).isEqualTo(1000);
             assertThat(agent.end().isOk())
-                    .as("the agent hears it, and kills the process")
+                    .as("the agent receives the revocation and kills the process")
                     .isTrue();
         }
         assertThat(session(grant).path("end_reason").asText()).isEqualTo("node_lost");
@@ -195,7 +195,7 @@ class ExecSessionTest {
         }
     }
 
-    /** The token is shown once and known here by its hash; nobody who comes late gets in. */
+    /** The token is shown once and stored only as a hash. An expired grant is refused. */
     @Test
     void aGrantIsASecretOfAMinuteEx1Ex4() {
         ObjectNode body = command("cat", "--password", "hunter2");
@@ -264,7 +264,7 @@ class ExecSessionTest {
         await("ended", () -> session(grant).path("end_reason").asText().equals("client_disconnect"));
     }
 
-    /** The same node session, another connection: only who began it, only with a fresh token, only while it runs. */
+    /** Resuming requires the same principal, a new token and a session that is still running. */
     @Test
     void aClientThatWasCutOffGoesOnWithTheSessionEx10() {
         TestReply grant = grant(command("sh").put("resume_grace_s", 60).put("tty", true));
@@ -444,7 +444,7 @@ class ExecSessionTest {
         }
     }
 
-    /** §5: whatever flag it stands behind, a value of the environment is not written down. */
+    /** A secret of the environment is redacted whichever flag it follows. */
     @Test
     void secretsOfTheEnvironmentAreTakenOutOfCommandAndReason() {
         ObjectNode body = Json.object();

@@ -115,7 +115,7 @@ class LogReadTest {
         assertThat(query.contains()).isEqualTo("line");
         assertThat(query.follow()).isFalse();
         assertThat(seqs(reply.join())).containsExactly(1, 2);
-        // The server lets the node go.
+        // The server cancels the query.
         assertThat(stream.next().getCancel()).isTrue();
     }
 
@@ -126,7 +126,7 @@ class LogReadTest {
         assertThat(page.at("/items/0/node_id").asText()).isEqualTo(node.id());
     }
 
-    /** A search through much may take longer than a node may be silent; it says that it is at it, but not for ever. */
+    /** A long search may exceed the node timeout. The node sends keep-alives, which extend it up to a limit. */
     @Test
     void aNodeThatSearchesIsWaitedForWithinBoundsLg13() {
         String path = shop.env() + "/logs?contains=rare";
@@ -152,7 +152,7 @@ class LogReadTest {
         assertThat(endless.join().at("/items/0/type").asText()).isEqualTo("partial");
     }
 
-    /** A link alone is no answer: the follower hears that lines are missing, and when they are not any more. */
+    /** A connected node that does not answer is reported as partial, and so is its recovery. */
     @Test
     void aFollowerIsToldOfANodeThatFallsSilentAndOfItsReturnLg11() throws IOException {
         try (InputStream body = shop.client().stream(shop.env() + "/logs/stream", "application/x-ndjson")
@@ -169,7 +169,7 @@ class LogReadTest {
         }
     }
 
-    /** What a follower does not read waits on the node's disk, not here; and then it comes, in order. */
+    /** Records that a follower has not read stay on the node, and later arrive in order. */
     @Test
     void aFollowerThatDoesNotReadStopsTheNodeAndLosesNothingHereLg12() throws IOException {
         String text = "x".repeat(16_000);
@@ -253,7 +253,7 @@ class LogReadTest {
         }
     }
 
-    /** Api.md §8. */
+    /** Streams are limited per org and per token. */
     @Test
     void aTokenFollowsTenStreamsAtOnce() throws IOException {
         assertFollowsAtOnce(10);

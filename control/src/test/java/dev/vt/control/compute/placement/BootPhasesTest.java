@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runtime.md §14. */
+/** Parsing of boot timings, and the metrics derived from them. */
 class BootPhasesTest {
     @RegisterExtension
     final TestServer server = new TestServer();

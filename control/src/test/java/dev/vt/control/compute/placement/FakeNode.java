@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** An agent without machines: reads its plan and reports what an obedient node would. Used by the test's thread only. */
+/** An agent without VMs: it reads its plan and reports what a healthy node would. Used by the test's thread only. */
 public final class FakeNode {
     private static final long MIB = 1L << 20;
 
@@ -98,7 +98,7 @@ public final class FakeNode {
                                 new AggregateKey("node", id), "node.state_changed", Owner.NONE, payload))));
     }
 
-    /** From now on nothing boots. */
+    /** Makes every later boot fail. */
     void breakImages() {
         brokenImage = true;
     }
@@ -119,7 +119,7 @@ public final class FakeNode {
                 Objects.requireNonNull(plan().get(instanceId)).workload());
     }
 
-    /** Does what the plan says, at once. */
+    /** Carries out the plan immediately. */
     public void obey() {
         plan().values().forEach(assignment -> {
             log.add(assignment.instanceId() + " " + assignment.desiredState());
@@ -147,14 +147,14 @@ public final class FakeNode {
                 .anyMatch(backend -> backend.instanceId().equals(instanceId));
     }
 
-    /** The workload exited by itself, and is not restarted. */
+    /** Reports that the workload exited and is not restarted. */
     public void exit(String instanceId, int code) {
         InstanceReport report = new InstanceReport(
                 instanceId, InstanceStatus.STOPPED, "exited", "code " + code, "boot_1", 0, code, server.now());
         assertThat(instances.report(id, report)).isEqualTo(Instances.Reported.APPENDED);
     }
 
-    /** It failed, and stays so. */
+    /** Reports a permanent failure. */
     void fail(String instanceId, String reason) {
         failed.add(instanceId);
         assertThat(report(instanceId, InstanceStatus.FAILED, reason)).isEqualTo(Instances.Reported.APPENDED);

@@ -18,7 +18,7 @@ class InstanceEventCodecTest {
     private final GoldenEvents goldens = new GoldenEvents(PlacementFeature.class, "placement");
 
     private void check(InstanceEvent event, String variant) {
-        // As it comes out of the log: a small long is an int there.
+        // As read back from the log, where a small long becomes an int.
         ObjectNode payload =
                 (ObjectNode) Json.parse(InstanceEventCodec.payload(event).toString());
         goldens.check(InstanceEventCodec.type(event), variant, payload);

@@ -20,7 +20,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A9 of network.md: whose an overlay address is, also while it cools down. */
+/** Listing and reclaiming overlay addresses, including those in cooldown. */
 class IpamHandlersTest {
     @RegisterExtension
     final TestServer server = new TestServer();
@@ -110,7 +110,7 @@ class IpamHandlersTest {
         }
     }
 
-    /** Its node went after it had failed, and nobody ever said that it stopped. */
+    /** The instance failed and its node was then lost, so it was never reported stopped. */
     @Test
     void anAddressWhoseOwnerIsLostIsReclaimedAndFreeAfterItsCooldown_A8_A6() {
         Shop shop = Shop.on(server);
@@ -130,7 +130,7 @@ class IpamHandlersTest {
                     "instance.status_changed",
                     "{\"status\":\"failed\",\"boot_id\":\"boot_1\",\"restart_count\":0,"
                             + "\"reason_code\":\"exited\",\"reported_at\":\"2026-01-01T00:00:00.123Z\"}");
-            assertThat(leaks(shop)).as("it may come to its end yet").isEmpty();
+            assertThat(leaks(shop)).as("it may still be reported stopped").isEmpty();
 
             server.advance(Duration.ofMinutes(11));
 

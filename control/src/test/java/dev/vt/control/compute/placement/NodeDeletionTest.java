@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Taking a node out of the cluster (cluster.md D5). */
+/** Deleting a node from the cluster. */
 class NodeDeletionTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

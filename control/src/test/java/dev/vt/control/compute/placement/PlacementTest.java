@@ -41,7 +41,7 @@ class PlacementTest {
         return node;
     }
 
-    /** Lets the nodes work until it holds. */
+    /** Lets the nodes work until the condition holds. */
     private void until(String what, BooleanSupplier condition) {
         Instant deadline = Instant.now().plus(LIMIT);
         while (true) {
@@ -154,7 +154,7 @@ class PlacementTest {
         assertThat(spec.boot()).isEqualTo(new WorkloadSpec.Boot("sim", null, "snapshot"));
         until("ready", () -> instances("ready").size() == 1);
         assertThat(node.workload(assignment.instanceId()))
-                .as("K2: a report changes nothing")
+                .as("a report does not change the workload")
                 .isEqualTo(spec);
         assertThat(node.plan().values().iterator().next().generation()).isEqualTo(1);
     }
@@ -304,7 +304,9 @@ class PlacementTest {
                 .isEqualTo(Instances.Reported.APPENDED);
         assertThat(node.report(instance, InstanceStatus.BOOTING, "healthcheck_failed"))
                 .isEqualTo(Instances.Reported.KNOWN);
-        assertThat(backends()).as("B7: not ready, no backend").isEmpty();
+        assertThat(backends())
+                .as("an instance that is not ready is not a backend")
+                .isEmpty();
         assertThat(instances("booting").getFirst().path("reason_code").asText()).isEqualTo("healthcheck_failed");
         assertThat(node.report("inst_unknown", InstanceStatus.READY, null)).isEqualTo(Instances.Reported.IGNORED);
         FakeNode other = join(4_096);
@@ -313,7 +315,7 @@ class PlacementTest {
                 .isEqualTo(Instances.Reported.IGNORED);
     }
 
-    /** The scheduler and the capacity precondition act on the same revision, at once. */
+    /** The scheduler and the capacity precondition use the same configuration revision, without delay. */
     @Test
     void theReserveInTheConfigurationDecidesWhatFits_C4() {
         configure(0, "{\"document\": {\"scheduler\": {\"reserved_memory_bytes\": 4294967296}}}");

@@ -58,7 +58,7 @@ class VmDeciderTest {
         assertThat(((Live) again).runEpoch()).isEqualTo(2);
         assertThat(events(after(again, said(2, VmStatus.RUNNING)), new VmCommand.Reboot()))
                 .containsExactly(new VmEvent.Placed(VmSamples.PLACE, 3, "reboot"));
-        // What was said of the last run is not about this one.
+        // A report on the previous run does not apply to this one.
         assertThat(events(again, said(1, VmStatus.ERROR))).isEmpty();
     }
 
@@ -71,7 +71,7 @@ class VmDeciderTest {
         assertThat(problem(STARTING, new VmCommand.Reboot()).code()).isEqualTo(ErrorCode.VM_STATE);
     }
 
-    /** What the table of commands says is what the decider does. */
+    /** The decider agrees with the table of allowed commands. */
     @Test
     void whatIsSaidToBeAllowedIs() {
         Map<String, VmCommand> commands = new HashMap<>(Map.of(
@@ -122,7 +122,7 @@ class VmDeciderTest {
         assertThat(events(busy, new VmCommand.DeleteSnapshot("snap_0"))).hasSize(1);
         assertThat(events(busy, new VmCommand.Update(new VmEvent.Updated("db2", null, null, null, null))))
                 .hasSize(1);
-        // What its node says of the run goes on.
+        // Node reports are still accepted.
         assertThat(status(after(busy, said(1, VmStatus.STOPPED)))).isEqualTo(VmStatus.STOPPED);
         assertThat(events(busy, new VmCommand.End(ended("op_0")))).isEmpty();
         assertThat(after(busy, new VmCommand.End(ended("op_1")))).isEqualTo(RUNNING);
@@ -140,7 +140,7 @@ class VmDeciderTest {
         assertThat(events(after(RUNNING, said(1, VmStatus.STOPPED)), revert)).hasSize(1);
     }
 
-    /** L3: whatever it does, it does there with the same epoch and address. */
+    /** A migrated VM retains its status, epoch and address. */
     @Test
     void aVmMovesWithItsAddressAndItsRun() {
         for (VmState before : List.of(RUNNING, after(RUNNING, said(1, VmStatus.STOPPED)))) {
@@ -159,7 +159,7 @@ class VmDeciderTest {
         }
     }
 
-    /** Whole, or not there. */
+    /** A failed copy leaves no VM behind. */
     @Test
     void aCopyIsStoppedOrRunsOnceItIsMade() {
         VmOperation made = VmOperation.create("op_1", "vm_1");
@@ -207,7 +207,7 @@ class VmDeciderTest {
         assertThat(deleting).isInstanceOf(VmState.Deleting.class);
         assertThat(events(deleting, said(1, VmStatus.STOPPED))).isEmpty();
         assertThat(after(deleting, said(1, VmStatus.DELETED))).isEqualTo(new VmState.Gone());
-        // A node frees nothing by itself.
+        // A node report alone cannot delete a VM.
         assertThat(events(RUNNING, said(1, VmStatus.DELETED))).isEmpty();
     }
 
@@ -218,7 +218,10 @@ class VmDeciderTest {
         assertThat(after(lost, new VmCommand.Delete(false))).isEqualTo(new VmState.Gone());
     }
 
-    /** Whatever is asked in whatever order, with reports that come late or twice: nothing breaks, and in the end it is as wanted. */
+    /**
+     * For any order of commands, with late and duplicate reports, the invariants hold and the VM converges to its
+     * desired state.
+     */
     @Test
     void anyOrderOfCommandsEndsAsWanted() {
         for (long seed = 0; seed < 500; seed++) {
@@ -272,7 +275,10 @@ class VmDeciderTest {
                 : after(state, command);
     }
 
-    /** What a scheduler with room, or a node that does as it is told, says next; with a random, perhaps of an earlier run. */
+    /**
+     * Returns the next command of a scheduler with free capacity or of a healthy node. With a random source, it may be
+     * about an earlier run.
+     */
     private static @Nullable VmCommand settling(VmState state, @Nullable Random random) {
         return switch (state) {
             case Live live when live.status() == VmStatus.SCHEDULING -> new VmCommand.Place(VmSamples.PLACE);

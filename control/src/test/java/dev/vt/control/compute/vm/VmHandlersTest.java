@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** VMs over HTTP and over the link of a node that is an agent in memory. */
+/** VMs through the HTTP API and an in-memory agent. */
 class VmHandlersTest {
     @RegisterExtension
     final TestServer server = new TestServer();
@@ -80,7 +80,7 @@ class VmHandlersTest {
                 .orElseThrow();
     }
 
-    /** ADR 146: the disk in its image is booted, by a node that can. */
+    /** ADR 146: a disk image is placed on a node that supports firmware boot. */
     @Test
     void whoBringsADiskIsBootedByFirmware() {
         ObjectNode body = Json.object().put("name", "own").put("image", IMAGE).put("start", true);
@@ -114,7 +114,7 @@ class VmHandlersTest {
         JsonNode first = awaitStatus(id, "running");
         assertThat(first.path("node_id").asText()).isEqualTo(node.id());
         assertThat(first.path("run_epoch").asInt()).isEqualTo(1);
-        await("from now on the disk's absence is told", () -> planned(id).diskMade());
+        await("a missing disk is reported from here on", () -> planned(id).diskMade());
         assertThat(Objects.requireNonNull(planned(id).spec()).network().search())
                 .containsExactly("vm.vt.internal");
 
@@ -144,7 +144,7 @@ class VmHandlersTest {
         assertThat(create("db", 1, false).status()).as("its name is free").isEqualTo(201);
     }
 
-    /** The node has 8 GiB: two VMs of 5 never run at once, whoever came first. */
+    /** The node has 8 GiB, so two VMs of 5 GiB never run concurrently, in either order. */
     @Test
     void memoryIsNeverPromisedTwice() {
         String first = create("first", 5, true).id();
@@ -245,7 +245,7 @@ class VmHandlersTest {
         await("freed", () -> planned(id).snapshots().isEmpty());
     }
 
-    /** What was to be made is not there, and its name is free. */
+    /** The target of the operation is deleted, and its name is free. */
     @Test
     void aCopyThatFailsLeavesNothing() {
         String id = create("db", 1, true).id();
@@ -282,7 +282,7 @@ class VmHandlersTest {
         return TransferPiece.newBuilder().setData(ByteString.copyFromUtf8(text)).build();
     }
 
-    /** L3: with its disk and address, and the node that it leaves frees what it had. */
+    /** The VM retains its disk and address, and the source node frees its copy. */
     @Test
     void movesToAnotherNode() {
         String id = create("db", 1, true).id();
@@ -297,7 +297,7 @@ class VmHandlersTest {
             other.holdsOperations(true);
             String operation = operation(server.operator().post(path, there));
 
-            // Both meet at the server, and nobody else.
+            // Only the source and target nodes may open the transfer.
             TestStream<TransferPiece, TransferPiece> sends = node.dialTransfer(operation);
             TestStream<TransferPiece, TransferPiece> receives = other.dialTransfer(operation);
             sends.send(piece("a disk"));

@@ -5,7 +5,7 @@ import dev.vt.scheduler.view.Resources;
 import java.util.List;
 import java.util.Map;
 
-/** VMs that tests have. */
+/** Sample VMs for tests. */
 final class VmSamples {
     static final long GIB = 1L << 30;
     static final VmPlace PLACE = new VmPlace("node_1", "qemu", "fd00:7674:1:100::5", 64L << 20);

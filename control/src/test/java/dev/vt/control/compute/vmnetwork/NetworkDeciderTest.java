@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** S2, S3: addresses of a network, and its end. */
+/** Address assignment, validation and deletion of networks. */
 class NetworkDeciderTest {
     private static final String VM = "vm_01k9ejze95es8r65rzyjka7901";
     private static final NetworkDefinition LAN =

@@ -17,7 +17,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Networks over HTTP, and what nodes are told of them. */
+/** Networks through the HTTP API, and their effect on node plans. */
 class NetworkHandlersTest {
     private static final String IMAGE = "registry.test/db:17";
 
@@ -82,7 +82,7 @@ class NetworkHandlersTest {
                     .as("it runs")
                     .isEqualTo("vm_must_stop");
             assertThat(server.operator().delete("/v1/networks/" + lan).code()).isEqualTo("network_in_use");
-            // Whoever is deleted has left.
+            // A deleted VM leaves its networks.
             for (String vm : List.of(a, b)) {
                 assertThat(server.operator()
                                 .delete("/v1/vms/" + vm + "?force=true")

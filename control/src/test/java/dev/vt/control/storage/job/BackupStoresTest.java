@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** ST11. */
+/** Parsing of the configured backup stores and their credentials. */
 class BackupStoresTest {
     private static final List<String> LINES = List.of(
             "main=dir:/srv/vt-backups",

@@ -166,7 +166,7 @@ class VolumeJobHandlersTest {
         assertThat(backup().code()).isEqualTo("not_supported");
     }
 
-    /** The whole way: snapshot, transfer, restore to a new volume that nobody gets before it is verified. */
+    /** Snapshot, transfer, and restore to a new volume that cannot be used until it is verified. */
     @Test
     void aBackupIsRestoredToANewVolume() {
         store();
@@ -263,7 +263,8 @@ class VolumeJobHandlersTest {
         store();
         backedUp();
         server.advance(Duration.ofHours(25));
-        // By such a clock the node seems silent, and takes no new volume: the drill begins when it is back.
+        // After the clock jump the node is suspect and accepts no new volume, so the drill starts when it is back
+        // online.
         await("suspect", () -> {
             server.advance(Duration.ofMinutes(1));
             return server.operator()
@@ -369,7 +370,7 @@ class VolumeJobHandlersTest {
         await("begun", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
     }
 
-    /** The password goes to the node that runs the job, and nowhere else (ST12). */
+    /** Only the node that runs the job receives the password. */
     @Test
     void thePasswordIsInNoEventAnswerLogOrMetricAndNoOtherNodeGetsIt_ST12() {
         store();

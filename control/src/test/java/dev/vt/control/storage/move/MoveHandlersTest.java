@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Moves between two nodes that are agents in memory; the test plays their part of each job (storage.md §7 and §10.12). */
+/** Moves between two in-memory agents; the test plays their part of each job. */
 class MoveHandlersTest {
     @RegisterExtension
     final TestServer server = new TestServer();
@@ -233,7 +233,7 @@ class MoveHandlersTest {
         assertThat(shop.client().post(cancel, Json.object()).receiptStatus()).isEqualTo("unchanged");
     }
 
-    /** That is what moves are for. */
+    /** Emptying such a node is the main purpose of moves. */
     @Test
     void aVolumeLeavesANodeThatDrains() {
         admit(from, "drain");
@@ -323,7 +323,7 @@ class MoveHandlersTest {
         await("running there", () -> to.running().size() == 1);
     }
 
-    /** Storage.md §8, disks intact: the disk is in another node now. */
+    /** Recovery from a node failure with intact disks: the disk is moved to another node. */
     @Test
     void aLostNodesDiskIsAdopted() {
         String id = volume().path("id").asText();

@@ -121,7 +121,7 @@ class VolumeDeciderTest {
                 .isEmpty();
     }
 
-    /** Whatever comes in whatever order: what is gone never returns, and a size never falls. */
+    /** For any order of commands, a freed volume never returns and a size never decreases. */
     @Test
     void anyOrderOfCommandsKeepsTheInvariants() {
         for (long seed = 0; seed < 200; seed++) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Volumes over HTTP and over the link of a node that is an agent in memory. */
+/** Volumes through the HTTP API and an in-memory agent. */
 class VolumeHandlersTest {
     @RegisterExtension
     final TestServer server = new TestServer();
@@ -186,7 +186,7 @@ class VolumeHandlersTest {
         assertThat(create("more", 1).code()).isEqualTo("pool_low_space");
     }
 
-    /** Of 100 GiB. */
+    /** The pool's capacity is 100 GiB. */
     private void awaitPool(long freeGib, String state) {
         node.observes("{\"pools\":{\"default\":{\"free_bytes\":" + (freeGib << 30) + "}}}");
         await(
@@ -262,7 +262,7 @@ class VolumeHandlersTest {
         assertThat(shop.client().patch(shop.env() + "/scale", scaled(2)).code())
                 .isIn("volume_replica_limit", "scale_out_of_range");
 
-        // The data stay where they are: another release, the same volume, one instance after the other.
+        // A new release retains the volume, and its instance starts only after the old one has stopped.
         awaitDeployed(shop.deployed("two", MANIFEST.replace("2Gi", "3Gi")));
         assertThat(items(shop.org() + "/volumes")).singleElement().satisfies(same -> {
             assertThat(same.path("id")).isEqualTo(volume.path("id"));
@@ -281,7 +281,7 @@ class VolumeHandlersTest {
         assertThat(items(shop.env() + "/attachments")).isEmpty();
         assertThat(items(shop.org() + "/volumes")).hasSize(1);
 
-        // And found again.
+        // Adding it back to the manifest attaches the same volume.
         awaitDeployed(shop.deployed("four", MANIFEST.replace("2Gi", "3Gi")));
         assertThat(items(shop.org() + "/volumes"))
                 .singleElement()

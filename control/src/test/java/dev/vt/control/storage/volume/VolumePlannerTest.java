@@ -118,7 +118,7 @@ class VolumePlannerTest {
                         "delete attachment data -> db:/var/lib/shop: !");
     }
 
-    /** The attached volume counts, whatever it was made as: a replaced volume stays replaced (ST9). */
+    /** The attached volume counts, whatever name it was created under, so a deploy does not undo a replacement. */
     @Test
     void aReplacedVolumeIsTheManifestsVolume_ST9() {
         Volume restored = VolumeSamples.volume("restored", 20 * VolumeSamples.GIB);

@@ -4,7 +4,7 @@ import dev.vt.control.framework.resource.AggregateRow;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Volumes and attachments for tests of what is pure. */
+/** Sample volumes and attachments for unit tests. */
 final class VolumeSamples {
     static final long GIB = 1L << 30;
     static final Instant AT = Instant.parse("2030-01-02T03:04:05Z");
