@@ -1,14 +1,16 @@
 /**
- * The network between nodes (network.md §2, §4, §6). Five packages, each a pure core and a thin shell:
+ * The overlay network between nodes. Each package separates pure logic from a thin layer that changes the host.
  *
  * <pre>
- * plan (NodeNetwork) ─► mesh    peers, endpoints, echo ─► wireguard  the device, by kernel or wireguard-go
- *                    ├► filter  who may reach whom     ─► nftables, one table replaced at once
- *                    └► name    zone vt.internal       ─► UDP and TCP at S:1::53
+ * plan (NodeNetwork) ─► mesh       peers, endpoints, echo ─► wireguard: kernel or wireguard-go
+ *                    ├► filter     isolation rules        ─► nftables, one table replaced atomically
+ *                    ├► name       zone vt.internal       ─► UDP and TCP at S:1::53
+ *                    ├► segment    VM networks            ─► bridges and VXLAN
+ *                    └► translate  NAT64                  ─► tayga
  * </pre>
  *
- * <p><b>Architecture Invariant:</b> nothing here talks to a server. What is wanted comes with the node's plan, so that a node
- * keeps its network when no server answers (O9).
+ * <p><b>Architecture Invariant:</b> this module never contacts a server. All desired state comes from the node's plan,
+ * so the network continues to work while the servers are unreachable.
  */
 @NullMarked
 package dev.vt.overlay;

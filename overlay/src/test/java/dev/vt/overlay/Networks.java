@@ -8,7 +8,7 @@ import dev.vt.api.node.NodeNetwork.RoutedPort;
 import dev.vt.api.node.NodeNetwork.Settings;
 import java.util.List;
 
-/** Networks of node {@code fd00::1} with the settings of a cluster that says nothing. */
+/** Builds networks of node {@code fd00::1} with the default cluster settings. */
 public final class Networks {
     public static final Settings SETTINGS = new Settings(51820, 1420, 5, 3, 6, 5, 2, 10_000, 500);
 

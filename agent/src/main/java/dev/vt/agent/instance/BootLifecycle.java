@@ -109,7 +109,7 @@ final class BootLifecycle {
             return;
         }
         int number = last == null ? 1 : last.number() + 1;
-        BootRecord boot = BootRecord.begun(node.ids().next("boot"), number, node.hostBootId(), now().toEpochMilli());
+        BootRecord boot = BootRecord.create(node.ids().next("boot"), number, node.hostBootId(), now().toEpochMilli());
         RestartHistory history =
                 last == null ? known.history() : known.history().restarted();
         vmExitedAt = null;

@@ -64,7 +64,7 @@ record BootRecord(
         }
     }
 
-    static BootRecord begun(String bootId, int number, String hostBootId, long nowMs) {
+    static BootRecord create(String bootId, int number, String hostBootId, long nowMs) {
         return new BootRecord(bootId, number, hostBootId, nowMs, null, null, null, false, null, Map.of("plan", 0L));
     }
 

@@ -37,7 +37,7 @@ final class InstanceRecovery {
         } else if (vm.phase() == VmState.Phase.RUNNING && known.boot() == null && known.wantsToRun()) {
             // The state file was lost but the plan contains the instance. Workloads are immutable, so the running VM is
             // the desired one.
-            BootRecord running = BootRecord.begun(
+            BootRecord running = BootRecord.create(
                     vm.bootId(), 1, node.hostBootId(), node.timeline().instant().toEpochMilli());
             state.save(known.withBoot(running).withPhase(Phase.BOOTING));
             boots.adopt(running);

@@ -300,7 +300,7 @@ public final class Instances {
             driver.migrateFrom(new VmProvisioner(node.host(), spec, driver, bootId).forIncomingMigration(), peer);
             Duration stood = release.await();
             long now = node.timeline().instant().toEpochMilli();
-            BootRecord boot = BootRecord.begun(bootId, 1, node.hostBootId(), now - stood.toMillis())
+            BootRecord boot = BootRecord.create(bootId, 1, node.hostBootId(), now - stood.toMillis())
                     .started(now)
                     .ready(now)
                     .marked(InstanceActor.ARRIVED, now);

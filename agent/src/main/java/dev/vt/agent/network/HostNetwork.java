@@ -173,7 +173,7 @@ public final class HostNetwork implements AutoCloseable {
                 closing.await(REPAIR_SECONDS, TimeUnit.SECONDS);
                 NodeNetwork network = wanted;
                 if (!closed && network != null) {
-                    if (!filter.isInForce()) {
+                    if (!filter.isLoaded()) {
                         log.warn("packet filter is missing or was replaced, reloading it revision={}", revision);
                         filter.forget();
                     }

@@ -60,7 +60,7 @@ public final class OverlayKeys implements Mesh.Keys {
     }
 
     @Override
-    public synchronized KeyPair inForce(@Nullable OwnKey wanted, Instant now) {
+    public synchronized KeyPair activeKey(@Nullable OwnKey wanted, Instant now) {
         KeyPair made = next;
         if (wanted != null
                 && made != null

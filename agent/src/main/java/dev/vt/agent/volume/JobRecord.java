@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record JobRecord(VolumeJob job, @Nullable JobResult end, boolean acknowledged) {
-    static JobRecord begun(VolumeJob job) {
+    static JobRecord started(VolumeJob job) {
         return new JobRecord(job, null, false);
     }
 

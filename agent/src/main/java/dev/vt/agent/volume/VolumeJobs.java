@@ -112,7 +112,7 @@ final class VolumeJobs {
 
     private void begin(Pool pool, Supplier<VolumeRecord> volume, VolumeJob job) {
         log.info("job started job={} kind={} volume={}", job.jobId(), job.kind(), job.volumeId());
-        JobRecord record = JobRecord.begun(job);
+        JobRecord record = JobRecord.started(job);
         persist(record);
         send(record);
         JobThread.Body body = switch (job.kind()) {

@@ -32,8 +32,8 @@ class OverlayKeysTest {
         return OverlayKeys.load(dataDir).orElseThrow();
     }
 
-    private PublicKey inForce(OwnKey plan, Instant now) {
-        return keys().inForce(plan, now).publicKey();
+    private PublicKey activeKey(OwnKey plan, Instant now) {
+        return keys().activeKey(plan, now).publicKey();
     }
 
     @Test
@@ -49,11 +49,11 @@ class OverlayKeysTest {
         assertThat(keys().next()).as("the same after a restart").contains(next);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(dataDir.resolve("wg.next.key"))))
                 .isEqualTo("rw-------");
-        assertThat(inForce(asked, NOW)).isEqualTo(first);
+        assertThat(activeKey(asked, NOW)).isEqualTo(first);
         OwnKey active = new OwnKey(next.toString(), 2, 2, NOW.toString());
-        assertThat(inForce(active, NOW.minusMillis(1))).isEqualTo(first);
-        assertThat(inForce(active, NOW)).isEqualTo(next);
-        assertThat(inForce(active, NOW)).as("and stays").isEqualTo(next);
+        assertThat(activeKey(active, NOW.minusMillis(1))).isEqualTo(first);
+        assertThat(activeKey(active, NOW)).isEqualTo(next);
+        assertThat(activeKey(active, NOW)).as("and stays").isEqualTo(next);
         assertThat(dataDir.resolve("wg.next.key")).doesNotExist();
     }
 

@@ -236,7 +236,8 @@ class VolumeJobsTest {
         Path pool = node.dataDir.resolve("volumes");
         for (VolumeJob job :
                 List.of(snapshot("snap_1"), restoreJob("rst_1", "0".repeat(64)), backup("bak_1", "snap_0"))) {
-            Files.write(node.dataDir.resolve("objects/job/" + job.jobId() + ".json"), Json.bytes(JobRecord.begun(job)));
+            Files.write(
+                    node.dataDir.resolve("objects/job/" + job.jobId() + ".json"), Json.bytes(JobRecord.started(job)));
         }
         Files.write(node.dataDir.resolve("objects/volume/" + B + ".json"), Json.bytes(VolumeRecord.fresh(restored)));
         switch (step) {

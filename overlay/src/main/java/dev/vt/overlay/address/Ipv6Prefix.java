@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.HexFormat;
 
 /**
- * An IPv6 prefix: an address whose bits beyond the length are zero (RFC 4291 §2.3). Its text is the form of RFC 5952 with the
- * length, also for a /128.
+ * An IPv6 prefix: an address whose bits beyond the length are zero (RFC 4291 section 2.3). It is printed in the form of
+ * RFC 5952, always with the length, even for a /128.
  */
 public final class Ipv6Prefix implements Comparable<Ipv6Prefix> {
     private static final int BITS = 128;
@@ -23,9 +23,9 @@ public final class Ipv6Prefix implements Comparable<Ipv6Prefix> {
     }
 
     /**
-     * Reads {@code address} or {@code address/length}; host bits are cut off.
+     * Parses {@code address} or {@code address/length}, clearing the host bits.
      *
-     * @throws IllegalArgumentException if it is neither
+     * @throws IllegalArgumentException if the text is in neither form
      */
     public static Ipv6Prefix parse(String text) {
         int slash = text.indexOf('/');
@@ -39,7 +39,7 @@ public final class Ipv6Prefix implements Comparable<Ipv6Prefix> {
         return new Ipv6Prefix(address.getAddress(), BITS).truncated(length);
     }
 
-    /** The prefix of this length that starts with the same bits. */
+    /** Returns the prefix of this length with the same leading bits. */
     public Ipv6Prefix truncated(int newLength) {
         byte[] copy = bytes.clone();
         for (int bit = newLength; bit < BITS; bit++) {
@@ -52,7 +52,7 @@ public final class Ipv6Prefix implements Comparable<Ipv6Prefix> {
         return length;
     }
 
-    /** Whether every address of the other is one of this. */
+    /** Returns whether this prefix contains every address of the other. */
     public boolean contains(Ipv6Prefix other) {
         if (other.length < length) {
             return false;
@@ -66,17 +66,21 @@ public final class Ipv6Prefix implements Comparable<Ipv6Prefix> {
         return true;
     }
 
-    /** The first address, in the form of RFC 5952. */
+    /** Returns the first address, in the form of RFC 5952. */
     public String address() {
         return Rfc5952.text(bytes);
     }
 
-    /** The first address as one hexadecimal number, for example {@code 0xfe80…01}. */
+    /** Returns the first address as one hexadecimal number, for example {@code 0xfe80…01}. */
     public String hex() {
         return "0x" + HexFormat.of().formatHex(bytes);
     }
 
-    /** @param offset how many addresses after the first, 0 or more */
+    /**
+     * Returns the address at an offset from the first, as a /128.
+     *
+     * @param offset 0 or more
+     */
     public Ipv6Prefix plus(long offset) {
         byte[] sum = new BigInteger(1, bytes).add(BigInteger.valueOf(offset)).toByteArray();
         byte[] out = new byte[bytes.length];
@@ -86,7 +90,7 @@ public final class Ipv6Prefix implements Comparable<Ipv6Prefix> {
     }
 
     /**
-     * The prefix of this length whose 16-bit group has this value and whose later bits are zero.
+     * Returns a prefix of the new length with one 16-bit group replaced.
      *
      * @param group 0 to 7, from the left
      */

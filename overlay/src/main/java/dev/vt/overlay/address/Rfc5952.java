@@ -1,12 +1,12 @@
 package dev.vt.overlay.address;
 
-/** The one text of an IPv6 address (RFC 5952 §4). */
+/** Formats an IPv6 address in its canonical text form (RFC 5952 section 4). */
 final class Rfc5952 {
     private static final int GROUPS = 8;
 
     private Rfc5952() {}
 
-    /** Lower case, no leading zeros, the longest and first run of two or more zero groups as {@code ::}. */
+    /** Uses lower case without leading zeros, and {@code ::} for the first longest run of two or more zero groups. */
     static String text(byte[] address) {
         int[] groups = new int[GROUPS];
         for (int i = 0; i < GROUPS; i++) {

@@ -1,7 +1,8 @@
 package dev.vt.overlay.address;
 
 /**
- * {@code S}, the first /64 of the cluster's prefix, and its division by the fifth group (network.md A2).
+ * The overlay subnet {@code S}: the first /64 of the cluster's prefix. The fifth group divides it into node addresses,
+ * service addresses and the nodes' instance blocks.
  *
  * @param prefix a /64
  */
@@ -23,37 +24,37 @@ public record Subnet(Ipv6Prefix prefix) {
         return new Subnet(Ipv6Prefix.parse(text));
     }
 
-    /** The one that an address is in. */
+    /** Returns the subnet that contains an address. */
     public static Subnet of(Ipv6Prefix address) {
         return new Subnet(address.truncated(64));
     }
 
-    /** @param prefix the cluster's: /48, /56 or /64 (A1) */
+    /** @param prefix the cluster's prefix: a /48, /56 or /64 */
     public static Subnet ofCluster(String prefix) {
         return of(Ipv6Prefix.parse(prefix));
     }
 
-    /** Whether it is a unique local prefix (RFC 4193), which the outside does not route. */
+    /** Returns whether this is a unique local prefix (RFC 4193), which is not routed on the internet. */
     public boolean isLocal() {
         return UNIQUE_LOCAL.contains(prefix);
     }
 
-    /** {@code S:0::/80}: the nodes' own addresses. */
+    /** Returns {@code S:0::/80}, the nodes' own addresses. */
     public Ipv6Prefix nodes() {
         return prefix.withGroup(FIFTH, 0, 80);
     }
 
-    /** {@code S:1::/80}: services, the same on every node. */
+    /** Returns {@code S:1::/80}, the service addresses, which are the same on every node. */
     public Ipv6Prefix services() {
         return prefix.withGroup(FIFTH, 1, 80);
     }
 
-    /** {@code S:1::53}: answers names, on every node's loopback. */
+    /** Returns {@code S:1::53}, the DNS resolver on every node's loopback interface. */
     public String resolver() {
         return services().withGroup(EIGHTH, RESOLVER, 128).address();
     }
 
-    /** Whether an address can be an instance's: it is in some node's block. */
+    /** Returns whether an address is in the range of the nodes' instance blocks. */
     public boolean isInstance(Ipv6Prefix address) {
         if (!prefix.contains(address)) {
             return false;

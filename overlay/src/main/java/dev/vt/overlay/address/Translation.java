@@ -3,12 +3,15 @@ package dev.vt.overlay.address;
 import java.util.List;
 
 /**
- * IPv4 addresses as instances see them: in {@code 64:ff9b::/96}, the address in the last 32 bits (RFC 6052 §2.1). Pure.
+ * Maps IPv4 addresses into the NAT64 prefix {@code 64:ff9b::/96}, where instances reach them (RFC 6052 section 2.1).
  */
 public final class Translation {
     public static final Ipv6Prefix PREFIX = Ipv6Prefix.parse("64:ff9b::/96");
 
-    /** What is no destination outside: hosts' own, private and shared networks, metadata services, multicast (RFC 6890). */
+    /**
+     * The IPv4 ranges that instances may never reach: loopback, private, shared, link-local (including metadata
+     * services) and multicast (RFC 6890).
+     */
     public static final List<Ipv6Prefix> CLOSED = List.of(
                     "0.0.0.0/8",
                     "10.0.0.0/8",
@@ -27,9 +30,9 @@ public final class Translation {
     private Translation() {}
 
     /**
-     * A prefix or address of either family as an instance reaches it.
+     * Parses an IPv6 or IPv4 address or prefix, mapping IPv4 into the NAT64 prefix.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the text is not an address or prefix
      */
     public static Ipv6Prefix prefix(String text) {
         if (text.indexOf(':') >= 0) {

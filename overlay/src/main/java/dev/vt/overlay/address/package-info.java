@@ -1,4 +1,4 @@
-/** IPv6 addresses and prefixes as values, and how the cluster's prefix is divided (network.md A2). */
+/** Value types for IPv6 addresses and prefixes, and the layout of the cluster's prefix. */
 @NullMarked
 package dev.vt.overlay.address;
 

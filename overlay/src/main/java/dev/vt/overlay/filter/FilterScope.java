@@ -4,10 +4,10 @@ import dev.vt.kernel.Digests;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What of a host's packet filter is one node's: two agents of one machine leave each other alone.
+ * The names that identify one node's part of the host's packet filter, so that two agents on one host do not interfere.
  *
- * @param table of family inet
- * @param group of the interfaces that lead to instances (ip-link(8))
+ * @param table the name of the node's nftables table
+ * @param group the interface group (ip-link(8)) of the node's taps
  */
 public record FilterScope(String table, int group) {
     private static final int GROUPS = 0x7674_0000;
@@ -22,12 +22,15 @@ public record FilterScope(String table, int group) {
                 GROUPS | (hash[0] & 0xff) << 8 | (hash[1] & 0xff));
     }
 
-    /** Of the device behind which packets are translated to IPv4 (E3). */
+    /** Returns the interface group of the NAT64 device. */
     public int translatorGroup() {
         return group + TO_TRANSLATOR;
     }
 
-    /** Of the mesh's device: what comes and goes by it is relayed between two other nodes (O11). */
+    /**
+     * Returns the interface group of the mesh device. Traffic that enters and leaves through it is relayed between two
+     * other nodes.
+     */
     public int meshGroup() {
         return group + TO_MESH;
     }

@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The text of table {@code inet vt_…} (nft(8)) for a node's plan. Pure: equal plans give equal texts. Loading it replaces the table
- * in one transaction, so a kill at any point leaves the old one or the new one.
+ * Generates the nftables table {@code inet vt_…} from a node's plan. Equal plans give equal text. Loading it replaces
+ * the table in one transaction, so a crash leaves either the old or the new table.
  */
 public final class FilterTable {
-    /** UDP: frames of networks between nodes (network.md S1), inside the mesh and from nowhere else. */
+    /** The UDP port of VXLAN traffic between nodes, which is accepted only from the mesh. */
     public static final int SEGMENTS_PORT = 7413;
 
     private final FilterScope scope;
@@ -40,14 +40,14 @@ public final class FilterTable {
     }
 
     /**
-     * @param servers addresses that this node dials its servers at, which instances never reach (P5)
-     * @param revision the event that the plan reflects; the table's comment
+     * @param servers the addresses at which this node reaches its servers; instances must never reach them
+     * @param revision the id of the last event that the plan reflects; stored as the table's comment
      */
     public static String text(FilterScope scope, NodeNetwork network, Collection<String> servers, long revision) {
         return new FilterTable(scope, network, servers).build(revision);
     }
 
-    /** What removes it; fine if there is none. */
+    /** Returns a script that deletes the table if it exists. */
     public static String removal(FilterScope scope) {
         return "add table inet " + scope.table() + "\ndelete table inet " + scope.table() + "\n";
     }
@@ -90,7 +90,7 @@ public final class FilterTable {
         }
         verdicts("to", "to", network.environments());
         verdicts("from", "from", network.environments());
-        block("chain from_host", List.of("ip6 daddr . tcp dport @routed accept", drop(Rule.P3_UNROUTED)));
+        block("chain from_host", List.of("ip6 daddr . tcp dport @routed accept", drop(Rule.UNROUTED_PORT)));
         egress();
         metered();
         block("chain forward", forward());
@@ -101,11 +101,14 @@ public final class FilterTable {
         return out.append("}\n").toString();
     }
 
-    /** P1, P2, P8, seen from one end; {@code peer} is the other end's address. */
+    /**
+     * Returns the isolation and network policy rules for one end of a connection. {@code peer} selects the other end's
+     * address.
+     */
     private List<String> envRules(Environment env, String peer, boolean inbound) {
         List<String> rules = new ArrayList<>();
         String members = "ip6 " + peer + " @members_" + env.envId();
-        rules.add(members + " " + (env.internal() ? "accept" : drop(Rule.P1_CLOSED)));
+        rules.add(members + " " + (env.internal() ? "accept" : drop(Rule.INTERNAL_DISABLED)));
         for (Allowance allowance : network.allowances()) {
             String here = inbound ? allowance.toEnvId() : allowance.fromEnvId();
             String there = inbound ? allowance.fromEnvId() : allowance.toEnvId();
@@ -113,11 +116,11 @@ public final class FilterTable {
                 rules.add("ip6 " + peer + " @members_" + there + " tcp dport " + allowance.port() + " accept");
             }
         }
-        rules.add(drop(Rule.P2));
+        rules.add(drop(Rule.OTHER_ENVIRONMENT));
         return rules;
     }
 
-    /** E1 and E4: an environment that lists where it goes has a chain of its own. */
+    /** Adds the egress rules. An environment with an egress allowlist gets its own chain. */
     private void egress() {
         List<Environment> listing = network.environments().stream()
                 .filter(env -> env.egress() && env.egressTo() != null)
@@ -127,7 +130,7 @@ public final class FilterTable {
             for (Destination to : Objects.requireNonNull(env.egressTo())) {
                 rules.add("ip6 daddr " + to.cidr() + " meta l4proto { tcp, udp } th dport " + to.port() + " accept");
             }
-            rules.add(drop(Rule.E1_UNLISTED));
+            rules.add(drop(Rule.EGRESS_UNLISTED));
             block("chain egress_" + env.envId(), rules);
         }
         verdicts("egress_lists", "egress", listing);
@@ -140,20 +143,20 @@ public final class FilterTable {
                         .toList());
         String closed = Translation.CLOSED.stream().map(Ipv6Prefix::toString).collect(Collectors.joining(", "));
         List<String> rules = new ArrayList<>(List.of(
-                "ip6 saddr != @egress_allowed " + drop(Rule.E1_CLOSED),
-                "ip6 daddr " + Translation.PREFIX + " ip6 saddr != @translated " + drop(Rule.E3_CLOSED),
-                "ip6 daddr { " + closed + " } " + drop(Rule.P6)));
+                "ip6 saddr != @egress_allowed " + drop(Rule.EGRESS_DISABLED),
+                "ip6 daddr " + Translation.PREFIX + " ip6 saddr != @translated " + drop(Rule.IPV4_DISABLED),
+                "ip6 daddr { " + closed + " } " + drop(Rule.PRIVATE_ADDRESS)));
         if (!Boolean.TRUE.equals(network.settings().mail())) {
-            rules.add("tcp dport 25 " + drop(Rule.E4));
+            rules.add("tcp dport 25 " + drop(Rule.SMTP));
         }
         rules.add("ip6 saddr vmap @egress_lists");
         rules.add("accept");
         block("chain egress", rules);
     }
 
-    /** E4: what passed between an environment and the outside, by what instances see of it. */
+    /** Adds the counters of each environment's external traffic, measured on the instances' side of any translation. */
     private void metered() {
-        for (String what : Meters.ALL) {
+        for (String what : TrafficCounters.ALL) {
             network.environments().forEach(env -> block("counter " + what + env.envId(), List.of()));
             collection(
                     "map " + what + "by",
@@ -167,17 +170,18 @@ public final class FilterTable {
         block(
                 "chain metered",
                 List.of(
-                        // After the chain that decides: what it drops does not come here.
+                        // Runs after the filter chain, so dropped packets are not counted.
                         "type filter hook forward priority filter + 10; policy accept;",
-                        out + "ct state new counter name ip6 saddr map @" + Meters.FLOWS + "by",
-                        out + "counter name ip6 saddr map @" + Meters.SENT + "by",
+                        out + "ct state new counter name ip6 saddr map @" + TrafficCounters.FLOWS + "by",
+                        out + "counter name ip6 saddr map @" + TrafficCounters.SENT + "by",
                         "oifgroup " + scope.group() + " ip6 saddr != " + subnet.prefix()
-                                + " counter name ip6 daddr map @" + Meters.RECEIVED + "by"));
+                                + " counter name ip6 daddr map @" + TrafficCounters.RECEIVED + "by"));
     }
 
     /**
-     * What is tracked passes only on its way back: who opened a connection is asked again with each packet, so that a rule that
-     * is taken away ends it (P11). Not so from hosts: an edge ends its connections by itself when their route goes.
+     * Returns the forward chain. Connection tracking accepts only replies. Packets from the initiator are checked every
+     * time, so removing a rule ends existing connections. Traffic from hosts is exempt, because an edge closes its own
+     * connections when their route is deleted.
      */
     private List<String> forward() {
         String tap = "iifgroup " + scope.group();
@@ -187,51 +191,52 @@ public final class FilterTable {
                 "ct state related accept",
                 "ct direction reply ct state established accept",
                 "iifgroup " + scope.meshGroup() + " oifgroup " + scope.meshGroup() + " accept",
-                // Was asked when it was IPv6; nobody comes in this way.
+                // Outbound IPv4 was already filtered as IPv6. No inbound connection may pass the translator.
                 "iifgroup " + scope.translatorGroup() + " meta nfproto ipv4 accept",
-                "oifgroup " + scope.translatorGroup() + " meta nfproto ipv4 " + drop(Rule.E3_CLOSED),
+                "oifgroup " + scope.translatorGroup() + " meta nfproto ipv4 " + drop(Rule.IPV4_DISABLED),
                 "ip6 saddr " + subnet.nodes() + " ct state established accept",
                 "ip6 saddr " + subnet.nodes() + " ip6 daddr " + subnet.prefix() + " goto from_host",
-                "ip6 daddr . tcp dport @proxied " + drop(Rule.P4),
+                "ip6 daddr . tcp dport @proxied " + drop(Rule.PROXY_PROTOCOL_PORT),
                 tap + " ct state new update @starts { ip6 saddr limit rate over "
                         + network.settings().newFlowsPerSecond() + "/second burst "
-                        + network.settings().newFlowsPerSecond() + " packets } " + drop(Rule.E4_RATE),
+                        + network.settings().newFlowsPerSecond() + " packets } " + drop(Rule.FLOW_RATE_LIMIT),
                 tap + " ct state new add @flows { ip6 saddr ct count over "
-                        + network.settings().flowsPerInstance() + " } " + drop(Rule.E4_FLOWS),
-                tap + " ip6 daddr { " + subnet.nodes() + ", " + subnet.services() + " } " + drop(Rule.P5),
-                tap + " ip6 daddr @underlay " + drop(Rule.P5),
+                        + network.settings().flowsPerInstance() + " } " + drop(Rule.FLOW_LIMIT),
+                tap + " ip6 daddr { " + subnet.nodes() + ", " + subnet.services() + " } " + drop(Rule.HOST_ACCESS),
+                tap + " ip6 daddr @underlay " + drop(Rule.HOST_ACCESS),
                 tap + " ip6 daddr != " + subnet.prefix() + " goto egress",
                 tap + " ip6 saddr vmap @from",
                 "oifgroup " + scope.group() + " ip6 daddr vmap @to",
-                "ip6 saddr " + subnet.prefix() + " " + drop(Rule.P2),
-                "ip6 daddr " + subnet.prefix() + " " + drop(Rule.P2));
+                "ip6 saddr " + subnet.prefix() + " " + drop(Rule.OTHER_ENVIRONMENT),
+                "ip6 daddr " + subnet.prefix() + " " + drop(Rule.OTHER_ENVIRONMENT));
     }
 
-    /** An instance finds its gateway and asks for names; nothing else of this host is there for it. */
+    /** Allows instances only neighbour discovery and DNS queries to this host. */
     private List<String> instanceInput() {
         String resolver = "ip6 daddr " + subnet.resolver() + " ";
         return List.of(
                 "icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept",
                 resolver + "udp dport 53 accept",
                 resolver + "tcp dport 53 accept",
-                "ip6 daddr fe80::/10 " + drop(Rule.P6),
-                drop(Rule.P5));
+                "ip6 daddr fe80::/10 " + drop(Rule.PRIVATE_ADDRESS),
+                drop(Rule.HOST_ACCESS));
     }
 
     private List<String> input() {
         return List.of(
                 "type filter hook input priority filter; policy accept;",
                 "icmpv6 type packet-too-big accept",
-                // Before what is tracked: who forges a node's address is no node.
-                "iifgroup != " + scope.meshGroup() + " udp dport " + SEGMENTS_PORT + " " + drop(Rule.S2),
+                // Checked before connection tracking, because a packet could have a spoofed node address.
+                "iifgroup != " + scope.meshGroup() + " udp dport " + SEGMENTS_PORT + " "
+                        + drop(Rule.VXLAN_OUTSIDE_MESH),
                 "ct state established,related accept",
                 "iifgroup " + scope.group() + " goto instance_input",
-                "iifgroup " + scope.translatorGroup() + " " + drop(Rule.P5),
+                "iifgroup " + scope.translatorGroup() + " " + drop(Rule.HOST_ACCESS),
                 "ip6 saddr " + subnet.prefix() + " ip6 saddr != " + subnet.nodes() + " iifname != \"lo\" "
-                        + drop(Rule.P5));
+                        + drop(Rule.HOST_ACCESS));
     }
 
-    /** O14. */
+    /** Clamps the TCP maximum segment size to the route's MTU. */
     private List<String> segmentSize() {
         String clamp = " tcp flags syn / syn,rst tcp option maxseg size set rt mtu";
         return List.of(
@@ -240,7 +245,10 @@ public final class FilterTable {
                 "ip6 daddr " + subnet.prefix() + clamp);
     }
 
-    /** E2: a local address is not known outside; another one is hidden if the cluster says so. */
+    /**
+     * Returns the NAT chain. A unique local prefix is always masqueraded; a global one only if the cluster
+     * configuration says so.
+     */
     private List<String> outside() {
         List<String> rules = new ArrayList<>(List.of(
                 "type nat hook postrouting priority srcnat; policy accept;",
@@ -265,7 +273,7 @@ public final class FilterTable {
         return env.members().stream().map(NodeNetwork.Member::address).toList();
     }
 
-    /** Which chain decides, by the address of a member. */
+    /** Adds a verdict map from each member's address to its environment's chain. */
     private void verdicts(String map, String chains, List<Environment> environments) {
         List<String> elements = environments.stream()
                 .flatMap(env -> env.members().stream()

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Loads the table of a plan. Blocks for tens of milliseconds; one caller at a time. */
+/** Loads a plan's table into nftables and reads its counters. Calls block for tens of milliseconds. Not thread-safe. */
 public final class PacketFilter {
     private static final Logger log = LoggerFactory.getLogger(PacketFilter.class);
 
@@ -25,7 +25,7 @@ public final class PacketFilter {
     private Map<String, Long> before = Map.of();
     private Map<String, Long> metered = Map.of();
 
-    /** @param servers as {@link FilterTable#text} wants them */
+    /** @param servers see {@link FilterTable#text} */
     public PacketFilter(NetworkNamespace namespace, FilterScope scope, List<String> servers) {
         this.scope = scope;
         this.namespace = namespace;
@@ -33,9 +33,9 @@ public final class PacketFilter {
     }
 
     /**
-     * Replaces the table, unless it is this plan's already.
+     * Replaces the table, unless this network is already loaded.
      *
-     * @throws dev.vt.runtime.host.HostCommand.CommandException if it could not be loaded; the old one is in force
+     * @throws dev.vt.runtime.host.HostCommand.CommandException if loading fails; the old table stays active
      */
     public void apply(NodeNetwork network, long revision) {
         if (!network.equals(loaded)) {
@@ -46,71 +46,71 @@ public final class PacketFilter {
         }
     }
 
-    /** Whether the table that was loaded last is still there; somebody may have flushed it. */
-    public boolean isInForce() {
+    /** Returns whether the last loaded table is still active. Another program may have flushed it. */
+    public boolean isLoaded() {
         try {
             return namespace
                     .run("nft", "--terse", "list", "table", "inet", scope.table())
                     .contains("comment \"revision " + loadedRevision + "\"");
         } catch (HostCommand.CommandException absent) {
-            log.debug("no table", absent);
+            log.debug("packet filter table not found", absent);
             return false;
         }
     }
 
-    /** What was loaded is not there any more: the next {@link #apply} loads in any case. */
+    /** Makes the next {@link #apply} load the table unconditionally. */
     public void forget() {
         loaded = null;
     }
 
-    /** Takes the table away; fine if there is none. */
+    /** Deletes the table if it exists. */
     public void remove() {
         namespace.run(List.of("nft", "-f", "-"), FilterTable.removal(scope));
         loaded = null;
     }
 
-    /** A new table counts from zero. */
+    /** Saves the counters, because a new table starts from zero. */
     private void keepCounts() {
         if (loaded != null) {
             try {
                 before = drops();
                 metered = meters();
             } catch (HostCommand.CommandException e) {
-                log.debug("the table is gone, and what it counted", e);
+                log.debug("could not read the counters of the previous table", e);
             }
         }
     }
 
     /**
-     * Packets dropped since the first table that this filter loaded, by rule (P12).
+     * Returns the packets dropped by each rule since this filter first loaded a table.
      *
      * @throws dev.vt.runtime.host.HostCommand.CommandException if there is no table
      */
     public Map<String, Long> drops() {
         Map<String, Long> out = new TreeMap<>(before);
         counters()
-                .filter(counter -> !Meters.isMeter(counter.path("name").asText()))
+                .filter(counter -> !TrafficCounters.isMeter(counter.path("name").asText()))
                 .forEach(counter -> out.merge(
                         counter.path("name").asText(), counter.path("packets").asLong(), Long::sum));
         return out;
     }
 
     /**
-     * What passed between instances and the outside, by environment, since the first table that this filter loaded (E4).
+     * Returns each environment's external traffic since this filter first loaded a table.
      *
      * @throws dev.vt.runtime.host.HostCommand.CommandException if there is no table
      */
     public Map<String, Traffic> traffic() {
-        return Meters.of(meters());
+        return TrafficCounters.of(meters());
     }
 
     private Map<String, Long> meters() {
         Map<String, Long> out = new TreeMap<>(metered);
         counters()
-                .filter(counter -> Meters.isMeter(counter.path("name").asText()))
+                .filter(counter -> TrafficCounters.isMeter(counter.path("name").asText()))
                 .forEach(counter -> {
                     String name = counter.path("name").asText();
-                    String unit = name.startsWith(Meters.FLOWS) ? "packets" : "bytes";
+                    String unit = name.startsWith(TrafficCounters.FLOWS) ? "packets" : "bytes";
                     out.merge(name, counter.path(unit).asLong(), Long::sum);
                 });
         return out;

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node's plan says about the first packet of a TCP connection (P12). Pure, and the reference for {@link FilterTable}: both
- * give one answer for the same plan.
+ * Determines which rule of a node's plan applies to the first packet of a TCP connection. Pure. It is the reference for
+ * {@link FilterTable}, which must give the same result for the same plan.
  */
 public final class Paths {
     private static final Ipv6Prefix LINK_LOCAL = Ipv6Prefix.parse("fe80::/10");
@@ -56,70 +56,73 @@ public final class Paths {
     }
 
     /**
-     * @param from a /128: an instance's or a host's
+     * Returns the rule that allows or drops a connection.
+     *
+     * @param from the /128 of an instance or a host
      * @param to a /128
-     * @param port TCP
-     * @return the rule that decides
+     * @param port the TCP destination port
      */
     public Rule decide(Ipv6Prefix from, Ipv6Prefix to, int port) {
         if (subnet.nodes().contains(from)) {
             return fromHost(from, to, port);
         }
         if (LINK_LOCAL.contains(to)) {
-            return Rule.P6;
+            return Rule.PRIVATE_ADDRESS;
         }
         if (to.address().equals(subnet.resolver())) {
-            return port == 53 ? Rule.P5_NAMES : Rule.P5;
+            return port == 53 ? Rule.DNS_QUERY : Rule.HOST_ACCESS;
         }
         if (subnet.nodes().contains(to) || subnet.services().contains(to) || underlay.contains(to)) {
-            return Rule.P5;
+            return Rule.HOST_ACCESS;
         }
         if (!subnet.prefix().contains(to)) {
             return outside(envOf.get(from), to, port);
         }
         if (proxied.contains(new Target(to, port))) {
-            return Rule.P4;
+            return Rule.PROXY_PROTOCOL_PORT;
         }
         Environment source = envOf.get(from);
         Environment target = envOf.get(to);
         if (source == null || target == null) {
-            return Rule.P2;
+            return Rule.OTHER_ENVIRONMENT;
         }
         if (source.envId().equals(target.envId())) {
-            return source.internal() ? Rule.P1 : Rule.P1_CLOSED;
+            return source.internal() ? Rule.SAME_ENVIRONMENT : Rule.INTERNAL_DISABLED;
         }
-        return allowances.contains(new Allowance(source.envId(), target.envId(), port)) ? Rule.P8 : Rule.P2;
+        return allowances.contains(new Allowance(source.envId(), target.envId(), port))
+                ? Rule.NETWORK_POLICY
+                : Rule.OTHER_ENVIRONMENT;
     }
 
     private Rule outside(@Nullable Environment env, Ipv6Prefix to, int port) {
         if (env == null || !env.egress()) {
-            return Rule.E1_CLOSED;
+            return Rule.EGRESS_DISABLED;
         }
         if (Translation.PREFIX.contains(to)) {
             if (!Boolean.TRUE.equals(env.ipv4())) {
-                return Rule.E3_CLOSED;
+                return Rule.IPV4_DISABLED;
             }
             if (Translation.CLOSED.stream().anyMatch(closed -> closed.contains(to))) {
-                return Rule.P6;
+                return Rule.PRIVATE_ADDRESS;
             }
         }
         if (port == MAIL && !mail) {
-            return Rule.E4;
+            return Rule.SMTP;
         }
         List<Destination> listed = env.egressTo();
         if (listed == null) {
-            return Rule.E1;
+            return Rule.EGRESS;
         }
         boolean found = listed.stream()
                 .anyMatch(each ->
                         each.port() == port && Ipv6Prefix.parse(each.cidr()).contains(to));
-        return found ? Rule.E1_LISTED : Rule.E1_UNLISTED;
+        return found ? Rule.EGRESS_LISTED : Rule.EGRESS_UNLISTED;
     }
 
     private Rule fromHost(Ipv6Prefix from, Ipv6Prefix to, int port) {
         if (from.equals(own) && envOf.containsKey(to)) {
-            return Rule.P7;
+            return Rule.OWN_NODE;
         }
-        return routed.contains(new Target(to, port)) ? Rule.P3 : Rule.P3_UNROUTED;
+        return routed.contains(new Target(to, port)) ? Rule.ROUTED_PORT : Rule.UNROUTED_PORT;
     }
 }

@@ -13,9 +13,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance may send at all (W3): frames with its own MAC and IPv6 address, at the ingress of its tap, before anything of
- * the host looks at them. A chain per tap, named as the tap, in a table of family netdev that is one node's. Some kernels keep
- * the chain of a device that went, so it is deleted after the tap.
+ * Installs anti-spoofing rules at the ingress of each tap, so that an instance can send only frames with its own MAC
+ * and IP addresses. The rules run before the host's network stack sees a frame. Each tap has a chain of the same name
+ * in the node's netdev table. Some kernels retain the chain of a deleted device, so it is deleted explicitly after the
+ * tap.
  */
 public final class TapGuard {
     private static final String SPOOFED = "counter name spoofed drop";
@@ -29,9 +30,10 @@ public final class TapGuard {
     }
 
     /**
-     * The text that guards a tap, replacing what guarded it before: a chain that a gone tap of that name left is no chain of this one.
+     * Returns the script that guards a tap. It recreates the chain, because one left by an earlier tap of the same name
+     * is not attached to this tap.
      *
-     * @param tap interface name
+     * @param tap the interface name
      * @param mac six bytes in hex, separated by colons
      */
     String text(String tap, String mac, Ipv6Prefix address) {
@@ -49,10 +51,10 @@ public final class TapGuard {
     }
 
     /**
-     * As {@link #text(String, String, Ipv6Prefix)}, for a port of a network (S3). Others learn there who has an address, so nobody says it of
-     * an address that is not its own.
+     * Like {@link #text(String, String, Ipv6Prefix)}, for a port of a VM network. Its members learn addresses from each
+     * other, so ARP and neighbour advertisements for foreign addresses are dropped too.
      *
-     * @param ipv4 null: it has none
+     * @param ipv4 null if the port has no IPv4 address
      */
     String text(String tap, String mac, Ipv6Prefix ipv6, @Nullable String ipv4) {
         List<String> rules = new ArrayList<>(
@@ -66,7 +68,7 @@ public final class TapGuard {
         rules.addAll(List.of(
                 "meta protocol != ip6 " + SPOOFED,
                 "icmpv6 type { nd-router-advert, nd-redirect } " + SPOOFED,
-                // The target of an advertisement is behind the eight bytes of its head.
+                // The target address follows the advertisement's eight-byte header.
                 "icmpv6 type nd-neighbor-advert @th,64,128 != { " + ipv6.hex() + ", "
                         + Ipv6Prefix.parse(linkLocal).hex() + " } " + SPOOFED,
                 "udp dport { 546, 547 } " + SPOOFED,
@@ -92,27 +94,31 @@ public final class TapGuard {
                 """.formatted(table, device, String.join("\n", rules));
     }
 
-    /** @throws CommandException if it could not be loaded: the instance must not start */
+    /** @throws CommandException if the rules could not be loaded; the instance must not start */
     public void guard(String tap, String mac, String address) {
         namespace.run(List.of("nft", "-f", "-"), text(tap, mac, Ipv6Prefix.parse(address)));
     }
 
     /**
-     * For the port of a network.
+     * Guards a port of a VM network.
      *
-     * @param ipv4 null: it has none
-     * @throws CommandException if it could not be loaded: the VM must not start
+     * @param ipv4 null if the port has no IPv4 address
+     * @throws CommandException if the rules could not be loaded; the VM must not start
      */
     public void guard(String tap, String mac, String ipv6, @Nullable String ipv4) {
         namespace.run(List.of("nft", "-f", "-"), text(tap, mac, Ipv6Prefix.parse(ipv6), ipv4));
     }
 
-    /** Nothing that comes in by this device gets to the host. @throws CommandException if it could not be loaded */
+    /**
+     * Drops everything that reaches the host through this device.
+     *
+     * @throws CommandException if the rules could not be loaded
+     */
     public void close(String device) {
         namespace.run(List.of("nft", "-f", "-"), text(device, List.of("drop")));
     }
 
-    /** For a tap that is gone; fine if its chain went with it. */
+    /** Deletes the chain of a deleted tap, if it still exists. */
     public void release(String tap) {
         if (!guarded().contains(tap)) {
             return;
@@ -126,7 +132,7 @@ public final class TapGuard {
         }
     }
 
-    /** The taps that have a chain, in order of their names. */
+    /** Returns the taps that have a chain, sorted by name. */
     public Set<String> guarded() {
         Set<String> taps = new TreeSet<>();
         for (JsonNode entry : Json.parse(namespace.run("nft", "-j", "list", "chains", "netdev"))
@@ -139,7 +145,7 @@ public final class TapGuard {
         return taps;
     }
 
-    /** Frames that guests should not have sent, since the table was made; none if there is no table. */
+    /** Returns the number of spoofed frames dropped since the table was created, or 0 if there is no table. */
     public long spoofed() {
         long packets = 0;
         for (JsonNode entry :
@@ -153,12 +159,12 @@ public final class TapGuard {
         return packets;
     }
 
-    /** Takes the table away; fine if there is none. */
+    /** Deletes the table if it exists. */
     public void remove() {
         namespace.run(List.of("nft", "-f", "-"), "add table " + table + "\ndelete table " + table + "\n");
     }
 
-    /** RFC 4291 appendix A: the address that the guest's kernel makes of the MAC. */
+    /** Returns the link-local address that the guest's kernel derives from the MAC address (RFC 4291 appendix A). */
     static String linkLocal(String mac) {
         byte[] bytes = HexFormat.ofDelimiter(":").parseHex(mac);
         return Ipv6Prefix.parse("fe80::%02x%02x:%02xff:fe%02x:%02x%02x"

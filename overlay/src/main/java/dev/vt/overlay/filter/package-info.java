@@ -1,16 +1,17 @@
 /**
- * Who may reach whom (network.md §3 W3, §4): one table of nftables per node, made of the node's plan and replaced in one
- * transaction, and the same rules as a function, so that a question about a path has one answer.
+ * The packet filter, which enforces network isolation. Each node has one nftables table that is generated from its plan
+ * and replaced in one transaction. {@link dev.vt.overlay.filter.Paths} implements the same rules as a function, to
+ * explain why a connection is allowed or dropped.
  *
  * <pre>
- * from a tap ─► table netdev vt_guard, a chain per tap: only the instance's own addresses pass (W3)
- *            ─► table inet vt_…: chain forward ─► towards an instance: chain to_ENV   P1 P2 P3 P4 P8
- *                                          └─► away from an instance: chain from_ENV P1 P2 P5 P8, then egress
- *                              chain input: from instances only name queries and neighbour discovery (P5, P6)
+ * from a tap ─► table netdev vt_…, one chain per tap: only the instance's own addresses pass
+ *            ─► table inet vt_…: chain forward ─► to an instance: chain to_ENV
+ *                                             └─► from an instance: chain from_ENV, or chain egress
+ *                                chain input: only DNS and neighbour discovery from instances
  * </pre>
  *
- * <p>An edge's source address is its host's, in {@code S:0::/80}; only hosts have those (W4), so "edge" is that range
- * ({@code docs/adr/0040-a-host-has-one-overlay-address.md}).
+ * <p>An edge sends from its host's address in {@code S:0::/80}. Only hosts have addresses in that range, so the filter
+ * treats it as "edge" (ADR 40).
  */
 @NullMarked
 package dev.vt.overlay.filter;

@@ -5,19 +5,19 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A datagram of the mesh echo (O10), 32 bytes, big endian: magic {@code "vtme"}, kind (1 asks, 2 answers), three zero bytes,
- * sequence, sender's monotonic time in nanoseconds, and the event that the sender's plan reflects (cluster.md H2). An answer
- * repeats sequence and time of what it answers.
+ * A datagram of the mesh echo protocol. It has 32 bytes, big-endian: the magic {@code "vtme"}, the kind (1 request, 2
+ * reply), three zero bytes, a sequence number, the sender's monotonic time in nanoseconds, and its plan cursor. A reply
+ * repeats the sequence number and time of its request.
  *
- * @param planCursor of whoever sent this datagram
+ * @param planCursor the id of the last event that the sender's plan reflects
  */
 record EchoPacket(Kind kind, long sequence, long sentNanos, long planCursor) {
     static final int BYTES = 32;
     private static final int MAGIC = 0x76746d65;
 
     enum Kind {
-        ASK(1),
-        ANSWER(2);
+        REQUEST(1),
+        REPLY(2);
 
         private final int code;
 
@@ -41,7 +41,7 @@ record EchoPacket(Kind kind, long sequence, long sentNanos, long planCursor) {
                 .array();
     }
 
-    /** Empty if it is anything else. */
+    /** Returns empty if the datagram is not an echo packet. */
     static Optional<EchoPacket> parse(ByteBuffer datagram) {
         if (datagram.remaining() != BYTES || datagram.getInt() != MAGIC) {
             return Optional.empty();
@@ -52,6 +52,6 @@ record EchoPacket(Kind kind, long sequence, long sentNanos, long planCursor) {
     }
 
     EchoPacket answer(long cursor) {
-        return new EchoPacket(Kind.ANSWER, sequence, sentNanos, cursor);
+        return new EchoPacket(Kind.REPLY, sequence, sentNanos, cursor);
     }
 }

@@ -7,24 +7,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * By which underlay address a peer is tried now (O8): the one in use while handshakes are fresh, whoever chose it; otherwise each
- * candidate for 30 s in turn. A value; each look gives the next.
+ * The underlay endpoint that is being tried for a peer. The current endpoint stays while handshakes are recent, even if
+ * it was learned from the peer; otherwise each candidate is tried for 30 s in turn. Immutable.
  *
- * @param index of the candidate that is tried
+ * @param index the index of the current candidate
  * @param since when it was first tried
  */
 record EndpointChoice(int index, Instant since) {
-    /** Keys are agreed on again every 120 s while there is traffic (WireGuard §6.2), and the echo is traffic. */
+    /**
+     * WireGuard rekeys every 120 s while there is traffic (section 6.2 of its paper), and the echo provides traffic.
+     */
     static final Duration FRESH = Duration.ofSeconds(135);
 
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration ATTEMPT_TIME = Duration.ofSeconds(30);
 
     static EndpointChoice first(Instant now) {
         return new EndpointChoice(0, now);
     }
 
-    /** @param candidates of the plan, in order */
-    EndpointChoice look(List<InetSocketAddress> candidates, Optional<Instant> lastHandshake, Instant now) {
+    /**
+     * Returns the choice for the current time.
+     *
+     * @param candidates the plan's endpoints, in order
+     */
+    EndpointChoice next(List<InetSocketAddress> candidates, Optional<Instant> lastHandshake, Instant now) {
         boolean fresh = lastHandshake.map(at -> at.plus(FRESH).isAfter(now)).orElse(false);
         if (fresh || candidates.isEmpty()) {
             return new EndpointChoice(index, now);
@@ -32,10 +38,13 @@ record EndpointChoice(int index, Instant since) {
         if (index >= candidates.size()) {
             return first(now);
         }
-        return since.plus(PATIENCE).isAfter(now) ? this : new EndpointChoice((index + 1) % candidates.size(), now);
+        return since.plus(ATTEMPT_TIME).isAfter(now) ? this : new EndpointChoice((index + 1) % candidates.size(), now);
     }
 
-    /** What to configure; empty: leave the one in use, which may be learned from the peer's packets. */
+    /**
+     * Returns the endpoint to configure, or empty to retain the current one, which may have been learned from the
+     * peer's packets.
+     */
     Optional<InetSocketAddress> endpoint(
             List<InetSocketAddress> candidates,
             Optional<InetSocketAddress> inUse,

@@ -3,13 +3,13 @@ package dev.vt.overlay.mesh;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** Underlay addresses as plans write them. */
+/** Parses the underlay endpoints in a plan. */
 final class Endpoints {
     private Endpoints() {}
 
     /**
      * @param text {@code [v6]:port} or {@code v4:port}; names are not resolved
-     * @throws IllegalArgumentException if it is neither
+     * @throws IllegalArgumentException if the text is in neither form
      */
     static InetSocketAddress parse(String text) {
         int colon = text.lastIndexOf(':');

@@ -41,12 +41,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node's device as its plan wants it. {@link #run} is the only thread that touches the device; {@link #desire} and
- * {@link #views} may be called from any. A node without peers gets no device.
+ * Reconciles a node's WireGuard device with its plan. Only the thread in {@link #run} touches the device; any thread
+ * may call {@link #desire} and {@link #views}. A node without peers has no device.
  */
 public final class Mesh implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Mesh.class);
-    private static final long MAX_PATIENCE = 30;
+    private static final long MAX_BACKOFF_FACTOR = 30;
 
     private final Settings settings;
     private final WireGuard device;
@@ -59,12 +59,12 @@ public final class Mesh implements AutoCloseable {
     private final Map<PublicKey, EndpointChoice> choices = new HashMap<>();
 
     private @Nullable NodeNetwork wanted;
-    private @Nullable NodeNetwork looked;
+    private @Nullable NodeNetwork lastSeen;
     private @Nullable NodeNetwork applied;
     private Set<PublicKey> inUse = Set.of();
     private int failures;
     private volatile @Nullable String problem;
-    private volatile Seen shown = Seen.NOTHING;
+    private volatile Status published = Status.NOTHING;
     private volatile @Nullable MeshEcho echo;
     private final List<Thread> echoThreads = new ArrayList<>();
     private final AtomicLong repairs = new AtomicLong();
@@ -72,10 +72,12 @@ public final class Mesh implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param device interface name
-     * @param group of the interface (ip-link(8)), by which the packet filter knows it
-     * @param echoPort UDP, the same on all nodes (O10)
-     * @param period between looks at the device; a process that serves it is back within it (O5, O7)
+     * The local settings of the mesh.
+     *
+     * @param device the interface name
+     * @param group the interface group (ip-link(8)), by which the packet filter identifies it
+     * @param echoPort the UDP port of the echo, the same on all nodes
+     * @param period the reconcile interval; a crashed {@code wireguard-go} is restarted within it
      */
     public record Settings(String device, int group, int echoPort, Duration period) {
         public static Settings of(String device, int group) {
@@ -83,20 +85,20 @@ public final class Mesh implements AutoCloseable {
         }
     }
 
-    /** The keys of this node; it has two while one is changed for the other (O12). */
+    /** Provides this node's key. It has two during a rotation. */
     @FunctionalInterface
     public interface Keys {
-        /** The one that is valid now. */
-        KeyPair inForce(@Nullable OwnKey wanted, Instant now);
+        /** Returns the key that is active now. */
+        KeyPair activeKey(@Nullable OwnKey wanted, Instant now);
     }
 
-    private record Seen(List<Row> rows, PeerHealth.Limits limits) {
-        static final Seen NOTHING = new Seen(List.of(), new PeerHealth.Limits(1, 1));
+    private record Status(List<Row> rows, PeerHealth.Limits limits) {
+        static final Status NOTHING = new Status(List.of(), new PeerHealth.Limits(1, 1));
     }
 
     private record Row(String nodeId, Ipv6Prefix address, Optional<PeerState> peer) {}
 
-    /** @param planCursor the event that the plan in force reflects, told to peers (cluster.md H2) */
+    /** @param planCursor returns the id of the last event that the active plan reflects, which is sent to peers */
     public Mesh(
             Settings settings,
             WireGuard device,
@@ -112,12 +114,12 @@ public final class Mesh implements AutoCloseable {
         this.planCursor = planCursor;
     }
 
-    /** {@code kernel} or {@code userspace} (O5). */
+    /** Returns {@code kernel} or {@code userspace}. */
     public String kind() {
         return device.kind();
     }
 
-    /** What the node should have from now on; checked by {@link MeshRules} before. */
+    /** Sets the desired network, which must have passed {@link MeshRules}. */
     public void desire(NodeNetwork network) {
         lock.lock();
         try {
@@ -128,7 +130,7 @@ public final class Mesh implements AutoCloseable {
         }
     }
 
-    /** Until closed or interrupted. A device that fails is looked at again after the period. */
+    /** Reconciles until closed or interrupted. Failures are retried with backoff. */
     public void run() throws InterruptedException {
         while (true) {
             NodeNetwork network = next();
@@ -141,7 +143,7 @@ public final class Mesh implements AutoCloseable {
                 failures = 0;
             } catch (WireGuardException | CommandException | IOException e) {
                 if (failures == 0) {
-                    log.warn("overlay device could not be brought to what is wanted device={}", settings.device(), e);
+                    log.warn("could not configure the overlay device device={}", settings.device(), e);
                 }
                 problem = String.valueOf(e.getMessage());
                 failures++;
@@ -151,11 +153,11 @@ public final class Mesh implements AutoCloseable {
         }
     }
 
-    /** What is wanted, when it changed or the period is over; null: closed. */
+    /** Waits for a new plan or the end of the period, and returns the desired network. Returns null once closed. */
     private @Nullable NodeNetwork next() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            NodeNetwork before = looked;
+            NodeNetwork before = lastSeen;
             long left = Math.min(pause().toNanos(), untilSwitch(before));
             while (!closed && (wanted == null || (wanted.equals(before) && left > 0))) {
                 if (wanted == null) {
@@ -164,14 +166,16 @@ public final class Mesh implements AutoCloseable {
                     left = changed.awaitNanos(left);
                 }
             }
-            looked = wanted;
+            lastSeen = wanted;
             return closed ? null : wanted;
         } finally {
             lock.unlock();
         }
     }
 
-    /** Nodes change over to another key at one moment, so that no two have different ones for long (O12). */
+    /**
+     * Returns the time until the next key switch. All nodes switch at the same moment, to minimize the interruption.
+     */
     private long untilSwitch(@Nullable NodeNetwork network) {
         return network == null
                 ? Long.MAX_VALUE
@@ -180,12 +184,12 @@ public final class Mesh implements AutoCloseable {
                         .orElse(Long.MAX_VALUE);
     }
 
-    /** What fails again and again is tried less often: at most so much longer than the period. */
+    /** Returns the reconcile interval, with bounded exponential backoff after failures. */
     private Duration pause() {
-        return settings.period().multipliedBy(Math.min(MAX_PATIENCE, 1L << Math.min(failures, 16)));
+        return settings.period().multipliedBy(Math.min(MAX_BACKOFF_FACTOR, 1L << Math.min(failures, 16)));
     }
 
-    /** Why the device is not as it should be; empty: it is. */
+    /** Returns the error of the last reconciliation, or empty if it succeeded. */
     public Optional<String> problem() {
         return Optional.ofNullable(problem);
     }
@@ -196,7 +200,7 @@ public final class Mesh implements AutoCloseable {
             if (newPlan) {
                 device.remove();
                 stopEcho();
-                shown = Seen.NOTHING;
+                published = Status.NOTHING;
                 applied = network;
             }
             return;
@@ -209,14 +213,14 @@ public final class Mesh implements AutoCloseable {
         Instant now = clock.instant();
         List<Peer> peers = peers(network, state, now);
         DeviceChange change = PeerReconciliation.changes(
-                keys.inForce(network.key(), now), network.settings().wireguardPort(), peers, state);
+                keys.activeKey(network.key(), now), network.settings().wireguardPort(), peers, state);
         device.apply(change);
         Set<PublicKey> valid = peers.stream().map(Peer::key).collect(Collectors.toSet());
         boolean switched = !valid.equals(inUse) || change.key().isPresent();
         inUse = valid;
         if (!change.isEmpty()) {
             log.info(
-                    "overlay device written device={} peers={} removed_or_put={} new_plan={}",
+                    "overlay device updated device={} peers={} removed_or_put={} new_plan={}",
                     settings.device(),
                     network.peers().size(),
                     change.peers().size(),
@@ -225,12 +229,12 @@ public final class Mesh implements AutoCloseable {
                 repairs.incrementAndGet();
             }
         }
-        show(network, change.isEmpty() ? state : device.state(), now);
+        publish(network, change.isEmpty() ? state : device.state(), now);
         startEcho(network);
         applied = network;
     }
 
-    /** Trying the next endpoint is no repair. */
+    /** Trying the next endpoint does not count as a repair. */
     private static boolean isRepair(DeviceChange change) {
         return change.port().isPresent()
                 || change.peers().stream()
@@ -243,13 +247,13 @@ public final class Mesh implements AutoCloseable {
         state.peers().forEach(peer -> present.put(peer.peer().key(), peer));
         List<Peer> out = new ArrayList<>();
         for (NodeNetwork.Peer peer : network.peers()) {
-            PublicKey peerKey = PeerKeys.inForce(peer, now);
+            PublicKey peerKey = PeerKeys.activeKey(peer, now);
             List<InetSocketAddress> candidates =
                     peer.endpoints().stream().map(Endpoints::parse).toList();
             Optional<PeerState> seen = Optional.ofNullable(present.get(peerKey));
             Optional<Instant> handshake = seen.flatMap(PeerState::lastHandshake);
             EndpointChoice choice =
-                    choices.getOrDefault(peerKey, EndpointChoice.first(now)).look(candidates, handshake, now);
+                    choices.getOrDefault(peerKey, EndpointChoice.first(now)).next(candidates, handshake, now);
             choices.put(peerKey, choice);
             TreeSet<Ipv6Prefix> allowed = new TreeSet<>();
             peer.allowed().forEach(prefix -> allowed.add(Ipv6Prefix.parse(prefix)));
@@ -264,7 +268,7 @@ public final class Mesh implements AutoCloseable {
         return out;
     }
 
-    /** The whole subnet goes through the device; what is on this host has routes of its own that are longer. */
+    /** Routes the whole subnet through the device. Addresses on this host have more specific routes. */
     private void route(NodeNetwork network) {
         String mtu = Integer.toString(network.settings().mtu());
         HostCommand.run(List.of("ip", "link", "set", "dev", settings.device(), "mtu", mtu));
@@ -282,7 +286,7 @@ public final class Mesh implements AutoCloseable {
                 network.address()));
     }
 
-    private void show(NodeNetwork network, DeviceState state, Instant now) {
+    private void publish(NodeNetwork network, DeviceState state, Instant now) {
         Map<String, PeerState> byKey = new HashMap<>();
         state.peers().forEach(peer -> byKey.put(peer.peer().key().toString(), peer));
         List<Row> rows = network.peers().stream()
@@ -290,9 +294,9 @@ public final class Mesh implements AutoCloseable {
                         peer.nodeId(),
                         Ipv6Prefix.parse(peer.address()),
                         Optional.ofNullable(
-                                byKey.get(PeerKeys.inForce(peer, now).toString()))))
+                                byKey.get(PeerKeys.activeKey(peer, now).toString()))))
                 .toList();
-        shown = new Seen(
+        published = new Status(
                 rows,
                 new PeerHealth.Limits(
                         network.settings().echoMissesDegraded(),
@@ -310,7 +314,7 @@ public final class Mesh implements AutoCloseable {
             echoThreads.add(Thread.ofVirtual().name("mesh-answer").start(() -> answer(started)));
         }
         running.usePeers(
-                shown.rows().stream().map(Row::address).toList(),
+                published.rows().stream().map(Row::address).toList(),
                 Duration.ofSeconds(network.settings().echoEveryS()));
     }
 
@@ -339,11 +343,11 @@ public final class Mesh implements AutoCloseable {
         }
     }
 
-    /** How each peer is seen now, in the plan's order. */
+    /** Returns the current status of each peer, in the plan's order. */
     public List<PeerView> views() {
         Instant now = clock.instant();
         MeshEcho running = echo;
-        Seen seen = shown;
+        Status seen = published;
         return seen.rows().stream()
                 .map(row ->
                         view(row, running == null ? PeerHealth.NEW : running.health(row.address()), seen.limits(), now))
@@ -355,7 +359,7 @@ public final class Mesh implements AutoCloseable {
         return new PeerView(
                 row.nodeId(),
                 health.state(limits, handshake, now).name().toLowerCase(Locale.ROOT),
-                health.heard() ? TimeUnit.NANOSECONDS.toMicros(health.rtt().toNanos()) : null,
+                health.hasReplied() ? TimeUnit.NANOSECONDS.toMicros(health.rtt().toNanos()) : null,
                 handshake.map(at -> Duration.between(at, now).toSeconds()).orElse(null),
                 row.peer()
                         .flatMap(peer -> peer.peer().endpoint())
@@ -366,17 +370,17 @@ public final class Mesh implements AutoCloseable {
                 row.peer().map(PeerState::sentBytes).orElse(0L));
     }
 
-    /** How often the device was found other than it was left (O7). */
+    /** Returns how often an outside change to the device was reverted. */
     public long repairs() {
         return repairs.get();
     }
 
-    /** How often the device could not be brought to what is wanted. */
+    /** Returns how often reconciliation failed. */
     public long errors() {
         return errors.get();
     }
 
-    /** Ends the threads; the device and its traffic stay. */
+    /** Stops the threads. The device stays up and continues to carry traffic. */
     @Override
     public void close() {
         lock.lock();

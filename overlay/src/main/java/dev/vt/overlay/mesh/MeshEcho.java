@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks each peer over the overlay whether it is there, and answers peers (O10). {@link #answer} runs on one thread, {@link #ask}
- * on another; the rest may be called from any. The overlay vouches for the sender (O4), so an address is who it says.
+ * Probes each peer over the overlay and replies to peers' probes. {@link #answer} runs on one thread and {@link #ask}
+ * on another; any thread may call the other methods. WireGuard authenticates source addresses, so the address
+ * identifies the sender.
  */
 final class MeshEcho implements AutoCloseable {
     static final int PORT = 7412;
@@ -32,10 +33,14 @@ final class MeshEcho implements AutoCloseable {
     private final RandomGenerator random;
     private final LongSupplier planCursor;
     private volatile Duration period = Duration.ofSeconds(5);
-    private final Map<Ipv6Prefix, Asked> peers = new ConcurrentHashMap<>();
+    private final Map<Ipv6Prefix, Probe> peers = new ConcurrentHashMap<>();
 
-    /** @param pending sequence that was not answered yet; 0: none */
-    private record Asked(PeerHealth health, long pending, long lastCursor) {}
+    /**
+     * The probe state of one peer.
+     *
+     * @param pending the sequence number of the unanswered request; 0 if none
+     */
+    private record Probe(PeerHealth health, long pending, long lastCursor) {}
 
     /** @throws IOException if the address is not this host's, or the port is taken */
     MeshEcho(Ipv6Prefix own, int port, RandomGenerator random, LongSupplier planCursor) throws IOException {
@@ -46,25 +51,25 @@ final class MeshEcho implements AutoCloseable {
         channel.bind(new InetSocketAddress(InetAddress.ofLiteral(own.address()), port));
     }
 
-    /** @param every between echoes to one peer */
+    /** @param every the interval between requests to one peer */
     void usePeers(Collection<Ipv6Prefix> addresses, Duration every) {
         period = every;
         peers.keySet().retainAll(addresses);
-        addresses.forEach(address -> peers.putIfAbsent(address, new Asked(PeerHealth.NEW, 0, 0)));
+        addresses.forEach(address -> peers.putIfAbsent(address, new Probe(PeerHealth.NEW, 0, 0)));
     }
 
     PeerHealth health(Ipv6Prefix address) {
-        Asked asked = peers.get(address);
-        return asked == null ? PeerHealth.NEW : asked.health();
+        Probe probe = peers.get(address);
+        return probe == null ? PeerHealth.NEW : probe.health();
     }
 
-    /** The event that the peer's plan reflects, as it said last; 0 before it did. */
+    /** Returns the plan cursor that the peer last reported, or 0 if it has not replied yet. */
     long planCursor(Ipv6Prefix address) {
-        Asked asked = peers.get(address);
-        return asked == null ? 0 : asked.lastCursor();
+        Probe probe = peers.get(address);
+        return probe == null ? 0 : probe.lastCursor();
     }
 
-    /** Until interrupted. Peers are asked one after the other, spread over the period, ±20 %. */
+    /** Sends requests until interrupted. They are spread over the period, with ±20 % jitter. */
     void ask() throws InterruptedException {
         long sequence = 1;
         while (channel.isOpen()) {
@@ -73,13 +78,13 @@ final class MeshEcho implements AutoCloseable {
                 long number = sequence++;
                 peers.computeIfPresent(
                         peer,
-                        (address, asked) -> new Asked(
-                                asked.pending() == 0
-                                        ? asked.health()
-                                        : asked.health().missed(),
+                        (address, probe) -> new Probe(
+                                probe.pending() == 0
+                                        ? probe.health()
+                                        : probe.health().missed(),
                                 number,
-                                asked.lastCursor()));
-                send(peer, new EchoPacket(EchoPacket.Kind.ASK, number, System.nanoTime(), planCursor.getAsLong()));
+                                probe.lastCursor()));
+                send(peer, new EchoPacket(EchoPacket.Kind.REQUEST, number, System.nanoTime(), planCursor.getAsLong()));
                 Thread.sleep(spread(count));
             }
             if (peers.isEmpty()) {
@@ -100,12 +105,12 @@ final class MeshEcho implements AutoCloseable {
         } catch (ClosedChannelException e) {
             log.debug("echo closed", e);
         } catch (IOException e) {
-            // No route or no key yet; counts as a miss with the next one.
+            // There is no route or key yet. The next request counts this one as a miss.
             log.debug("echo not sent peer={}", peer, e);
         }
     }
 
-    /** Until closed or interrupted. */
+    /** Receives and handles datagrams until closed or interrupted. */
     void answer() throws IOException {
         ByteBuffer buffer = ByteBuffer.allocateDirect(EchoPacket.BYTES + 1);
         while (true) {
@@ -130,14 +135,14 @@ final class MeshEcho implements AutoCloseable {
 
     private void take(Ipv6Prefix peer, EchoPacket packet) {
         switch (packet.kind()) {
-            case ASK -> send(peer, packet.answer(planCursor.getAsLong()));
-            case ANSWER -> {
+            case REQUEST -> send(peer, packet.answer(planCursor.getAsLong()));
+            case REPLY -> {
                 Duration rtt = Duration.ofNanos(System.nanoTime() - packet.sentNanos());
                 peers.computeIfPresent(
                         peer,
-                        (address, asked) -> asked.pending() == packet.sequence()
-                                ? new Asked(asked.health().answered(rtt), 0, packet.planCursor())
-                                : asked);
+                        (address, probe) -> probe.pending() == packet.sequence()
+                                ? new Probe(probe.health().answered(rtt), 0, packet.planCursor())
+                                : probe);
             }
         }
     }

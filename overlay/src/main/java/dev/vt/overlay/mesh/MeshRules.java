@@ -10,11 +10,11 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a node's network must hold before any of it is applied (O4). Pure. */
+/** Validates the network of a plan before any of it is applied. Pure. */
 public final class MeshRules {
     private MeshRules() {}
 
-    /** Why the whole plan is refused; empty: it is not. */
+    /** Returns why the whole plan must be refused, or empty if it is valid. */
     public static Optional<String> refusal(NodeNetwork network) {
         try {
             Subnet subnet = Subnet.parse(network.subnet());
@@ -26,7 +26,7 @@ public final class MeshRules {
             Set<PublicKey> keys = new HashSet<>();
             for (NodeNetwork.Peer peer : network.peers()) {
                 if (!keys.add(PublicKey.parse(peer.publicKey()))) {
-                    return Optional.of("two peers have one key");
+                    return Optional.of("two peers have the same key");
                 }
                 if (peer.previousKey() != null) {
                     PublicKey.parse(peer.previousKey());
@@ -40,7 +40,7 @@ public final class MeshRules {
                         return Optional.of(prefix + " of " + peer.nodeId() + " is outside " + subnet.prefix());
                     }
                     if (!taken.add(prefix)) {
-                        return Optional.of(prefix + " is at two nodes");
+                        return Optional.of(prefix + " is assigned to two nodes");
                     }
                 }
                 peer.endpoints().forEach(Endpoints::parse);

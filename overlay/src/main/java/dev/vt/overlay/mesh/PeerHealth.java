@@ -5,21 +5,21 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Whether a peer answers over the overlay (O10). A value.
+ * The reachability of a peer over the overlay. Immutable.
  *
- * @param misses echoes in a row without an answer
- * @param heard whether it ever answered
- * @param rtt of the last answer
+ * @param misses the number of consecutive unanswered echo requests
+ * @param hasReplied whether the peer has ever replied
+ * @param rtt the round-trip time of the last reply
  */
-record PeerHealth(int misses, boolean heard, Duration rtt) {
+record PeerHealth(int misses, boolean hasReplied, Duration rtt) {
     private static final Duration OLD_HANDSHAKE = Duration.ofMinutes(3);
 
     static final PeerHealth NEW = new PeerHealth(0, false, Duration.ZERO);
 
-    /** Misses in a row until a peer is degraded, and until it is down. */
+    /** The numbers of consecutive misses after which a peer is degraded and down. */
     record Limits(int degraded, int down) {}
 
-    /** What people see. */
+    /** The state shown to users. */
     enum State {
         UNKNOWN,
         UP,
@@ -32,7 +32,7 @@ record PeerHealth(int misses, boolean heard, Duration rtt) {
     }
 
     PeerHealth missed() {
-        return new PeerHealth(Math.addExact(misses, 1), heard, rtt);
+        return new PeerHealth(Math.addExact(misses, 1), hasReplied, rtt);
     }
 
     State state(Limits limits, Optional<Instant> lastHandshake, Instant now) {
@@ -44,6 +44,6 @@ record PeerHealth(int misses, boolean heard, Duration rtt) {
         if (misses >= limits.degraded()) {
             return State.DEGRADED;
         }
-        return heard ? State.UP : State.UNKNOWN;
+        return hasReplied ? State.UP : State.UNKNOWN;
     }
 }

@@ -11,11 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which key of a peer is valid at a moment (O12): one at a time, and the same for everybody who has the plan. Pure. */
+/**
+ * Selects a peer's active key during a rotation. One key is active at a time, and all nodes with the plan select the
+ * same one. Pure.
+ */
 final class PeerKeys {
     private PeerKeys() {}
 
-    static PublicKey inForce(Peer peer, Instant now) {
+    static PublicKey activeKey(Peer peer, Instant now) {
         String previous = peer.previousKey();
         String switchAt = peer.switchAt();
         return previous != null && switchAt != null && now.isBefore(Instant.parse(switchAt))
@@ -23,7 +26,7 @@ final class PeerKeys {
                 : PublicKey.parse(peer.publicKey());
     }
 
-    /** How long until some key of the plan becomes valid; empty: all are. */
+    /** Returns the time until the next key in the plan becomes active, or empty if no switch is pending. */
     static Optional<Duration> nextSwitch(NodeNetwork network, Instant now) {
         List<Instant> later = new ArrayList<>();
         network.peers().forEach(peer -> addIfLater(later, peer.switchAt(), now));

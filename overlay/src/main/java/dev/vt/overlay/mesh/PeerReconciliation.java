@@ -16,19 +16,18 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * From what a device has to what it should have (O7). Pure; what is right already is not written, so a second look finds nothing.
+ * Computes the change that brings a device to the desired state. Pure. Correct settings are not rewritten, so a second
+ * run yields no change.
  */
 final class PeerReconciliation {
     private PeerReconciliation() {}
 
-    /**
-     * @param wanted an empty endpoint: whatever is in use
-     */
+    /** @param wanted the desired peers; an empty endpoint retains the current one */
     static DeviceChange changes(KeyPair key, int port, Collection<Peer> wanted, DeviceState state) {
         Map<PublicKey, PeerState> present = new TreeMap<>();
         state.peers().forEach(peer -> present.put(peer.peer().key(), peer));
         List<PeerChange> changes = new ArrayList<>();
-        // Put before remove: a prefix that moves is never without a peer.
+        // Put before remove, so that a moving prefix always has a peer.
         for (Peer peer : wanted) {
             PeerState now = present.remove(peer.key());
             if (now == null || !isRight(peer, now.peer())) {

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one node sees another: a row of its heartbeat, a cell of the matrix (O10).
+ * One node's view of a peer, as reported in its heartbeat.
  *
  * @param state {@code unknown}, {@code up}, {@code degraded} or {@code down}
- * @param rttMicros of the last answer; absent before the first
- * @param handshakeAgeS seconds; absent before the first
- * @param endpoint on the underlay, in use now
+ * @param rttMicros the round-trip time of the last reply; absent before the first
+ * @param handshakeAgeS the seconds since the last handshake; absent before the first
+ * @param endpoint the underlay endpoint in use
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -1,11 +1,10 @@
 /**
- * The mesh of one node (network.md §2): which peers its device has, by which underlay address each is reached, and whether each
- * answers.
+ * One node's part of the WireGuard mesh: its peers, their underlay endpoints and their reachability.
  *
  * <pre>
- * plan ─► MeshRules (refuses, O4) ─► Mesh, one thread: every second, and when the plan changes
- *            DeviceState ─► EndpointChoice (O8) ─► PeerReconciliation (O7) ─► DeviceChange
- *         MeshEcho, two threads: asks each peer over the overlay, answers peers (O10)
+ * plan ─► MeshRules (validates) ─► Mesh, one thread: every second, and when the plan changes
+ *            DeviceState ─► EndpointChoice ─► PeerReconciliation ─► DeviceChange
+ *         MeshEcho, two threads: probes each peer over the overlay and replies to probes
  * </pre>
  */
 @NullMarked

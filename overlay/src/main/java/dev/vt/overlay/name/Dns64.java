@@ -13,11 +13,14 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** AAAA records of names that have only A records (RFC 6147 §5.1), for instances that reach IPv4 by translation. Pure. */
+/**
+ * Synthesizes AAAA records for names that have only A records (DNS64, RFC 6147 section 5.1), for instances that use
+ * NAT64.
+ */
 final class Dns64 {
     private Dns64() {}
 
-    /** What to ask upstream instead; empty if the answer says all there is to say. */
+    /** Returns the A query to send upstream, or empty if the answer needs no synthesis. */
     static Optional<Message> question(Message query, Message answer) {
         Record asked = query.getQuestion();
         boolean hasNone = answer.getSection(Section.ANSWER).stream().noneMatch(record -> record.getType() == Type.AAAA);
@@ -26,7 +29,7 @@ final class Dns64 {
                 : Optional.empty();
     }
 
-    /** The answer to the query, from one about IPv4; aliases stay. */
+    /** Builds the answer to the AAAA query from an A answer, retaining aliases. */
     static Message answer(Message query, Message ipv4) {
         Message out = QueryAnswers.reply(query, ipv4.getRcode());
         List<Record> records = ipv4.getSection(Section.ANSWER);

@@ -28,8 +28,9 @@ import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 
 /**
- * Answers names over UDP and TCP (RFC 1035 §4.2, RFC 7766): one virtual thread receives datagrams, one accepts connections, one
- * serves each; what waits for an upstream server has a thread of its own. All bounded. {@link #use} may be called from any thread.
+ * The node's DNS server, on UDP and TCP (RFC 1035 section 4.2, RFC 7766). One virtual thread receives datagrams and one
+ * accepts connections. Each connection and each forwarded query has its own thread, up to a limit. Any thread may call
+ * {@link #use}.
  */
 public final class NameServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(NameServer.class);
@@ -42,7 +43,7 @@ public final class NameServer implements AutoCloseable {
     private final DatagramSocket udp;
     private final ServerSocket tcp;
     private final Upstreams upstreams;
-    private final QueryRate rate = new QueryRate();
+    private final QueryRateLimiter rate = new QueryRateLimiter();
     private final AtomicInteger rotation = new AtomicInteger();
     private final Semaphore connections = new Semaphore(CONNECTIONS);
     private final Semaphore forwards = new Semaphore(FORWARDS);
@@ -55,11 +56,11 @@ public final class NameServer implements AutoCloseable {
     }
 
     /**
-     * Listens and starts to answer.
+     * Starts the server.
      *
      * @param address an address of this host
-     * @param port 53; 0: any, the same for UDP and TCP
-     * @param upstreams asked for names outside the zone, in order; empty: such names are refused
+     * @param port 53, or 0 for any free port, the same for UDP and TCP
+     * @param upstreams the resolvers for names outside the zone, in order; if empty, such queries are refused
      * @throws IOException if the port is taken
      */
     public static NameServer open(InetAddress address, int port, List<InetSocketAddress> upstreams) throws IOException {
@@ -81,7 +82,7 @@ public final class NameServer implements AutoCloseable {
         return tcp.getLocalPort();
     }
 
-    /** Names of a new plan, from now on. */
+    /** Replaces the zone. */
     public void use(Zone newer) {
         zone = newer;
     }
@@ -103,7 +104,7 @@ public final class NameServer implements AutoCloseable {
         }
     }
 
-    /** Takes the bytes of an answer. */
+    /** Sends a response to the client. */
     @FunctionalInterface
     private interface Reply {
         void send(byte[] answer) throws IOException;
@@ -146,21 +147,21 @@ public final class NameServer implements AutoCloseable {
                 });
             }
         } catch (EOFException | SocketTimeoutException | SocketException e) {
-            log.debug("connection of an asker ended", e);
+            log.debug("DNS client connection closed", e);
         } catch (IOException e) {
-            log.debug("connection of an asker failed", e);
+            log.debug("DNS client connection failed", e);
         } finally {
             connections.release();
         }
     }
 
-    /** What cannot be read is not answered: its id is not known. */
+    /** Ignores a malformed query, because its id is unknown. */
     private void handle(InetAddress from, byte[] bytes, boolean stream, Reply reply) throws IOException {
         Message query;
         try {
             query = new Message(bytes);
         } catch (IOException e) {
-            log.debug("not a query", e);
+            log.debug("malformed DNS query", e);
             return;
         }
         if (!QueryAnswers.isUsable(query)) {
@@ -169,14 +170,14 @@ public final class NameServer implements AutoCloseable {
             }
             return;
         }
-        Optional<Ipv6Prefix> asker =
+        Optional<Ipv6Prefix> client =
                 from instanceof Inet6Address v6 ? Optional.of(Ipv6Prefix.parse(withoutScope(v6))) : Optional.empty();
-        if (asker.isEmpty() || !rate.take(asker.get(), System.nanoTime())) {
+        if (client.isEmpty() || !rate.take(client.get(), System.nanoTime())) {
             reply.send(QueryAnswers.reply(query, Rcode.REFUSED).toWire());
         } else if (QueryAnswers.isOurs(query.getQuestion())) {
-            reply.send(wire(QueryAnswers.answer(zone, asker.get(), query, rotation.getAndIncrement()), query, stream));
+            reply.send(wire(QueryAnswers.answer(zone, client.get(), query, rotation.getAndIncrement()), query, stream));
         } else {
-            forward(query, bytes, stream, zone.isTranslated(asker.get()), reply);
+            forward(query, bytes, stream, zone.isTranslated(client.get()), reply);
         }
     }
 
@@ -195,14 +196,14 @@ public final class NameServer implements AutoCloseable {
                 reply.send(answer.orElseGet(
                         () -> QueryAnswers.reply(query, Rcode.SERVFAIL).toWire()));
             } catch (IOException e) {
-                log.debug("asker is gone", e);
+                log.debug("could not reply to DNS client", e);
             } finally {
                 forwards.release();
             }
         });
     }
 
-    /** With addresses for a name that has only those of IPv4. */
+    /** Applies DNS64 to an upstream answer. */
     private byte[] translated(Message query, byte[] answer, boolean stream) throws IOException {
         Optional<Message> ipv4 = Dns64.question(query, new Message(answer));
         if (ipv4.isEmpty()) {
@@ -212,7 +213,7 @@ public final class NameServer implements AutoCloseable {
         return found.isEmpty() ? answer : wire(Dns64.answer(query, new Message(found.get())), query, stream);
     }
 
-    /** RFC 6891: as much as the asker takes; more is cut off and asked for over TCP. */
+    /** Encodes a response, truncated to the client's UDP size (RFC 6891). The client then retries over TCP. */
     private static byte[] wire(Message answer, Message query, boolean stream) {
         OPTRecord options = query.getOPT();
         if (options != null) {

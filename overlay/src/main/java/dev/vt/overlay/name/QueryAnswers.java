@@ -24,7 +24,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
-/** From a query to its answer, for names of the zone. Pure but for the rotation that the caller gives. */
+/** Builds the responses to queries for names in the cluster's zone. Pure. */
 final class QueryAnswers {
     private static final int MAX_ADDRESSES = 8;
     private static final Name ZONE = Name.fromConstantString(Zone.NAME + ".");
@@ -32,16 +32,16 @@ final class QueryAnswers {
 
     private QueryAnswers() {}
 
-    /** Whether the zone answers this question; others are for upstream servers (D5). */
+    /** Returns whether the question is in the cluster's zone. Others are forwarded upstream. */
     static boolean isOurs(Record question) {
         return question.getName().subdomain(ZONE);
     }
 
     /**
-     * @param query a standard query with one question, of the zone
-     * @param rotation where the list of addresses starts
+     * @param query a standard query with one question, in the zone
+     * @param rotation the round-robin offset into the list of addresses
      */
-    static Message answer(Zone zone, Ipv6Prefix asker, Message query, int rotation) {
+    static Message answer(Zone zone, Ipv6Prefix client, Message query, int rotation) {
         Record question = query.getQuestion();
         Message out = reply(query, Rcode.NOERROR);
         out.getHeader().setFlag(Flags.AA);
@@ -51,7 +51,7 @@ final class QueryAnswers {
         Matcher service = SERVICE.matcher(relative);
         Optional<Integer> port = service.matches() ? Optional.of(Integer.valueOf(service.group(1))) : Optional.empty();
         String target = service.matches() ? service.group(2) : relative;
-        if (!(zone.lookUp(asker, target) instanceof Zone.Answer.Found(String name, Zone.Name found))
+        if (!(zone.lookUp(client, target) instanceof Zone.Answer.Found(String name, Zone.Name found))
                 || port.map(wanted -> !found.ports().contains(wanted)).orElse(false)) {
             // The apex exists, without addresses.
             if (!relative.isEmpty()) {
@@ -77,7 +77,7 @@ final class QueryAnswers {
         return out;
     }
 
-    /** An answer without records. */
+    /** Returns a response without records. */
     static Message reply(Message query, int rcode) {
         Message out = new Message(query.getHeader().getID());
         Header header = out.getHeader();
@@ -94,7 +94,7 @@ final class QueryAnswers {
         return out;
     }
 
-    /** One question of class IN in a standard query. */
+    /** Returns whether this is a standard query with one question of class IN. */
     static boolean isUsable(Message query) {
         return !query.getHeader().getFlag(Flags.QR)
                 && query.getHeader().getOpcode() == Opcode.QUERY
@@ -120,11 +120,11 @@ final class QueryAnswers {
             return new AAAARecord(
                     owner, DClass.IN, ttl, InetAddress.ofLiteral(address).getAddress());
         } catch (IllegalArgumentException e) {
-            throw new IllegalStateException("the plan has an address that is none: " + address, e);
+            throw new IllegalStateException("invalid address in the plan: " + address, e);
         }
     }
 
-    /** RFC 2308: how long a name that is not there stays so. */
+    /** Returns the SOA record that sets the negative caching time (RFC 2308). */
     private static Record authority(Zone zone) {
         return new SOARecord(
                 ZONE,
@@ -143,7 +143,7 @@ final class QueryAnswers {
         try {
             return Name.fromString(relative, ZONE);
         } catch (TextParseException e) {
-            throw new IllegalStateException("not a name: " + relative, e);
+            throw new IllegalStateException("invalid DNS name: " + relative, e);
         }
     }
 }

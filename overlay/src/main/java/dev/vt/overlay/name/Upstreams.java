@@ -17,7 +17,9 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Servers for names outside the zone (D5), asked one after the other. Thread-safe; a query blocks for at most 2 s a server. */
+/**
+ * Forwards queries for names outside the zone to upstream resolvers, trying each in turn for at most 2 s. Thread-safe.
+ */
 public final class Upstreams {
     private static final Logger log = LoggerFactory.getLogger(Upstreams.class);
     private static final int LIMIT_MS = 2000;
@@ -30,7 +32,7 @@ public final class Upstreams {
         this.servers = List.copyOf(servers.subList(0, Math.min(MAX_SERVERS, servers.size())));
     }
 
-    /** The {@code nameserver} lines of a resolv.conf(5); none if there is no such file. */
+    /** Reads the {@code nameserver} lines of a resolv.conf(5). Returns none if the file does not exist. */
     public static List<InetSocketAddress> ofHost(Path resolvConf) throws IOException {
         List<InetSocketAddress> out = new ArrayList<>();
         if (Files.exists(resolvConf)) {
@@ -48,7 +50,7 @@ public final class Upstreams {
         try {
             return Optional.of(InetAddress.ofLiteral(text));
         } catch (IllegalArgumentException e) {
-            log.warn("nameserver is not an address, left out text={}", text);
+            log.warn("ignoring nameserver that is not an IP address text={}", text);
             return Optional.empty();
         }
     }
@@ -58,9 +60,9 @@ public final class Upstreams {
     }
 
     /**
-     * The first answer; empty if no server gives one.
+     * Returns the first response, or empty if no server responds.
      *
-     * @param query in wire format; the answer has its id
+     * @param query the query in wire format; the response has the same id
      */
     Optional<byte[]> ask(byte[] query, boolean stream) {
         for (InetSocketAddress server : servers) {
@@ -73,7 +75,7 @@ public final class Upstreams {
         return Optional.empty();
     }
 
-    /** Connected, so that only the server's datagrams arrive; the port is a fresh one. */
+    /** Uses a connected socket on a new port, so that only the server's datagrams are received. */
     private static byte[] overUdp(InetSocketAddress server, byte[] query) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
             socket.connect(server);
@@ -84,7 +86,7 @@ public final class Upstreams {
             socket.receive(answer);
             byte[] bytes = Arrays.copyOf(buffer, answer.getLength());
             if (bytes.length < 2 || bytes[0] != query[0] || bytes[1] != query[1]) {
-                throw new IOException("an answer to another query");
+                throw new IOException("the response id does not match the query");
             }
             return bytes;
         }

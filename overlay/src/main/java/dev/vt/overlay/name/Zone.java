@@ -16,15 +16,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The names of a plan and who may see them. Immutable and pure. {@code <process>.<env>.<app>.<org>} has the ready instances,
- * {@code <instance>.i} the one; a name is visible if the asker may reach it (D3). Apps of one name in two projects of an org share
- * their names: an asker sees those of its own environment before others that it may reach.
+ * The DNS names of a plan and their visibility. Immutable.
+ *
+ * <p>{@code <process>.<env>.<app>.<org>} resolves to the ready instances, and {@code <instance>.i} to one instance. A
+ * name is visible only to clients that may reach it. Apps with the same name in two projects of an org share their DNS
+ * names; a client then sees its own environment in preference to others that it may reach.
  */
 public final class Zone {
-    /** Without the dot at its end. */
+    /** The zone's name, without the trailing dot. */
     public static final String NAME = "vt.internal";
 
-    /** A plan that came before any. */
+    /** The zone before the first plan. */
     public static final Zone EMPTY = new Zone(List.of(), List.of(), 1, 1);
 
     private final long ttlSeconds;
@@ -35,11 +37,11 @@ public final class Zone {
     private final Map<String, Set<String>> reachable = new HashMap<>();
 
     /**
-     * What a name has.
+     * The records of one name.
      *
-     * @param envId whose instances they are
-     * @param addresses of ready instances
-     * @param ports by which {@code SRV} finds them (D2)
+     * @param envId the environment of the instances
+     * @param addresses the addresses of the ready instances
+     * @param ports the ports that have {@code SRV} records
      */
     record Name(String envId, List<String> addresses, Set<Integer> ports) {
         Name {
@@ -48,12 +50,16 @@ public final class Zone {
         }
     }
 
-    /** What a question gets. */
+    /** The result of a lookup. */
     sealed interface Answer {
-        /** @param target the name that has the addresses, without the zone */
+        /**
+         * The name exists and is visible.
+         *
+         * @param target the name, relative to the zone
+         */
         record Found(String target, Name name) implements Answer {}
 
-        /** No such name, for this asker. */
+        /** The name does not exist or is not visible to this client. */
         record Absent() implements Answer {}
     }
 
@@ -94,7 +100,7 @@ public final class Zone {
         names.computeIfAbsent(name, absent -> new ArrayList<>()).add(value);
     }
 
-    /** Ids have underscores; host names do not (RFC 1123 §2.1). */
+    /** Replaces underscores, which host names may not contain (RFC 1123 section 2.1). */
     private static String label(String instanceId) {
         return instanceId.replace('_', '-').toLowerCase(Locale.ROOT);
     }
@@ -117,30 +123,30 @@ public final class Zone {
         return ttlSeconds;
     }
 
-    /** How long a name that is not there stays so. */
+    /** Returns how long clients may cache a negative answer. */
     long negativeTtlSeconds() {
         return negativeTtlSeconds;
     }
 
     /**
-     * @param asker whoever sent the query
-     * @param name lower case, without the zone
+     * @param client the client's address
+     * @param name in lower case, relative to the zone
      */
-    Answer lookUp(Ipv6Prefix asker, String name) {
-        String askerEnv = envOf.get(asker);
-        if (askerEnv == null) {
+    Answer lookUp(Ipv6Prefix client, String name) {
+        String clientEnv = envOf.get(client);
+        if (clientEnv == null) {
             return new Answer.Absent();
         }
         return names.getOrDefault(name, List.of()).stream()
-                .filter(found -> mayReach(askerEnv, found.envId()))
-                .min(Comparator.comparing(found -> !found.envId().equals(askerEnv)))
+                .filter(found -> mayReach(clientEnv, found.envId()))
+                .min(Comparator.comparing(found -> !found.envId().equals(clientEnv)))
                 .<Answer>map(found -> new Answer.Found(name, found))
                 .orElse(new Answer.Absent());
     }
 
-    /** Whether names that have only IPv4 addresses are of use to the asker (E3). */
-    boolean isTranslated(Ipv6Prefix asker) {
-        Environment env = envs.get(envOf.getOrDefault(asker, ""));
+    /** Returns whether the client has IPv4 egress and therefore needs DNS64. */
+    boolean isTranslated(Ipv6Prefix client) {
+        Environment env = envs.get(envOf.getOrDefault(client, ""));
         return env != null && Boolean.TRUE.equals(env.ipv4());
     }
 

@@ -1,6 +1,7 @@
 /**
- * Names inside the cluster (network.md §6): zone {@code vt.internal}, answered on every node at {@code S:1::53} from the node's
- * plan. Wire format by dnsjava (RFC 1035, 2782, 6891); what is answered, and to whom, is {@link dev.vt.overlay.name.Zone}.
+ * DNS inside the cluster. Every node serves the zone {@code vt.internal} at {@code S:1::53} from its plan.
+ * {@link dev.vt.overlay.name.Zone} decides which client sees which names; dnsjava handles the wire format (RFC 1035,
+ * 2782, 6891).
  */
 @NullMarked
 package dev.vt.overlay.name;

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings bridges and VXLAN devices of one node to what its plan wants (S1). A second run changes nothing; what others changed is put right.
- * Blocks for tens of milliseconds; one caller at a time.
+ * Reconciles a node's bridges and VXLAN devices with its plan. Idempotent, and reverts outside changes. Calls block for
+ * tens of milliseconds. Not thread-safe.
  */
 public final class Segments {
     private static final Logger log = LoggerFactory.getLogger(Segments.class);
@@ -29,7 +29,7 @@ public final class Segments {
     private final NetworkNamespace namespace;
     private final String nodeId;
     private final TapGuard guard;
-    private @Nullable List<Segment> inForce;
+    private @Nullable List<Segment> applied;
 
     public Segments(NetworkNamespace namespace, String nodeId, TapGuard guard) {
         this.namespace = namespace;
@@ -37,12 +37,12 @@ public final class Segments {
         this.guard = guard;
     }
 
-    /** Name of the bridge that VMs of a node are ports of; two nodes of one machine have two. */
+    /** Returns the name of a network's bridge on a node. Two nodes on one host have different bridges. */
     public static String bridge(String nodeId, String networkId) {
         return BRIDGE + name(nodeId, networkId);
     }
 
-    /** Of any node. */
+    /** Returns whether the device is a network bridge of any node. */
     public static boolean isBridge(String device) {
         return device.startsWith(BRIDGE);
     }
@@ -57,16 +57,17 @@ public final class Segments {
     }
 
     /**
-     * Does nothing if this is in force already, as far as it knows.
+     * Applies the segments, unless they equal the last ones applied.
      *
-     * @param address of this node on the overlay
-     * @throws dev.vt.runtime.host.HostCommand.CommandException if something could not be made, for example without VXLAN in the kernel
+     * @param address this node's overlay address
+     * @throws dev.vt.runtime.host.HostCommand.CommandException if a device cannot be created, for example because the
+     *     kernel lacks VXLAN
      */
     public void apply(List<Segment> segments, String address) {
-        if (segments.equals(inForce)) {
+        if (segments.equals(applied)) {
             return;
         }
-        inForce = null;
+        applied = null;
         Set<String> unwanted = devices();
         for (Segment segment : segments) {
             String bridge = bridge(nodeId, segment.networkId());
@@ -82,20 +83,20 @@ public final class Segments {
             }
         }
         unwanted.forEach(this::remove);
-        inForce = segments;
+        applied = segments;
     }
 
-    /** What is in force may have been changed by others: the next {@link #apply} looks. */
+    /** Makes the next {@link #apply} inspect the devices, which other programs may have changed. */
     public void forget() {
-        if (inForce != null && !inForce.isEmpty()) {
-            inForce = null;
+        if (applied != null && !applied.isEmpty()) {
+            applied = null;
         }
     }
 
-    /** Takes all of this node's away. */
+    /** Removes all of this node's bridges and VXLAN devices. */
     public void remove() {
         devices().forEach(this::remove);
-        inForce = null;
+        applied = null;
     }
 
     private void remove(String device) {
@@ -108,7 +109,7 @@ public final class Segments {
         return "vt " + nodeId;
     }
 
-    /** This node's bridges and tunnels, by name. */
+    /** Returns the names of this node's bridges and VXLAN devices. */
     private Set<String> devices() {
         Set<String> out = new TreeSet<>();
         for (String type : List.of("bridge", "vxlan")) {
@@ -121,7 +122,9 @@ public final class Segments {
         return out;
     }
 
-    /** The host has no part in it: what VMs send to the bridge itself is dropped before the host looks at it (P5). */
+    /**
+     * Creates a bridge that is isolated from the host: frames addressed to the bridge itself are dropped at ingress.
+     */
     private void makeBridge(String bridge) {
         batch(List.of(
                 "link add dev " + bridge + " type bridge mcast_snooping 0",
@@ -138,18 +141,18 @@ public final class Segments {
                 "link set dev " + tunnel + " master " + bridge + " up"));
     }
 
-    /** Which MAC is behind which node, and whose addresses are whose. */
+    /** Reconciles the tunnel's forwarding entries (MAC to node) and neighbour entries (IP to MAC). */
     private void reconcile(String tunnel, List<Station> stations) {
-        Set<String> ways = new TreeSet<>();
+        Set<String> forwarding = new TreeSet<>();
         Set<String> neighbours = new TreeSet<>();
         for (Station station : stations) {
-            ways.add(station.mac() + " dst " + station.nodeAddress());
+            forwarding.add(station.mac() + " dst " + station.nodeAddress());
             station.addresses().forEach(address -> neighbours.add(address + " lladdr " + station.mac()));
         }
-        Set<String> knownWays = new TreeSet<>();
+        Set<String> knownForwarding = new TreeSet<>();
         for (JsonNode entry : Json.parse(namespace.run("bridge", "-j", "fdb", "show", "dev", tunnel))) {
             if (entry.has("dst")) {
-                knownWays.add(
+                knownForwarding.add(
                         entry.path("mac").asText() + " dst " + entry.path("dst").asText());
             }
         }
@@ -162,8 +165,10 @@ public final class Segments {
             }
         }
         List<String> changes = new ArrayList<>();
-        minus(knownWays, ways).forEach(way -> changes.add("fdb del " + way + " dev " + tunnel + " self"));
-        minus(ways, knownWays).forEach(way -> changes.add("fdb append " + way + " dev " + tunnel + " self permanent"));
+        minus(knownForwarding, forwarding)
+                .forEach(entry -> changes.add("fdb del " + entry + " dev " + tunnel + " self"));
+        minus(forwarding, knownForwarding)
+                .forEach(entry -> changes.add("fdb append " + entry + " dev " + tunnel + " self permanent"));
         if (!changes.isEmpty()) {
             namespace.run(List.of("bridge", "-batch", "-"), String.join("\n", changes) + "\n");
         }
@@ -182,7 +187,7 @@ public final class Segments {
         return out;
     }
 
-    /** Lines of ip(8), in one process, which stops at the first that fails. */
+    /** Runs ip(8) commands in one process, which stops at the first failure. */
     private void batch(List<String> lines) {
         namespace.run(List.of("ip", "-batch", "-"), String.join("\n", lines) + "\n");
     }

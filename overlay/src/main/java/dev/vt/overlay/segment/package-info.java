@@ -1,14 +1,14 @@
 /**
- * Networks that people made, on one host (network.md §5): for each a bridge, which the taps of its VMs are ports of, and, if it
- * spans nodes, a VXLAN device to the others, over the mesh.
+ * User-defined layer 2 networks for VMs, on one host. Each network has a bridge with the taps of its VMs and, if it
+ * spans nodes, a VXLAN device that reaches the other nodes over the mesh.
  *
  * <pre>
- * VM eth1 ── tap ─guard─ bridge ── vxlan (its own number) ══ mesh ══ vxlan ── bridge ─guard─ tap ── eth1 VM
- *                          └─ closed to the host
+ * VM eth1 ── tap ─guard─ bridge ── vxlan (own VNI) ══ mesh ══ vxlan ── bridge ─guard─ tap ── eth1 VM
+ *                          └─ isolated from the host
  * </pre>
  *
- * <p>Nothing is learned from other nodes and nothing is flooded to them: the plan says which MAC is where, and the VXLAN device answers
- * who-has for it.
+ * <p>There is no learning from other nodes and no flooding to them. The plan gives the node of each MAC address, and
+ * the VXLAN device answers ARP and neighbour solicitations by proxy.
  */
 @NullMarked
 package dev.vt.overlay.segment;

@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One {@code tayga} of this host and its device. The process is left running when this one ends, and found again by its identity
- * file. Blocks for tens of milliseconds; one caller at a time.
+ * Runs the NAT64 translator {@code tayga} and manages its device. The process outlives the agent, which finds it again
+ * by its identity file. Calls block for tens of milliseconds. Not thread-safe.
  */
 public final class Translator {
-    /** Behind which instances stand between translation and masquerade: known to this host only (RFC 6598). */
+    /** The IPv4 addresses of instances between translation and masquerading. They never leave this host (RFC 6598). */
     public static final String POOL = "100.64.0.0/16";
 
     private static final Logger log = LoggerFactory.getLogger(Translator.class);
@@ -29,8 +29,8 @@ public final class Translator {
     private final Path processFile;
 
     /**
-     * @param group of the device (ip-link(8)), by which the packet filter knows it
-     * @param runDir lost with the host, like the process
+     * @param group the device's interface group (ip-link(8)), by which the packet filter identifies it
+     * @param runDir a directory that, like the process, does not survive a reboot
      */
     public Translator(NetworkNamespace namespace, String device, int group, Path runDir) {
         this.namespace = namespace;
@@ -41,10 +41,10 @@ public final class Translator {
     }
 
     /**
-     * Starts it, unless it runs.
+     * Starts the translator unless it is running.
      *
      * @throws IOException if it cannot be started, for example because it is not installed
-     * @throws dev.vt.runtime.host.HostCommand.CommandException if the device cannot be made
+     * @throws dev.vt.runtime.host.HostCommand.CommandException if the device cannot be created
      */
     public void ensure(int mtu) throws IOException {
         if (process().map(ProcessIdentity::isAlive).orElse(false)) {
@@ -65,7 +65,7 @@ public final class Translator {
         namespace.run("ip", "link", "set", "dev", device, "mtu", Integer.toString(mtu), "up");
         namespace.run("ip", "route", "replace", POOL, "dev", device);
         namespace.run("ip", "-6", "route", "replace", Translation.PREFIX.toString(), "dev", device);
-        // Follows the namespace of who reads it.
+        // Use a shell in the namespace, because /proc/sys/net belongs to the caller's namespace.
         namespace.run("sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward");
         Process process = new ProcessBuilder(
                         namespace.command("setsid", "tayga", "--config", config.toString(), "--nodetach"))
@@ -77,7 +77,7 @@ public final class Translator {
         if (identity.isPresent()) {
             Files.write(processFile, Json.bytes(identity.get()));
         }
-        log.info("translation to IPv4 started device={} pid={}", device, process.pid());
+        log.info("NAT64 translator started device={} pid={}", device, process.pid());
     }
 
     private Optional<ProcessIdentity> process() throws IOException {
@@ -86,7 +86,7 @@ public final class Translator {
                 : Optional.empty();
     }
 
-    /** Ends it and takes its device away; fine if there is none. */
+    /** Stops the translator and removes its device, if they exist. */
     public void remove() throws IOException {
         process().ifPresent(ProcessIdentity::kill);
         Files.deleteIfExists(processFile);

@@ -5,10 +5,11 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What to write to a device, in this order. A peer that is set gets exactly these prefixes; a prefix that another peer had moves.
+ * A change to a device, applied in order. A peer that is put gets exactly the given prefixes, which are taken from any
+ * other peer.
  *
- * @param key the device's own, if it is to change
- * @param port UDP, if it is to change
+ * @param key the device's new key, if it changes
+ * @param port the new UDP port, if it changes
  */
 public record DeviceChange(Optional<KeyPair> key, OptionalInt port, List<PeerChange> peers) {
     public DeviceChange {
@@ -19,9 +20,9 @@ public record DeviceChange(Optional<KeyPair> key, OptionalInt port, List<PeerCha
         return key.isEmpty() && port.isEmpty() && peers.isEmpty();
     }
 
-    /** What is done with one peer. */
+    /** A change to one peer. */
     public sealed interface PeerChange {
-        /** Adds or rewrites it; without an endpoint the one in use stays. */
+        /** Adds or updates a peer. Without an endpoint, the current one is retained. */
         record Put(Peer peer) implements PeerChange {}
 
         record Remove(PublicKey key) implements PeerChange {}

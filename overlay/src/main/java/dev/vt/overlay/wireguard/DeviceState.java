@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a device says of itself.
+ * The current state of a device.
  *
- * @param publicKey of its private key; empty: it has none yet
- * @param port UDP; 0: none chosen
+ * @param publicKey the device's public key; empty if it has no key yet
+ * @param port the UDP port; 0 if none is set
  */
 public record DeviceState(Optional<PublicKey> publicKey, int port, List<PeerState> peers) {
     public DeviceState {
@@ -16,8 +16,10 @@ public record DeviceState(Optional<PublicKey> publicKey, int port, List<PeerStat
     }
 
     /**
-     * @param peer as configured, with the endpoint that is used now
-     * @param lastHandshake when keys were last agreed on; empty: never
+     * The current state of a peer.
+     *
+     * @param peer its configuration, with the endpoint in use
+     * @param lastHandshake the time of the last handshake, if any
      */
     public record PeerState(Peer peer, Optional<Instant> lastHandshake, long receivedBytes, long sentBytes) {}
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A device of the kernel's {@code wireguard} type, by {@code ip(8)} and {@code wg(8)}. */
+/** A WireGuard device in the kernel, managed with {@code ip(8)} and {@code wg(8)}. */
 public class KernelWireGuard implements WireGuard {
     private static final Logger log = LoggerFactory.getLogger(KernelWireGuard.class);
 
@@ -20,15 +20,15 @@ public class KernelWireGuard implements WireGuard {
     }
 
     /**
-     * Whether this kernel has the type: it is asked to make a device, which is removed again (O5).
+     * Tests for kernel support by creating and removing a device.
      *
-     * @param probe name of a device that does not exist
+     * @param probe an unused device name
      */
     public static boolean isAvailable(NetworkNamespace namespace, String probe) {
         try {
             namespace.run("ip", "link", "add", "dev", probe, "type", "wireguard");
         } catch (CommandException e) {
-            log.debug("no wireguard in this kernel", e);
+            log.debug("the kernel does not support WireGuard", e);
             return false;
         }
         namespace.removeDevice(probe);
@@ -50,7 +50,7 @@ public class KernelWireGuard implements WireGuard {
             namespace.run("ip", "link", "set", "dev", device, "mtu", Integer.toString(mtu), "up");
             return true;
         } catch (CommandException e) {
-            throw new WireGuardException("could not make " + device, e);
+            throw new WireGuardException("could not create " + device, e);
         }
     }
 
@@ -63,7 +63,7 @@ public class KernelWireGuard implements WireGuard {
         try {
             return WgTool.state(namespace.run("wg", "show", device, "dump"));
         } catch (CommandException e) {
-            throw new WireGuardException("device " + device + " does not answer", e);
+            throw new WireGuardException("device " + device + " does not respond", e);
         }
     }
 
@@ -77,7 +77,7 @@ public class KernelWireGuard implements WireGuard {
         try {
             namespace.run(argv, change.key().map(KeyPair::privateBase64).orElse(""));
         } catch (CommandException e) {
-            throw new WireGuardException("device " + device + " refuses", e);
+            throw new WireGuardException("device " + device + " rejected the change", e);
         }
     }
 

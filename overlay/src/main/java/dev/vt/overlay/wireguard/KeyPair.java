@@ -12,9 +12,12 @@ import java.util.Base64;
 import java.util.HexFormat;
 import javax.crypto.KeyAgreement;
 
-/** A node's keys. The private one is only ever written to its file and to the device (O2), and is not part of the text. */
+/**
+ * A node's WireGuard key pair. The private key is written only to its file and to the device, and {@code toString}
+ * omits it.
+ */
 public final class KeyPair {
-    /** The u-coordinate of Curve25519's base point (RFC 7748 §4.1). */
+    /** The u-coordinate of Curve25519's base point (RFC 7748 section 4.1). */
     private static final BigInteger BASE_POINT = BigInteger.valueOf(9);
 
     private final byte[] secret;
@@ -28,7 +31,7 @@ public final class KeyPair {
     public static KeyPair generate() {
         byte[] secret = new byte[PublicKey.BYTES];
         new SecureRandom().nextBytes(secret);
-        // decodeScalar25519 of RFC 7748 §5, so that the device gives back what it was given.
+        // Clamp as in decodeScalar25519 (RFC 7748 section 5), so that the device returns the key unchanged.
         secret[0] &= (byte) 248;
         secret[31] &= (byte) 127;
         secret[31] |= (byte) 64;
@@ -36,9 +39,9 @@ public final class KeyPair {
     }
 
     /**
-     * Reads what {@link #fileContent} wrote.
+     * Parses the output of {@link #fileContent}.
      *
-     * @throws IllegalArgumentException if it is not the base64 of 32 bytes; says nothing of the content
+     * @throws IllegalArgumentException if it is not the base64 of 32 bytes; the message omits the content
      */
     public static KeyPair parse(byte[] fileContent) {
         return of(Base64.getMimeDecoder().decode(fileContent));
@@ -46,7 +49,7 @@ public final class KeyPair {
 
     static KeyPair of(byte[] secret) {
         if (secret.length != PublicKey.BYTES) {
-            throw new IllegalArgumentException("a WireGuard key of " + secret.length + " bytes");
+            throw new IllegalArgumentException("a WireGuard key must have 32 bytes, but has " + secret.length);
         }
         return new KeyPair(secret);
     }
@@ -55,7 +58,7 @@ public final class KeyPair {
         return publicKey;
     }
 
-    /** The private key in the form of {@code wg genkey}: for its file, mode 0600, and nothing else. */
+    /** Returns the private key in the format of {@code wg genkey}. Use it only for the key file (mode 0600). */
     public byte[] fileContent() {
         byte[] base64 = Base64.getEncoder().encode(secret);
         byte[] line = Arrays.copyOf(base64, base64.length + 1);
@@ -71,7 +74,7 @@ public final class KeyPair {
         return Base64.getEncoder().encodeToString(secret);
     }
 
-    /** RFC 7748 §6.1: the public key is the scalar times the base point, which is what an agreement with 9 gives. */
+    /** Derives the public key by a key agreement with the base point (RFC 7748 section 6.1). */
     private static PublicKey derive(byte[] secret) {
         try {
             KeyFactory keys = KeyFactory.getInstance("X25519");

@@ -7,18 +7,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A peer as it is configured.
+ * The configuration of a peer.
  *
- * @param endpoint where packets to it go; empty: only where its own come from
- * @param allowed prefixes routed to it and accepted from it; the device gives a prefix to one peer only
- * @param keepaliveSeconds 0: off
+ * @param endpoint where to send its packets; if empty, the source of its own packets
+ * @param allowed the prefixes routed to it and accepted from it; a prefix belongs to only one peer
+ * @param keepaliveSeconds 0 disables keepalives
  */
 public record Peer(
         PublicKey key, Optional<InetSocketAddress> endpoint, SortedSet<Ipv6Prefix> allowed, int keepaliveSeconds) {
     public Peer {
         allowed = new TreeSet<>(allowed);
         if (keepaliveSeconds < 0 || keepaliveSeconds > 0xffff) {
-            throw new IllegalArgumentException("a keepalive of " + keepaliveSeconds + " s");
+            throw new IllegalArgumentException("keepalive out of range: " + keepaliveSeconds + " s");
         }
     }
 

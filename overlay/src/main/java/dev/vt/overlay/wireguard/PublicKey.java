@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** A Curve25519 public key (RFC 7748): 32 bytes; base64 for people and plans, hex for the userspace protocol. */
+/** A Curve25519 public key (RFC 7748) of 32 bytes. Users and plans see base64; the userspace protocol uses hex. */
 public final class PublicKey implements Comparable<PublicKey> {
     static final int BYTES = 32;
 
@@ -12,7 +12,7 @@ public final class PublicKey implements Comparable<PublicKey> {
 
     private PublicKey(byte[] bytes) {
         if (bytes.length != BYTES) {
-            throw new IllegalArgumentException("a key of " + bytes.length + " bytes");
+            throw new IllegalArgumentException("a WireGuard key must have 32 bytes, but has " + bytes.length);
         }
         this.bytes = bytes;
     }
@@ -49,7 +49,7 @@ public final class PublicKey implements Comparable<PublicKey> {
         return Arrays.hashCode(bytes);
     }
 
-    /** Base64, as {@code wg} prints it. */
+    /** Returns the key in base64, as {@code wg} prints it. */
     @Override
     public String toString() {
         return Base64.getEncoder().encodeToString(bytes);

@@ -15,15 +15,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text of the userspace configuration protocol: {@code key=value} lines, ended by an empty one; the answer ends with
- * {@code errno=N} (<a href="https://www.wireguard.com/xplatform/#configuration-protocol">source</a>). Pure.
+ * Encodes and parses WireGuard's <a href="https://www.wireguard.com/xplatform/#configuration-protocol">userspace
+ * configuration protocol</a>. Messages are {@code key=value} lines followed by an empty line, and a response ends with
+ * {@code errno=N}.
  */
 final class Uapi {
     static final String GET = "get=1\n\n";
 
     private Uapi() {}
 
-    /** The request that makes this change; holds the private key if that changes. */
+    /** Returns the request for a change. It contains the private key if that changes. */
     static String set(DeviceChange change) {
         StringBuilder out = new StringBuilder("set=1\n");
         change.key().ifPresent(key -> line(out, "private_key", key.privateHex()));
@@ -52,13 +53,13 @@ final class Uapi {
         out.append(key).append('=').append(value).append('\n');
     }
 
-    /** {@code [v6]:port} or {@code v4:port}. */
+    /** Formats an endpoint as {@code [v6]:port} or {@code v4:port}. */
     static String text(InetSocketAddress endpoint) {
         String host = endpoint.getAddress().getHostAddress();
         return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + endpoint.getPort();
     }
 
-    /** @throws IllegalArgumentException if it is not what {@link #text} gives */
+    /** @throws IllegalArgumentException if the text is not in the format of {@link #text} */
     static InetSocketAddress endpoint(String text) {
         int colon = text.lastIndexOf(':');
         String host = text.substring(0, Math.max(0, colon));
@@ -69,40 +70,40 @@ final class Uapi {
     }
 
     /**
-     * Reads what a device answers to {@link #GET}.
+     * Parses the response to {@link #GET}.
      *
-     * @throws WireGuardException if it says an error number, or what cannot be understood
+     * @throws WireGuardException if it reports an error or is malformed
      */
     static DeviceState state(List<String> answer) {
         check(answer);
-        Reading reading = new Reading();
+        ResponseParser parser = new ResponseParser();
         try {
             for (String line : answer) {
                 int equals = line.indexOf('=');
                 if (equals > 0) {
-                    reading.take(line.substring(0, equals), line.substring(equals + 1));
+                    parser.take(line.substring(0, equals), line.substring(equals + 1));
                 }
             }
-            return reading.state();
+            return parser.state();
         } catch (IllegalArgumentException e) {
-            // The line is not quoted: it may be the private key.
-            throw new WireGuardException("the device says what cannot be understood", null);
+            // Do not quote the line, which may be the private key.
+            throw new WireGuardException("could not parse the device's response", null);
         }
     }
 
-    /** @throws WireGuardException unless the answer says {@code errno=0} */
+    /** @throws WireGuardException unless the response contains {@code errno=0} */
     static void check(List<String> answer) {
         String last = answer.stream()
                 .filter(line -> line.startsWith("errno="))
                 .findFirst()
-                .orElse("no answer");
+                .orElse("no response");
         if (!last.equals("errno=0")) {
-            throw new WireGuardException("the device refuses: " + last, null);
+            throw new WireGuardException("the device rejected the request: " + last, null);
         }
     }
 
-    /** Lines of one answer as they come. */
-    private static final class Reading {
+    /** Accumulates the lines of one response. */
+    private static final class ResponseParser {
         private Optional<PublicKey> own = Optional.empty();
         private int port;
         private final List<PeerState> peers = new ArrayList<>();
@@ -132,7 +133,7 @@ final class Uapi {
                 case "rx_bytes" -> received = Long.parseLong(value);
                 case "tx_bytes" -> sent = Long.parseLong(value);
                 default -> {
-                    // preshared_key, protocol_version, fwmark and what a newer one may say.
+                    // Ignore preshared_key, protocol_version, fwmark and unknown keys.
                 }
             }
         }

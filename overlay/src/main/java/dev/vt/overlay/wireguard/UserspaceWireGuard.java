@@ -25,15 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A device served by {@code wireguard-go} over its socket (O6). The process is started once and left running when this one ends;
- * the next one finds it by its socket, and by its process identity file when it must be ended.
+ * A WireGuard device served by {@code wireguard-go} and configured over its socket. The process outlives the agent. The
+ * next agent reaches it by its socket, and stops it by its process identity file.
  */
 public final class UserspaceWireGuard implements WireGuard {
     private static final Logger log = LoggerFactory.getLogger(UserspaceWireGuard.class);
     private static final Path SOCKETS = Path.of("/var/run/wireguard");
     private static final Duration START_LIMIT = Duration.ofSeconds(5);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
-    private static final long LOOK_AGAIN_NANOS = 5_000_000;
+    private static final long POLL_INTERVAL_NANOS = 5_000_000;
     private static final int MAX_ANSWER = 4 << 20;
 
     private final NetworkNamespace namespace;
@@ -42,8 +42,9 @@ public final class UserspaceWireGuard implements WireGuard {
     private final Path socket;
 
     /**
-     * @param device interface name; unique on the machine, because its socket is, whatever the network namespace
-     * @param runDir where the identity of the process is kept; lost with the host, like the process
+     * @param device the interface name; must be unique on the host across network namespaces, because it names the
+     *     socket
+     * @param runDir holds the process identity file; like the process, it does not survive a reboot
      */
     public UserspaceWireGuard(NetworkNamespace namespace, String device, Path runDir) {
         this.namespace = namespace;
@@ -95,10 +96,13 @@ public final class UserspaceWireGuard implements WireGuard {
             if (!process.isAlive() || System.nanoTime() > deadline) {
                 process.destroyForcibly();
                 throw new WireGuardException(
-                        "wireguard-go " + (process.isAlive() ? "does not answer" : "ended with " + process.exitValue()),
+                        "wireguard-go "
+                                + (process.isAlive()
+                                        ? "does not respond"
+                                        : "exited with status " + process.exitValue()),
                         null);
             }
-            LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
             if (Thread.interrupted()) {
                 throw new InterruptedException("interrupted while wireguard-go starts");
             }
@@ -114,7 +118,7 @@ public final class UserspaceWireGuard implements WireGuard {
             Uapi.check(ask(Uapi.GET));
             return true;
         } catch (WireGuardException e) {
-            log.debug("wireguard-go does not answer device={}", device, e);
+            log.debug("wireguard-go does not respond device={}", device, e);
             return false;
         }
     }
@@ -139,7 +143,7 @@ public final class UserspaceWireGuard implements WireGuard {
                         .kill();
                 Files.deleteIfExists(processFile);
             } catch (IOException | IllegalArgumentException e) {
-                throw new WireGuardException("could not end wireguard-go of " + device, e);
+                throw new WireGuardException("could not stop wireguard-go of " + device, e);
             }
         }
         try {
@@ -150,7 +154,7 @@ public final class UserspaceWireGuard implements WireGuard {
         namespace.removeDevice(device);
     }
 
-    /** One request, one answer, one connection; bounded in time and size. */
+    /** Sends one request on a new connection and reads the response, with limits on time and size. */
     private List<String> ask(String request) {
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.connect(UnixDomainSocketAddress.of(socket));
@@ -167,7 +171,7 @@ public final class UserspaceWireGuard implements WireGuard {
                 timer.cancel(false);
             }
         } catch (IOException e) {
-            throw new WireGuardException("device " + device + " does not answer", e);
+            throw new WireGuardException("device " + device + " does not respond", e);
         }
     }
 
@@ -178,7 +182,7 @@ public final class UserspaceWireGuard implements WireGuard {
         for (String line = reader.readLine(); line != null && !line.isEmpty(); line = reader.readLine()) {
             size += line.length();
             if (size > MAX_ANSWER) {
-                throw new IOException("an answer of more than " + MAX_ANSWER + " bytes");
+                throw new IOException("response larger than " + MAX_ANSWER + " bytes");
             }
             lines.add(line);
         }
@@ -189,7 +193,7 @@ public final class UserspaceWireGuard implements WireGuard {
         try {
             channel.close();
         } catch (IOException e) {
-            log.debug("channel of a silent device could not be closed", e);
+            log.debug("could not close the connection to an unresponsive device", e);
         }
     }
 }

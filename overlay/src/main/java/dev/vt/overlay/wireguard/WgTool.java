@@ -12,13 +12,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What {@code wg(8)} reads and prints. Pure. */
+/** Builds the arguments of {@code wg(8)} and parses its output. */
 final class WgTool {
     private static final String NONE = "(none)";
 
     private WgTool() {}
 
-    /** Arguments of {@code wg set DEVICE}; the private key is read from standard input. */
+    /** Returns the arguments of {@code wg set DEVICE}. The private key is read from standard input. */
     static List<String> setArguments(DeviceChange change) {
         List<String> out = new ArrayList<>();
         if (change.key().isPresent()) {
@@ -43,9 +43,10 @@ final class WgTool {
     }
 
     /**
-     * Reads {@code wg show DEVICE dump}: tab-separated, the device first; its first field is the private key.
+     * Parses {@code wg show DEVICE dump}: tab-separated lines, the first of which describes the device and starts with
+     * its private key.
      *
-     * @throws WireGuardException if it cannot be understood
+     * @throws WireGuardException if the output is malformed
      */
     static DeviceState state(String dump) {
         try {
@@ -58,8 +59,8 @@ final class WgTool {
                     Integer.parseInt(device[2]),
                     lines.stream().skip(1).map(WgTool::peer).toList());
         } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException e) {
-            // Not quoted, and no cause: the text may hold the private key.
-            throw new WireGuardException("wg prints what cannot be understood", null);
+            // Omit the text and the cause, which may contain the private key.
+            throw new WireGuardException("could not parse the output of wg", null);
         }
     }
 

@@ -1,33 +1,33 @@
 package dev.vt.overlay.wireguard;
 
 /**
- * One WireGuard device of this host. Methods block for milliseconds; one caller at a time.
+ * A WireGuard device on this host. Calls block for milliseconds. Not thread-safe.
  *
- * <p>It outlives the process that made it: traffic goes on while an agent is replaced (DECISIONS 16).
+ * <p>The device outlives the process that created it, so traffic continues while an agent is replaced.
  */
 public interface WireGuard {
-    /** {@code kernel} or {@code userspace} (O5). */
+    /** Returns {@code kernel} or {@code userspace}. */
     String kind();
 
     /**
-     * Makes the device if there is none, or finds the one that is there; it comes up without address and peers.
+     * Creates the device unless it exists. A new device is up, without addresses or peers.
      *
-     * @param mtu bytes of an inner packet, 1280 to 9000 (O1)
-     * @return whether it was made now, and so knows nothing of what was written before
-     * @throws WireGuardException if it cannot be made
+     * @param mtu the size of an inner packet in bytes, 1280 to 9000
+     * @return whether the device was created, and therefore has no configuration
+     * @throws WireGuardException if it cannot be created
      */
     boolean ensure(int mtu) throws InterruptedException;
 
-    /** @throws WireGuardException if the device is gone or does not answer */
+    /** @throws WireGuardException if the device is missing or does not respond */
     DeviceState state();
 
     /**
-     * Writes all of the change or fails; what was written before a failure stays.
+     * Applies a change. It is not atomic: a failure may leave it partly applied.
      *
-     * @throws WireGuardException if the device is gone or refuses
+     * @throws WireGuardException if the device is missing or rejects the change
      */
     void apply(DeviceChange change);
 
-    /** Removes the device and whatever serves it; fine if there is none. */
+    /** Removes the device and stops its process, if they exist. */
     void remove();
 }

@@ -2,7 +2,7 @@ package dev.vt.overlay.wireguard;
 
 import org.jspecify.annotations.Nullable;
 
-/** A device that could not be made, read or written. */
+/** Thrown when a WireGuard device cannot be created, read or configured. */
 public final class WireGuardException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -1,10 +1,10 @@
 /**
- * A WireGuard device as a value to be read and changed, by the kernel or by {@code wireguard-go} (network.md O5, O6). The
- * protocol and what {@code allowed} means: <a href="https://www.wireguard.com/papers/wireguard.pdf">the paper</a>, §2; the
- * configuration protocol: <a href="https://www.wireguard.com/xplatform/">cross-platform userspace implementation</a>.
+ * Reads and configures a WireGuard device, in the kernel or in {@code wireguard-go}. See section 2 of <a
+ * href="https://www.wireguard.com/papers/wireguard.pdf">the paper</a> for the meaning of {@code allowed}, and the <a
+ * href="https://www.wireguard.com/xplatform/">userspace documentation</a> for the configuration protocol.
  *
- * <p><b>Architecture Invariant:</b> a private key is in its file and in the device; no method gives it out, and no text of an
- * object here holds it (O2).
+ * <p><b>Architecture Invariant:</b> a private key is written only to its file and to the device. It never appears in
+ * {@code toString} or in an error message.
  */
 @NullMarked
 package dev.vt.overlay.wireguard;

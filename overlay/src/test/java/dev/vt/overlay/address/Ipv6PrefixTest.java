@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A2, and the text of RFC 5952. */
+/** Tests prefix arithmetic and the text form of RFC 5952. */
 class Ipv6PrefixTest {
     @ParameterizedTest
     @CsvSource({

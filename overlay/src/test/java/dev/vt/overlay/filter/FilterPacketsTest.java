@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * P1 to P8, P12, E4 (network.md §10.9): for random environments, routes and policies, what {@link Paths} says is what happens to
- * real packets. Host 1 is the node with four guests; host 2 is an edge's host, and the outside.
+ * Checks that real packets behave as {@link Paths} predicts, for random environments, routes and policies. Host 1 is
+ * the node with four guests; host 2 is both an edge's host and the outside.
  */
 @Tag("slow")
 class FilterPacketsTest {
@@ -85,11 +85,11 @@ class FilterPacketsTest {
                             .as("seed %d, table %d, from %s%n%s", seed, table, each.getKey(), network)
                             .isEqualTo(expected.get(each.getKey()));
                 }
-                assertThat(filter.isInForce()).isTrue();
+                assertThat(filter.isLoaded()).isTrue();
                 assertThat(filter.drops()).containsKeys("p2", "p4", "p5");
             }
             hosts.run(1, "nft", "flush", "ruleset");
-            assertThat(filter.isInForce()).isFalse();
+            assertThat(filter.isLoaded()).isFalse();
             assertThat(allowed).as("both happen").isGreaterThan(TABLES);
             assertThat(dropped).isGreaterThan(TABLES);
         }
@@ -109,15 +109,15 @@ class FilterPacketsTest {
             filter.apply(Networks.of(List.of(), envs, routed, List.of(allowance), List.of()), 1);
             probe.echo(hosts.guestCommand("g2"), 90);
             probe.echo(hosts.command(2), 90);
-            try (TcpProbe.Talk neighbour = probe.talk(hosts.guestCommand("g1"), address("g2"), 90);
-                    TcpProbe.Talk outside = probe.talk(hosts.guestCommand("g1"), OUTSIDE, 90);
-                    TcpProbe.Talk edge = probe.talk(hosts.command(2), address("g2"), 90)) {
-                assertThat(List.of(neighbour.isHeard(), outside.isHeard(), edge.isHeard()))
+            try (TcpProbe.Connection neighbour = probe.open(hosts.guestCommand("g1"), address("g2"), 90);
+                    TcpProbe.Connection outside = probe.open(hosts.guestCommand("g1"), OUTSIDE, 90);
+                    TcpProbe.Connection edge = probe.open(hosts.command(2), address("g2"), 90)) {
+                assertThat(List.of(neighbour.isEchoed(), outside.isEchoed(), edge.isEchoed()))
                         .containsExactly(true, true, true);
 
                 filter.apply(Networks.of(List.of(), envs, routed, List.of(), List.of()), 2);
 
-                assertThat(List.of(neighbour.isHeard(), outside.isHeard(), edge.isHeard()))
+                assertThat(List.of(neighbour.isEchoed(), outside.isEchoed(), edge.isEchoed()))
                         .containsExactly(false, true, true);
                 assertThat(filter.drops().get("p2")).isPositive();
 
@@ -125,12 +125,12 @@ class FilterPacketsTest {
                         List.of(new Environment("env_a", "a.app.org", true, false, List.of(member("g1"))), envs.get(1));
                 filter.apply(Networks.of(List.of(), closed, List.of(), List.of(), List.of()), 3);
 
-                assertThat(List.of(outside.isHeard(), edge.isHeard()))
+                assertThat(List.of(outside.isEchoed(), edge.isEchoed()))
                         .as("an edge ends its connections itself when their route goes")
                         .containsExactly(false, true);
                 assertThat(filter.drops().get("p2")).as("counted over tables").isPositive();
                 Traffic metered = filter.traffic().get("env_a");
-                assertThat(metered.flows()).as("with the outside (E4)").isEqualTo(1);
+                assertThat(metered.flows()).as("external flows").isEqualTo(1);
                 assertThat(metered.sentBytes()).isPositive();
                 assertThat(metered.receivedBytes()).isPositive();
                 assertThat(filter.traffic().get("env_b")).isEqualTo(new Traffic(0, 0, 0));
@@ -138,7 +138,7 @@ class FilterPacketsTest {
         }
     }
 
-    /** Global addresses, because none other is translated; they are these namespaces' own. */
+    /** Uses global addresses, because no others are translated. They exist only in these namespaces. */
     @Test
     void anInstanceReachesIpv4WhereItMay_E3(@TempDir Path runDir) throws Exception {
         try (TestHosts hosts = new TestHosts("vto-p4", 2);
@@ -173,7 +173,7 @@ class FilterPacketsTest {
                 assertThat(filter.drops().get("e3_closed")).isPositive();
                 assertThat(new Paths(network)
                                 .decide(Ipv6Prefix.parse(address("g1")), Ipv6Prefix.parse("64:ff9b::801:103"), 80))
-                        .isEqualTo(Rule.P5);
+                        .isEqualTo(Rule.HOST_ACCESS);
             } finally {
                 translator.remove();
             }
@@ -206,7 +206,7 @@ class FilterPacketsTest {
         }
     }
 
-    /** By address: what to execute so that the rest runs there. */
+    /** Returns the command prefix that runs a program at each source address. */
     private static Map<String, List<String>> sources(TestHosts hosts) {
         Map<String, List<String>> out = new LinkedHashMap<>();
         GUESTS.forEach((guest, address) -> out.put(address, hosts.guestCommand(guest)));

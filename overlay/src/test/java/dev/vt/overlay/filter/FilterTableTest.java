@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The text that nft reads, to be read by people; what it does to packets is {@link FilterPacketsTest}'s. */
+/** Compares the generated nftables text with a golden file. {@link FilterPacketsTest} tests its effect on packets. */
 class FilterTableTest {
     private static final Path GOLDEN = Path.of("src/test/golden/filter/two-environments.nft");
 

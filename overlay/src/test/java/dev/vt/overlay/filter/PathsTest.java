@@ -17,8 +17,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 /**
- * P12: {@link Paths} against an evaluator that is nothing but the table of network.md §4 read aloud. {@link FilterPacketsTest} holds
- * {@link Paths} against real packets.
+ * Checks {@link Paths} against an independent, literal implementation of the isolation rules. {@link FilterPacketsTest}
+ * checks it against real packets.
  */
 class PathsTest {
     private static final List<String> INSTANCES =
@@ -50,7 +50,7 @@ class PathsTest {
         sources.add("fd00::2");
         for (String from : sources) {
             for (String to : targets) {
-                // What a host sends elsewhere is not the filter's business.
+                // The filter does not restrict a host's other traffic.
                 if (!from.equals(to) && (INSTANCES.contains(from) || INSTANCES.contains(to))) {
                     for (int port : PORTS) {
                         assertThat(paths.decide(Ipv6Prefix.parse(from), Ipv6Prefix.parse(to), port)
@@ -69,37 +69,41 @@ class PathsTest {
         boolean isProxied = network.routedPorts().stream()
                 .anyMatch(each -> each.address().equals(to) && each.port() == port && each.proxied());
         if (from.equals(network.address())) {
-            return INSTANCES.contains(to); // P7
+            return INSTANCES.contains(to); // a node reaches its own instances
         }
         if (!INSTANCES.contains(from)) {
-            return isRouted; // P3
+            return isRouted; // an edge reaches only routed ports
         }
         if (to.equals("fd00:0:0:0:1::53")) {
-            return port == 53; // P5
+            return port == 53; // only DNS to the resolver
         }
         Environment source = env(network, from);
         if (INSTANCES.contains(to)) {
             Environment target = env(network, to);
             boolean open = source.equals(target)
-                    ? source.internal() // P1
-                    : network.allowances().contains(new Allowance(source.envId(), target.envId(), port)); // P2, P8
-            return open && !isProxied; // P4
+                    ? source.internal() // same environment
+                    : network.allowances()
+                            .contains(new Allowance(source.envId(), target.envId(), port)); // needs a network policy
+            return open && !isProxied; // PROXY protocol ports are for edges only
         }
         boolean isIpv4 = to.startsWith("64:ff9b::");
         if (!to.startsWith("2001:") && !isIpv4) {
-            return false; // P5, P6, and addresses that nobody has
+            return false; // hosts, link-local and unassigned addresses
         }
         if (isIpv4 && (!Boolean.TRUE.equals(source.ipv4()) || !to.equals("64:ff9b::801:101"))) {
-            return false; // E3, and private addresses, and a host's
+            return false; // IPv4 egress disabled, or a private or host address
         }
         return source.egress()
                 && port != 25
                 && (source.egressTo() == null
                         || (!isIpv4
                                 && source.egressTo().stream()
-                                        .anyMatch(each -> each.port() == port
-                                                && (each.cidr().equals("2001:db8::/32")
-                                                        || to.equals("2001:db8:1::1"))))); // E1, E4
+                                        .anyMatch(
+                                                each -> each.port() == port
+                                                        && (each.cidr().equals("2001:db8::/32")
+                                                                || to.equals(
+                                                                        "2001:db8:1::1"))))); // egress settings and the
+                                                                                              // SMTP block
     }
 
     private static Environment env(NodeNetwork network, String address) {

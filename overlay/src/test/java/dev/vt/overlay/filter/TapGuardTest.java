@@ -9,13 +9,12 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** W3: frames of a guest that lies, written into its tap. */
+/** Writes spoofed frames into a tap and checks that they are dropped. */
 class TapGuardTest {
     private static final FilterScope SCOPE = FilterScope.of("node_1");
 
     /**
-     * Opens a tap as a VMM does and writes one frame after the other; prints the guard's counter after each. Arguments: frames in
-     * hex.
+     * Opens a tap like a VMM, writes the frames given in hex as arguments, and prints the guard's counter after each.
      */
     private static final String SEND = """
             import fcntl, json, os, struct, subprocess, sys
@@ -84,7 +83,7 @@ class TapGuardTest {
         }
     }
 
-    /** The kernel may keep the chain of a device that went, and a second tap of the name is guarded anew. */
+    /** The kernel may retain the chain of a deleted device. A new tap with the same name must still be guarded. */
     @Test
     @Tag("slow")
     void aTapThatGoesLeavesNoChain() {
@@ -110,7 +109,7 @@ class TapGuardTest {
         }
     }
 
-    /** To the tap's own MAC and {@code fd00::1}. */
+    /** Builds a frame addressed to the tap's own MAC address and {@code fd00::1}. */
     private static String ipv6(String from, String type, String source, int protocol, String payload) {
         return "020000000099" + from + type + "60000000%04x%02xff".formatted(payload.length() / 2, protocol) + source
                 + TO + payload;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** TCP listeners and connections in other network namespaces, by a few lines of Python each. */
+/** Opens TCP listeners and connections in other network namespaces, using short Python scripts. */
 final class TcpProbe implements AutoCloseable {
     private static final String LISTEN = """
             import socket, sys
@@ -69,7 +69,7 @@ final class TcpProbe implements AutoCloseable {
             """;
     private final List<Process> listeners = new ArrayList<>();
 
-    /** @param inside what to execute so that its arguments run in there */
+    /** @param inside the command prefix that enters the namespace */
     void listen(List<String> inside, Integer... ports) throws IOException {
         List<String> argv = new ArrayList<>(inside);
         argv.addAll(List.of("python3", "-c", LISTEN));
@@ -79,24 +79,24 @@ final class TcpProbe implements AutoCloseable {
         start(argv);
     }
 
-    /** Answers what it hears with the same. */
+    /** Starts an echo server. */
     void echo(List<String> inside, int port) throws IOException {
         List<String> argv = new ArrayList<>(inside);
         argv.addAll(List.of("python3", "-c", ECHO, Integer.toString(port)));
         start(argv);
     }
 
-    /** An open connection to somebody who echoes. */
-    Talk talk(List<String> inside, String address, int port) throws IOException {
+    /** Opens a connection to an echo server. */
+    Connection open(List<String> inside, String address, int port) throws IOException {
         List<String> argv = new ArrayList<>(inside);
         argv.addAll(List.of("python3", "-c", TALK, address, Integer.toString(port)));
         return start(argv);
     }
 
-    /** A process that speaks by lines. */
-    record Talk(Process process, BufferedReader reader) implements AutoCloseable {
-        /** Says something over the connection; whether it comes back. */
-        boolean isHeard() throws IOException {
+    /** A line-oriented client process. */
+    record Connection(Process process, BufferedReader reader) implements AutoCloseable {
+        /** Sends a line and returns whether it is echoed. */
+        boolean isEchoed() throws IOException {
             process.getOutputStream().write('\n');
             process.getOutputStream().flush();
             return "heard".equals(reader.readLine());
@@ -108,7 +108,7 @@ final class TcpProbe implements AutoCloseable {
         }
     }
 
-    private Talk start(List<String> argv) throws IOException {
+    private Connection start(List<String> argv) throws IOException {
         Process process = new ProcessBuilder(argv).redirectErrorStream(true).start();
         listeners.add(process);
         BufferedReader reader =
@@ -117,12 +117,12 @@ final class TcpProbe implements AutoCloseable {
         if (!"listening".equals(line)) {
             throw new IOException("no listener: " + line);
         }
-        return new Talk(process, reader);
+        return new Connection(process, reader);
     }
 
     /**
-     * @param targets {@code address|port}
-     * @return those that accept within the limit
+     * @param targets each {@code address|port}
+     * @return the targets that accept a connection within the limit
      */
     static Set<String> connect(List<String> inside, String limitSeconds, List<String> targets)
             throws IOException, InterruptedException {

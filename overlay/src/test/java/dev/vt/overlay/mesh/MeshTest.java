@@ -15,7 +15,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** O4, O8, O10: the pure parts. */
+/** Tests the pure parts of the mesh: validation, endpoint choice and echo. */
 class MeshTest {
     private static final PeerHealth.Limits LIMITS = new PeerHealth.Limits(3, 6);
     private static final Instant NOW = Instant.parse("2026-11-29T12:00:00Z");
@@ -26,13 +26,13 @@ class MeshTest {
     void aCandidateIsTriedForThirtySecondsThenTheNext() {
         EndpointChoice choice = EndpointChoice.first(NOW);
 
-        choice = choice.look(CANDIDATES, Optional.empty(), NOW.plusSeconds(29));
+        choice = choice.next(CANDIDATES, Optional.empty(), NOW.plusSeconds(29));
         assertThat(choice.endpoint(CANDIDATES, Optional.empty(), Optional.empty(), NOW))
                 .contains(CANDIDATES.get(0));
-        choice = choice.look(CANDIDATES, Optional.empty(), NOW.plusSeconds(30));
+        choice = choice.next(CANDIDATES, Optional.empty(), NOW.plusSeconds(30));
         assertThat(choice.endpoint(CANDIDATES, Optional.of(CANDIDATES.get(0)), Optional.empty(), NOW))
                 .contains(CANDIDATES.get(1));
-        choice = choice.look(CANDIDATES, Optional.empty(), NOW.plusSeconds(60));
+        choice = choice.next(CANDIDATES, Optional.empty(), NOW.plusSeconds(60));
         assertThat(choice.index()).isZero();
     }
 
@@ -40,12 +40,12 @@ class MeshTest {
     void aLearnedEndpointIsKeptWhileHandshakesAreFresh() {
         Optional<InetSocketAddress> learned = Optional.of(new InetSocketAddress("fd99::77", 4711));
         Optional<Instant> handshake = Optional.of(NOW.minusSeconds(100));
-        EndpointChoice choice = EndpointChoice.first(NOW.minusSeconds(600)).look(CANDIDATES, handshake, NOW);
+        EndpointChoice choice = EndpointChoice.first(NOW.minusSeconds(600)).next(CANDIDATES, handshake, NOW);
 
         assertThat(choice.endpoint(CANDIDATES, learned, handshake, NOW)).isEmpty();
 
-        Instant later = NOW.plus(EndpointChoice.FRESH).plus(EndpointChoice.PATIENCE);
-        choice = choice.look(CANDIDATES, handshake, later);
+        Instant later = NOW.plus(EndpointChoice.FRESH).plus(EndpointChoice.ATTEMPT_TIME);
+        choice = choice.next(CANDIDATES, handshake, later);
         assertThat(choice.endpoint(CANDIDATES, learned, handshake, later)).contains(CANDIDATES.get(1));
     }
 
@@ -78,7 +78,7 @@ class MeshTest {
 
     @Property
     void anythingElseIsNoEcho(@ForAll byte[] bytes) {
-        // A random datagram has the magic number once in four thousand million.
+        // One random datagram in four billion has the magic number.
         assertThat(EchoPacket.parse(ByteBuffer.wrap(bytes))).isEmpty();
     }
 
@@ -105,8 +105,8 @@ class MeshTest {
                 "node_b", "fd00::2", fresh, 2, List.of(), List.of("fd00::2/128"), 0, old, NOW.toString());
         NodeNetwork network = Networks.of(List.of(peer), List.of(), List.of(), List.of(), List.of());
 
-        assertThat(PeerKeys.inForce(peer, NOW.minusMillis(1))).hasToString(old);
-        assertThat(PeerKeys.inForce(peer, NOW)).hasToString(fresh);
+        assertThat(PeerKeys.activeKey(peer, NOW.minusMillis(1))).hasToString(old);
+        assertThat(PeerKeys.activeKey(peer, NOW)).hasToString(fresh);
         assertThat(PeerKeys.nextSwitch(network, NOW.minusMillis(5))).contains(Duration.ofMillis(5));
         assertThat(PeerKeys.nextSwitch(network, NOW)).isEmpty();
         assertThat(MeshRules.refusal(network)).isEmpty();

@@ -27,7 +27,6 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
-/** O7. */
 class PeerReconciliationTest {
     private static final KeyPair OWN = KeyPair.generate();
     private static final List<PublicKey> KEYS = IntStream.range(0, 4)
@@ -95,7 +94,7 @@ class PeerReconciliationTest {
                 });
     }
 
-    /** What a device makes of a change: the last peer that is given a prefix has it. */
+    /** Simulates a device applying a change. A prefix belongs to the last peer that it was given to. */
     private static DeviceState applied(DeviceState state, DeviceChange change) {
         Map<PublicKey, Peer> peers = new HashMap<>();
         state.peers().forEach(peer -> peers.put(peer.peer().key(), peer.peer()));

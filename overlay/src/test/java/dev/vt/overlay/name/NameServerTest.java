@@ -35,7 +35,6 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** network.md §6. */
 class NameServerTest {
     private static final Ipv6Prefix WEB = Ipv6Prefix.parse("fd00:0:0:0:101::1");
     private static final Ipv6Prefix JOBS = Ipv6Prefix.parse("fd00:0:0:0:102::1");
@@ -154,7 +153,7 @@ class NameServerTest {
                 .isEqualTo(Rcode.NXDOMAIN);
         assertThat(ask(allowed, JOBS, "jobs.b.app.org.vt.internal.", Type.AAAA, 0)
                         .getRcode())
-                .as("P1 is closed there")
+                .as("traffic within the environment is disabled")
                 .isEqualTo(Rcode.NXDOMAIN);
     }
 
@@ -262,7 +261,7 @@ class NameServerTest {
 
     @Test
     void moreThanTwoHundredQueriesInASecondAreRefused() {
-        QueryRate rate = new QueryRate();
+        QueryRateLimiter rate = new QueryRateLimiter();
         int taken = 0;
         for (int i = 0; i < 300; i++) {
             taken += rate.take(WEB, 1_000) ? 1 : 0;

@@ -17,14 +17,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * S1 to S3 with real frames. Hosts 1 and 2 are nodes; each other host is a VM: its {@code eth1} is a port of a network on one of them.
+ * Tests VM networks with real frames. Hosts 1 and 2 are nodes. Each other host acts as a VM whose {@code eth1} is a
+ * port of a network on one of them.
  */
 @Tag("slow")
 class SegmentsTest {
     private static final String RED = "net_red";
     private static final String BLUE = "net_blue";
 
-    /** @param host that is the VM */
+    /** @param host the host that acts as the VM */
     private record Vm(int host, int node, String networkId, int number) {
         String mac() {
             return "02:00:00:00:00:0" + host;
@@ -49,7 +50,7 @@ class SegmentsTest {
         try (TestHosts hosts = new TestHosts("vto-sg", 6)) {
             apply(hosts, VMS);
             VMS.forEach(vm -> join(hosts, vm));
-            // Both networks have these addresses: who answers says which one it is.
+            // Both networks use these addresses, so the responder identifies the network.
             for (Vm vm : VMS) {
                 Vm other = VMS.stream()
                         .filter(each -> each.networkId().equals(vm.networkId()) && !each.equals(vm))
@@ -62,8 +63,7 @@ class SegmentsTest {
                         .contains(other.ipv4() + " lladdr " + other.mac());
             }
 
-            // What is not in the plan is nowhere, and a host is no station: not even for frames to the bridge itself
-            // (P5).
+            // Addresses outside the plan are unreachable, and so is the host, even by frames addressed to the bridge.
             Vm red = VMS.getFirst();
             assertThat(reaches(hosts, red, "fd55::3")).isFalse();
             String bridge = Segments.bridge("node_1", RED);
@@ -74,7 +74,7 @@ class SegmentsTest {
             hosts.run(1, "ip", "-6", "route", "replace", red.ipv6() + "/128", "dev", bridge);
             assertThat(reaches(hosts, red, "fd99::1")).isFalse();
 
-            // S3: neither another one's address, nor a claim to have it.
+            // A VM can neither use nor advertise another VM's address.
             hosts.run(red.host(), "ip", "-6", "addr", "add", "fd55::9/64", "dev", "eth1", "nodad");
             hosts.run(red.host(), "ip", "addr", "add", "10.9.0.9/24", "dev", "eth1");
             assertThat(reaches(hosts, red, "fd55::2", "-I", "fd55::9")).isFalse();
@@ -82,7 +82,7 @@ class SegmentsTest {
             assertThat(new TapGuard(node(hosts, 1), FilterScope.of("node_1")).spoofed())
                     .isPositive();
 
-            // Whoever leaves is gone for the others, and a second run changes nothing.
+            // A VM that leaves becomes unreachable, and applying the plan again changes nothing.
             apply(hosts, VMS.subList(0, 1));
             assertThat(reaches(hosts, red, "fd55::2")).isFalse();
             assertThat(bridges(hosts, 1)).hasSize(1);
@@ -170,7 +170,7 @@ class SegmentsTest {
         }
     }
 
-    /** What each node's plan would say of these VMs. */
+    /** Applies each node's plan for these VMs. */
     private void apply(TestHosts hosts, List<Vm> vms) {
         for (int node = 1; node <= 2; node++) {
             int here = node;

@@ -4,8 +4,8 @@ import dev.vt.runtime.host.NetworkNamespace;
 import java.nio.file.Path;
 
 /**
- * O5: {@code ip} and {@code wg}. Where the kernel has no {@code wireguard} type, {@code wireguard-go} makes the device and the
- * rest is the same: {@code wg} speaks to both.
+ * Tests the implementation that uses {@code ip} and {@code wg}. If the kernel lacks WireGuard, {@code wireguard-go}
+ * creates the device; {@code wg} works with both.
  */
 class KernelWireGuardTest extends WireGuardContract {
     @Override

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
-/** O2. */
 class KeyPairTest {
     @Test
     void thePublicKeyIsTheOneThatWgDerives() {
@@ -39,6 +38,6 @@ class KeyPairTest {
 
         assertThatThrownBy(() -> KeyPair.parse(content))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a WireGuard key of 15 bytes");
+                .hasMessage("a WireGuard key must have 32 bytes, but has 15");
     }
 }

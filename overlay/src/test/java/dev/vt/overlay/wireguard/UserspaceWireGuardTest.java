@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** O5, O6: {@code wireguard-go}. */
+/** Tests the implementation that uses {@code wireguard-go}. */
 class UserspaceWireGuardTest extends WireGuardContract {
     @Override
     WireGuard device(NetworkNamespace namespace, String device, Path dir) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a WireGuard device does, whatever it is made of (O5); each device in a host of its own. */
+/** The contract of every WireGuard implementation. Each device is in its own network namespace. */
 @Tag("slow")
 abstract class WireGuardContract {
     private static final int PORT = 51820;
@@ -35,7 +35,7 @@ abstract class WireGuardContract {
     private TestHosts hosts;
     private final List<WireGuard> devices = new ArrayList<>();
 
-    /** @param device unique on the machine */
+    /** @param device a name that is unique on the host */
     abstract WireGuard device(NetworkNamespace namespace, String device, Path runDir);
 
     @BeforeEach
@@ -149,7 +149,7 @@ abstract class WireGuardContract {
 
         hosts.run(1, "ip", "-6", "addr", "add", "fd00::7/128", "dev", "lo", "nodad");
         assertThatThrownBy(() -> hosts.run(1, "ping", "-6", "-c", "1", "-W", "1", "-I", "fd00::7", "fd00::2"))
-                .as("an address that is not this peer's (O4, W4)")
+                .as("an address that is not allowed for this peer")
                 .hasMessageContaining("0 received");
     }
 

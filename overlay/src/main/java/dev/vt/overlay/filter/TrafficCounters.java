@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What of a table's counters is traffic with the outside, by environment (E4). Pure. */
-final class Meters {
+/** Names and interprets the nftables counters that measure each environment's external traffic. */
+final class TrafficCounters {
     static final String SENT = "sent_";
     static final String RECEIVED = "received_";
     static final String FLOWS = "flows_";
     static final List<String> ALL = List.of(SENT, RECEIVED, FLOWS);
 
-    private Meters() {}
+    private TrafficCounters() {}
 
     static boolean isMeter(String counter) {
         return ALL.stream().anyMatch(counter::startsWith);
     }
 
-    /** @param values bytes, or packets for flows, by counter */
+    /** @param values by counter name: bytes, or packets for the flow counters */
     static Map<String, Traffic> of(Map<String, Long> values) {
         Map<String, Traffic> out = new TreeMap<>();
         values.keySet().stream().filter(name -> name.startsWith(SENT)).forEach(name -> {
