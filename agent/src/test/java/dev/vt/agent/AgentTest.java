@@ -248,7 +248,7 @@ class AgentTest {
         assertThat(Json.parse(again.text(0x10)).path("replay_bytes").asInt()).isEqualTo(2);
         assertThat(Json.parse(again.text(0x10)).path("missed_bytes").asInt()).isZero();
         again.send(0x01, "two".getBytes(UTF_8));
-        Await.until("goes on", () -> again.text(0x02).equals("netwo"));
+        Await.until("the output continues", () -> again.text(0x02).equals("netwo"));
         again.send(0x10, "{\"type\":\"eof\"}".getBytes(UTF_8));
         Await.until("ended", () -> again.text(0x11).contains("exited"));
         assertThat(Json.parse(again.text(0x11)).path("bytes_in").asInt())
@@ -390,7 +390,7 @@ class AgentTest {
                     "the file has it",
                     () -> Files.exists(archive) && Files.readString(archive).contains("first with [redacted:TOKEN]"));
             Await.until(
-                    "an operator hears of what this agent does not know",
+                    "the unsupported destination is reported",
                     () -> server.heartbeats.stream()
                             .anyMatch(beat -> Json.parse(beat.getObservedJson().toByteArray())
                                     .at("/conditions/logs_not_forwarded")
@@ -404,7 +404,7 @@ class AgentTest {
                     "adopted", () -> node.agent().instances().execChannel(ID).isPresent());
             node.host.print(ID, "second");
             Await.until(
-                    "it goes on",
+                    "forwarding resumes",
                     () -> got.stream().anyMatch(each -> each.startsWith("Bearer it ") && each.contains("\"second\"")));
         } finally {
             collector.stop(0);

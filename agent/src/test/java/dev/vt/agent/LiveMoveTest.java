@@ -192,7 +192,7 @@ class LiveMoveTest {
             whole.run();
             assertThat(whole.moved).isTrue();
             assertThat(whole.to.node.script.count("create", VM))
-                    .as("the guest went on, none was begun")
+                    .as("the guest resumed and was not booted again")
                     .isZero();
             pieces = whole.relay.count();
             fromChanges += whole.from.disk.changes().size();

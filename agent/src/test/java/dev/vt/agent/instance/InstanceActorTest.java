@@ -38,7 +38,7 @@ class InstanceActorTest extends SimulatedInstances {
 
         GuestAccess.Pause second = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
         timeline.advance(Duration.ofMinutes(1));
-        Await.until("goes on at the limit", () -> vmPhase() == VmState.Phase.RUNNING);
+        Await.until("resumed at the limit", () -> vmPhase() == VmState.Phase.RUNNING);
         assertThat(second.end()).isFalse();
 
         GuestAccess.Pause third = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
@@ -66,7 +66,7 @@ class InstanceActorTest extends SimulatedInstances {
         awaitPhase(Phase.STARTING);
         new SimDriver(host).pause(ID);
         replaceAgent();
-        Await.until("goes on", () -> vmPhase() == VmState.Phase.RUNNING);
+        Await.until("resumed", () -> vmPhase() == VmState.Phase.RUNNING);
         Await.until("channel", () -> instances.execChannel(ID).isPresent());
         assertThat(script.count("create", ID)).isEqualTo(1);
     }

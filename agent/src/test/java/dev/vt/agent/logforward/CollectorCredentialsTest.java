@@ -107,7 +107,7 @@ class CollectorCredentialsTest {
                 }
             });
             assertThatThrownBy(() -> outlet(to, new CollectorCredentials("siem-eu", Map.of())))
-                    .as("an authority that nobody named")
+                    .as("an untrusted CA")
                     .isInstanceOf(IOException.class);
             refused.join();
         }

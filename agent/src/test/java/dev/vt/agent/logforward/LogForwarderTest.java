@@ -311,7 +311,7 @@ class LogForwarderTest {
         try (Collector collector = new Collector(port)) {
             Await.until("the rest", () -> collector.bodies.size() == 2);
             assertThat(collector.bodies).containsExactly("line 4", "line 5");
-            Await.until("it has heard so", () -> forwarder.sent() == 5);
+            Await.until("all are sent", () -> forwarder.sent() == 5);
             assertThat(forwarder.lost()).isZero();
         }
     }

@@ -200,13 +200,13 @@ class VolumeJobsTest {
         server.acknowledging = false;
         plan(List.of(snapshot("snap_1")), List.of());
         server.awaitJob("snap_1", PATIENCE);
-        Await.until("told again", PATIENCE, () -> ends("snap_1") > 1);
+        Await.until("resent", PATIENCE, () -> ends("snap_1") > 1);
         Object made = Files.getLastModifiedTime(snapshotFile("snap_1"));
         server.acknowledging = true;
-        Await.until("heard", PATIENCE, () -> jobFile("snap_1").contains("\"acknowledged\":true"));
+        Await.until("acknowledged", PATIENCE, () -> jobFile("snap_1").contains("\"acknowledged\":true"));
         long before = ends("snap_1");
         plan(List.of(snapshot("snap_1")), List.of());
-        Await.until("told again, for it was asked", PATIENCE, () -> ends("snap_1") > before);
+        Await.until("resent on request", PATIENCE, () -> ends("snap_1") > before);
         assertThat(Files.getLastModifiedTime(snapshotFile("snap_1"))).isEqualTo(made);
         plan(List.of(), List.of("snap_1"));
         Await.until(
@@ -231,7 +231,7 @@ class VolumeJobsTest {
         makeVolume();
         PlannedVolume restored = planned(B, Desired.RESTORE, List.of());
         Path record = node.dataDir.resolve("objects/volume/" + A + ".json");
-        Await.until("heard", () -> Files.readString(record).contains("\"acknowledged\":true"));
+        Await.until("acknowledged", () -> Files.readString(record).contains("\"acknowledged\":true"));
         node.killAgent();
         Path pool = node.dataDir.resolve("volumes");
         for (VolumeJob job :
