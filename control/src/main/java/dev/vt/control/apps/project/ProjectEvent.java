@@ -1,14 +1,26 @@
 package dev.vt.control.apps.project;
 
+import dev.vt.control.framework.json.Schema.Name;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a project (state.md §3). */
+/** The events of a project. */
 sealed interface ProjectEvent {
-    /** @param description empty if there is none */
-    record Created(String name, String description) implements ProjectEvent {}
+    EventCodec<ProjectEvent> CODEC = EventCodec.of(ProjectEvent.class, "project");
 
-    /** Null means unchanged; at least one is not. */
-    record Updated(@Nullable String name, @Nullable String description) implements ProjectEvent {}
+    @EventType("project.created")
+    record Created(
+            @Name String name, @OmitEmpty @Text(max = 1000) String description) implements ProjectEvent {}
 
+    /** A null component is unchanged. */
+    @EventType("project.updated")
+    record Updated(
+            @Name @Nullable String name,
+            @Text(max = 1000) @Nullable String description) implements ProjectEvent {}
+
+    @EventType("project.deleted")
     record Deleted() implements ProjectEvent {}
 }

@@ -28,7 +28,7 @@ public final class ProjectFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(ProjectFeature.class, "project.events.json");
+        ProjectEvent.CODEC.register(schemas);
     }
 
     @Override

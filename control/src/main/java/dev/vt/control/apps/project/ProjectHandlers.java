@@ -167,6 +167,6 @@ final class ProjectHandlers {
     }
 
     private static NewEvent encode(AggregateKey project, Owner owner, ProjectEvent event) {
-        return new NewEvent(project, ProjectEventCodec.type(event), owner, ProjectEventCodec.payload(event));
+        return ProjectEvent.CODEC.encode(project, owner, event);
     }
 }

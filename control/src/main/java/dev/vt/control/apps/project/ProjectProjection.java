@@ -41,7 +41,7 @@ final class ProjectProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (ProjectEventCodec.parse(event.type(), event.payload())) {
+        switch (ProjectEvent.CODEC.parse(event)) {
             case ProjectEvent.Created(String name, String description) ->
                 TABLE.insert(tx, event, Map.of("name", name, "description", description));
             case ProjectEvent.Updated(var name, var description) -> {

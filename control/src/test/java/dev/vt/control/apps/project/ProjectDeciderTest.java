@@ -95,12 +95,12 @@ class ProjectDeciderTest {
                         new ProjectEvent.Updated("store", ""),
                         new ProjectEvent.Deleted())
                 .forEach(event -> {
-                    String type = ProjectEventCodec.type(event);
-                    goldens.check(type, "", ProjectEventCodec.payload(event));
-                    assertThat(ProjectEventCodec.parse(type, goldens.read(type + "@1")))
+                    String type = ProjectEvent.CODEC.type(event);
+                    goldens.check(type, "", ProjectEvent.CODEC.payload(event));
+                    assertThat(ProjectEvent.CODEC.parse(type, goldens.read(type + "@1")))
                             .isEqualTo(event);
                 });
-        goldens.check("project.created", "plain", ProjectEventCodec.payload(new ProjectEvent.Created("shop", "")));
+        goldens.check("project.created", "plain", ProjectEvent.CODEC.payload(new ProjectEvent.Created("shop", "")));
         goldens.checkComplete();
     }
 }
