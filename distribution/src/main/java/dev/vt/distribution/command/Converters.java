@@ -32,12 +32,13 @@ final class Converters {
         }
     }
 
-    /** picocli passes {@code true} for a flag without a value. */
+    /** picocli passes {@code true} for a flag without a value, and {@code false} for its default. */
     private static boolean isSet(String text) {
-        if (!text.equals("true")) {
-            throw new TypeConversionException("expected no value");
-        }
-        return true;
+        return switch (text) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw new TypeConversionException("expected no value");
+        };
     }
 
     private static Duration seconds(String text) {
