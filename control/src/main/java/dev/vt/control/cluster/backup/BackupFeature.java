@@ -18,16 +18,16 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
-/** Registers backups of the control plane that are asked for over the API. */
+/** Registers the control plane backups that are requested through the API. */
 public final class BackupFeature implements Feature {
     private final BackupHandlers handlers;
     private final BackupReconciler reconciler;
 
     /**
-     * @param directory for this server's files
-     * @param log the database of this server
-     * @param replay of the log in a database, into views that are compared
-     * @param keep how many files a server keeps
+     * @param directory the directory of this server's backup files
+     * @param log this server's database
+     * @param replay replays the log in a database into views, and compares them
+     * @param keep the number of files that a server retains
      */
     public BackupFeature(
             Mutations mutations,

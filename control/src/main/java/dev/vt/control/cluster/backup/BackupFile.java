@@ -27,15 +27,15 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A backup on disk.
+ * Reads and writes the encrypted backup file format.
  *
  * <pre>
  * int length, header     JSON: format, id, created_at, key
- * int length, chunk      1 MiB of gzip at most, sealed; its number and whether it is the last are authenticated with it
+ * int length, chunk      at most 1 MiB of gzip, encrypted; authenticated with its number and a last-chunk flag
  * …
  * </pre>
  *
- * <p>So a chunk that is changed, missing, doubled or moved, and a file that is cut, do not open.
+ * <p>A modified, missing, duplicated or reordered chunk is therefore detected, as is a truncated file.
  */
 public final class BackupFile {
     private static final String FORMAT = "vt-backup/v1";
@@ -50,7 +50,7 @@ public final class BackupFile {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** A new file, readable by its owner only; there in whole or not at all. */
+    /** Atomically creates a backup file that only its owner can read. */
     public static void create(Path file, BackupKey key, IdSource ids, Instant now, SecureRandom random, Content content)
             throws IOException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
@@ -77,9 +77,9 @@ public final class BackupFile {
     }
 
     /**
-     * The content, authenticated chunk by chunk; the caller closes it.
+     * Returns the decrypted content, authenticated chunk by chunk. The caller must close it.
      *
-     * @throws BackupFormatException if it is no backup, or not for this key
+     * @throws BackupFormatException if the file is not a backup, or the key is wrong
      */
     public static InputStream open(Path file, BackupKey key) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)));
@@ -90,11 +90,11 @@ public final class BackupFile {
             }
             JsonNode header = Json.parse(in.readNBytes(length));
             if (!header.path("format").asText().equals(FORMAT)) {
-                throw new BackupFormatException(file + " is not a backup of this program");
+                throw new BackupFormatException(file + " is not in a supported backup format");
             }
             String id = header.path("id").asText();
             byte[] fileKey = key.unwrap(header.path("key"), id)
-                    .orElseThrow(() -> new BackupFormatException("the backup opens with a "
+                    .orElseThrow(() -> new BackupFormatException("the backup is encrypted with a "
                             + header.at("/key/kind").asText().replace('_', ' ')));
             return new GZIPInputStream(new Opened(in, fileKey, id), 64 << 10);
         } catch (IllegalArgumentException | EOFException e) {
@@ -102,7 +102,7 @@ public final class BackupFile {
             throw new BackupFormatException(file + " is not a backup", e);
         } catch (SealBrokenException | MasterKeyUnavailableException e) {
             in.close();
-            throw new BackupFormatException("the backup does not open with this key", e);
+            throw new BackupFormatException("the backup cannot be decrypted with this key", e);
         } catch (RuntimeException | IOException e) {
             in.close();
             throw e;
@@ -113,7 +113,7 @@ public final class BackupFile {
         return Sealing.context("vt-backup-chunk", id, Integer.toString(number), last ? "last" : "more");
     }
 
-    /** Seals what is written, a chunk at a time. */
+    /** Encrypts the stream in chunks. */
     private static final class Sealed extends OutputStream {
         private final DataOutputStream out;
         private final byte[] key;
@@ -167,7 +167,7 @@ public final class BackupFile {
         }
     }
 
-    /** Opens what is read, a chunk at a time. */
+    /** Decrypts the stream in chunks. */
     private static final class Opened extends InputStream {
         private final DataInputStream in;
         private final byte[] key;
@@ -210,10 +210,10 @@ public final class BackupFile {
                 try {
                     length = in.readInt();
                 } catch (EOFException e) {
-                    throw new BackupFormatException("the backup is cut off", e);
+                    throw new BackupFormatException("the backup is truncated", e);
                 }
                 if (length < 1 || length > CHUNK + 1024) {
-                    throw new BackupFormatException("chunk " + number + " of the backup is damaged");
+                    throw new BackupFormatException("chunk " + number + " of the backup is corrupt");
                 }
                 byte[] sealed = in.readNBytes(length);
                 in.mark(1);
@@ -225,7 +225,7 @@ public final class BackupFile {
                     chunk = Sealing.open(key, sealed, context(id, number, ends), "chunk " + number);
                 } catch (SealBrokenException e) {
                     throw new BackupFormatException(
-                            "chunk " + number + " of the backup is damaged, or the backup is cut off", e);
+                            "chunk " + number + " of the backup is corrupt, or the backup is truncated", e);
                 }
                 last = ends;
                 position = 0;

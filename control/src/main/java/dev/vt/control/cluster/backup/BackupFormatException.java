@@ -1,6 +1,6 @@
 package dev.vt.control.cluster.backup;
 
-/** The file is not a whole backup, or not one that this key opens. */
+/** Thrown when a file is not a complete backup, or cannot be decrypted with the given key. */
 public final class BackupFormatException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -27,9 +27,9 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of control plane backups. */
 final class BackupHandlers {
-    /** Body of a request for a backup. */
+    /** The request body that creates a backup. */
     record Create(@Nullable String note) {}
 
     private static final String PATH = "/v1/cluster/backups";
@@ -41,7 +41,7 @@ final class BackupHandlers {
     private final BackupShelf shelf;
     private final ReadAudits reads;
     private final String self;
-    /** Each takes a database of its own. */
+    /** Allows one verification at a time, because each starts its own database. */
     private final Semaphore verifying = new Semaphore(1);
 
     BackupHandlers(
@@ -83,7 +83,7 @@ final class BackupHandlers {
                 .page(call, handle, (row, context) -> ClusterBackup.of(row).json()));
     }
 
-    /** B1. The leader makes it; one at a time. */
+    /** Requests a backup, which the leader then creates. Only one can be in progress. */
     private Reply create(Call call) {
         String note = Objects.requireNonNullElse(call.body(Create.class).note(), "");
         new Checks().text("/note", note, 200).done();
@@ -92,7 +92,7 @@ final class BackupHandlers {
                 draft -> {
                     List<ClusterBackup> underWay = backups.in(ClusterBackup.Status.REQUESTED);
                     if (!underWay.isEmpty()) {
-                        draft.refuse(Problem.of(ErrorCode.SNAPSHOT_IN_PROGRESS, "a backup is being made already")
+                        draft.refuse(Problem.of(ErrorCode.SNAPSHOT_IN_PROGRESS, "a backup is already in progress")
                                 .withDetails(
                                         Map.of("backup_id", underWay.getFirst().id())));
                         return;
@@ -109,7 +109,7 @@ final class BackupHandlers {
                 backups::json);
     }
 
-    /** B1. The file is only where it was made. */
+    /** Verifies a backup. This works only on the server that created it, which has the only copy of the file. */
     private Reply verify(Call call) {
         ClusterBackup backup = find(call);
         ClusterBackup.Made made = backup.made();
@@ -118,19 +118,19 @@ final class BackupHandlers {
                     ErrorCode.INVALID_STATE, "the backup is " + backup.status().wire()));
         }
         if (!self.equals(backup.serverId())) {
-            throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, "the file is on another server")
+            throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, "the backup file is on another server")
                     .withDetails(Map.of("server_id", String.valueOf(backup.serverId())))
-                    .withHint("ask that server itself: --server"));
+                    .withHint("send the request to that server with --server"));
         }
         if (!verifying.tryAcquire()) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.SNAPSHOT_IN_PROGRESS, "another backup is being verified here"));
+                    Problem.of(ErrorCode.SNAPSHOT_IN_PROGRESS, "this server is already verifying another backup"));
         }
         try {
             reads.record(call, "cluster_backup.verify", backup.id());
             List<String> differences = shelf.has(backup.id())
                     ? shelf.verify(backup.id(), made)
-                    : List.of("the file is not there any more");
+                    : List.of("the backup file is missing");
             ObjectNode out = Json.object()
                     .put("server_id", self)
                     .put("backup_id", backup.id())

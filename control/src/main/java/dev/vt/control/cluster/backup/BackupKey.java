@@ -12,12 +12,16 @@ import java.util.Optional;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
-/** Who can open a file: the holder of the master key, or of a passphrase. */
+/** The key that protects a backup file: the master key or a passphrase. */
 public sealed interface BackupKey {
-    /** @param keys of the server */
+    /** The server's master key. */
     record Master(KeyWrapper keys) implements BackupKey {}
 
-    /** @param secret as in the file, without its last line break */
+    /**
+     * A passphrase.
+     *
+     * @param secret the content of the passphrase file, without its final line break
+     */
     record Passphrase(byte[] secret) implements BackupKey {
         private static final int MEMORY_KIB = 65_536;
         private static final int PASSES = 3;
@@ -43,7 +47,7 @@ public sealed interface BackupKey {
         }
     }
 
-    /** The file's key as its header keeps it. */
+    /** Wraps the file's own key, for storage in the header. */
     default ObjectNode wrap(byte[] fileKey, String backupId, SecureRandom random) {
         byte[] context = Sealing.context("vt-backup-key", backupId);
         ObjectNode out = Json.object();
@@ -65,7 +69,7 @@ public sealed interface BackupKey {
         return out;
     }
 
-    /** Empty if the file was made for the other kind of key. */
+    /** Unwraps the file's own key. Returns empty if the file uses the other kind of key. */
     default Optional<byte[]> unwrap(JsonNode key, String backupId) {
         byte[] context = Sealing.context("vt-backup-key", backupId);
         byte[] wrapped = bytes(key, "wrapped");

@@ -2,14 +2,14 @@ package dev.vt.control.cluster.backup;
 
 import java.util.List;
 
-/** Which files give way to newer ones. Pure. */
+/** Selects the backups to prune. Pure. */
 final class BackupPlanner {
     private BackupPlanner() {}
 
     /**
-     * Those of one server that are too many, oldest first.
+     * Returns one server's backups that exceed the retention count, oldest first.
      *
-     * @param succeeded of all servers, oldest first
+     * @param succeeded the successful backups of all servers, oldest first
      * @param keep at least one
      */
     static List<ClusterBackup> tooMany(List<ClusterBackup> succeeded, String serverId, int keep) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the backups that were asked for, on the server that leads, and lets the oldest files of that server go. */
+/** Creates requested backups on the leader, and prunes that server's oldest files. */
 final class BackupReconciler implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(BackupReconciler.class);
 
@@ -84,7 +84,7 @@ final class BackupReconciler implements Reconciler {
                     made.sizeBytes());
             return ClusterBackupEvents.succeeded(backup.id(), self, made);
         } catch (IOException | EventStoreException e) {
-            log.error("cannot make a backup backup={}", backup.id(), e);
+            log.error("cannot create a backup backup={}", backup.id(), e);
             return ClusterBackupEvents.failed(backup.id(), self, e.getClass().getSimpleName());
         }
     }
@@ -99,7 +99,10 @@ final class BackupReconciler implements Reconciler {
         }
     }
 
-    /** The file goes after the event: a list that names a file that is gone would be worse than a file that nobody names. */
+    /**
+     * Deletes files only after the prune event is committed, because a listed backup without a file is worse than an
+     * orphaned file.
+     */
     private void sweep() {
         Set<String> named = backups.in(Status.SUCCEEDED).stream()
                 .filter(backup -> self.equals(backup.serverId()))

@@ -26,8 +26,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The backup files of one server: {@code <data directory>/backups/<id>.vtbackup}, sealed by the master key, read by {@code vt server
- * restore --from}. Thread-safe as long as no two threads work on one id.
+ * A server's directory of backup files, {@code <data directory>/backups/<id>.vtbackup}. The files are encrypted with
+ * the master key, and read by {@code vt server restore --from}. Thread-safe as long as no two threads work on the same
+ * id.
  */
 final class BackupShelf {
     private static final String SUFFIX = ".vtbackup";
@@ -41,8 +42,8 @@ final class BackupShelf {
     private final SecureRandom random = new SecureRandom();
 
     /**
-     * @param directory made when the first file is
-     * @param replay of the log in a database, into views that are compared
+     * @param directory created with the first backup
+     * @param replay replays the log in a database into views, and compares them
      */
     BackupShelf(Path directory, PostgresAddress log, KeyWrapper keys, Function<PostgresAddress, Verification> replay) {
         this.directory = directory;
@@ -51,7 +52,10 @@ final class BackupShelf {
         this.key = new BackupKey.Master(keys);
     }
 
-    /** Anew, if there is one already: whoever made that did not live to say so. */
+    /**
+     * Writes a backup. An existing file is replaced: it is left over from a server that crashed before recording the
+     * result.
+     */
     ClusterBackup.Made make(String id, Instant now) throws IOException {
         prepare();
         Path file = file(id);
@@ -80,16 +84,16 @@ final class BackupShelf {
     }
 
     /**
-     * Replays the file into a database that is thrown away (B1). Not twice at once.
+     * Replays the file into a temporary database. Must not run concurrently with itself.
      *
-     * @return what is wrong with it; empty if nothing is
+     * @return the problems found; empty if the backup is valid
      */
     List<String> verify(String id, ClusterBackup.Made made) throws IOException {
         if (!sha256(file(id)).equals(made.sha256())) {
-            return List.of("the file is not the one that was made");
+            return List.of("the file does not match its recorded checksum");
         }
         for (Path left : entries()) {
-            // Of a server that was killed meanwhile.
+            // Left over from a verification during which the server was killed.
             if (left.getFileName().toString().startsWith(SCRATCH)) {
                 FileTrees.delete(left);
             }
@@ -104,7 +108,7 @@ final class BackupShelf {
             if (contents.lastEventId() != made.lastEventId()
                     || !contents.chainHash().equals(made.chainHash())) {
                 differences.add(
-                        "the log in it ends with event " + contents.lastEventId() + ", chain " + contents.chainHash());
+                        "the log in the backup ends with event " + contents.lastEventId() + ", chain " + contents.chainHash());
             }
             return differences;
         } catch (BackupFormatException e) {
@@ -114,7 +118,7 @@ final class BackupShelf {
         }
     }
 
-    /** Removes files that are none of these: pruned ones, and halves. */
+    /** Deletes all files except these backups, which removes pruned and partial files. */
     int keepOnly(Set<String> ids) throws IOException {
         if (!Files.isDirectory(directory)) {
             return 0;

@@ -9,12 +9,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup of the control plane that somebody asked for over the API, as the view shows it.
+ * A row of the {@code cluster_backups} view: a control plane backup requested through the API.
  *
- * @param note of who asked for it; may be empty
- * @param serverId in whose data directory the file is; null until it was tried
- * @param reason why it failed; null if it did not
- * @param made what is in the file; null unless it succeeded
+ * @param note the requester's note; may be empty
+ * @param serverId the server whose data directory holds the file; null until the backup is attempted
+ * @param reason why it failed; null unless it failed
+ * @param made the contents of the file; null unless it succeeded
  */
 record ClusterBackup(
         AggregateRow row,
@@ -24,11 +24,11 @@ record ClusterBackup(
         @Nullable String reason,
         @Nullable Made made) {
     enum Status {
-        /** The leader has yet to make it. */
+        /** The leader has not created it yet. */
         REQUESTED,
         SUCCEEDED,
         FAILED,
-        /** Newer ones took its place; the file is gone. */
+        /** Its file was deleted in favor of newer backups. */
         PRUNED;
 
         String wire() {
@@ -41,10 +41,12 @@ record ClusterBackup(
     }
 
     /**
-     * @param sizeBytes of the file
-     * @param sha256 of the file, lower-case hexadecimal
-     * @param lastEventId the newest event in it
-     * @param chainHash of that event
+     * A summary of a backup file.
+     *
+     * @param sizeBytes the size of the file
+     * @param sha256 the hash of the file, in lower-case hexadecimal
+     * @param lastEventId the newest event in the file
+     * @param chainHash the chain hash of that event
      */
     record Made(long sizeBytes, String sha256, long lastEventId, String chainHash, long events, long sideRecords) {}
 

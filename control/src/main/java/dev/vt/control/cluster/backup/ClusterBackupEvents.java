@@ -5,7 +5,7 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Json;
 
-/** {@code cluster_backup.*}, written. */
+/** Builds the {@code cluster_backup.*} events. */
 final class ClusterBackupEvents {
     static final String CREATED = "cluster_backup.created";
     static final String STATUS_CHANGED = "cluster_backup.status_changed";

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code cluster_backup.*} → the core view {@code cluster_backups}. */
+/** Projects {@code cluster_backup.*} events into the core view {@code cluster_backups}. */
 final class ClusterBackupProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
             "cluster_backups",

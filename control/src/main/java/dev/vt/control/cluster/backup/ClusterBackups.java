@@ -5,7 +5,7 @@ import dev.vt.control.framework.resource.StateReader;
 import java.util.List;
 import java.util.Optional;
 
-/** The backups that the log knows. Thread-safe. */
+/** Queries the {@code cluster_backups} view. Thread-safe. */
 final class ClusterBackups {
     private final StateReader state;
 
@@ -24,7 +24,7 @@ final class ClusterBackups {
         return find(id).map(ClusterBackup::json);
     }
 
-    /** Oldest first. */
+    /** Returns the backups with this status, oldest first. */
     List<ClusterBackup> in(ClusterBackup.Status status) {
         return state.read(
                 handle -> handle.createQuery("SELECT * FROM cluster_backups WHERE status = :status ORDER BY id")

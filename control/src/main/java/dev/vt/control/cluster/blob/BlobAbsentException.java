@@ -2,7 +2,7 @@ package dev.vt.control.cluster.blob;
 
 import java.io.IOException;
 
-/** The server that was asked does not have the blob. */
+/** Thrown when a server does not have the requested blob. */
 public final class BlobAbsentException extends IOException {
     private static final long serialVersionUID = 1L;
 

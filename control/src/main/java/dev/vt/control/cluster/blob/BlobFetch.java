@@ -25,20 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets blobs from other servers into this one's store. Thread-safe. Each blob is got once at a time, on a virtual thread of ours
- * that goes on when nobody waits any more; {@value #AT_ONCE} are under way at most.
+ * Fetches blobs from other servers into this server's store. Thread-safe. Each blob has at most one transfer, on a
+ * virtual thread that continues even if no caller is waiting. The number of concurrent transfers is limited.
  *
- * <p>Servers are asked in turn. What broke off goes on where it was, at the same or another server; if what was put together so
- * is not what it should be, it is got from its start once more before the server is given up.
+ * <p>Servers are tried in turn. An interrupted transfer resumes at its offset, from the same or another server. If a
+ * resumed blob has the wrong digest, it is fetched once more from the start before the next server is tried.
  */
 final class BlobFetch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(BlobFetch.class);
     private static final int AT_ONCE = 4;
-    /** That wait for their turn. */
+    /** The limit on queued transfers. */
     private static final int MAX_WAITING = 10_000;
 
     private static final Duration MIN_TIME = Duration.ofSeconds(60);
-    /** Whoever is slower is given up; what came stays. */
+    /** A slower transfer times out; the bytes received so far are kept. */
     private static final long MIN_BYTES_PER_SECOND = 1 << 20;
 
     private final RegistryStore store;
@@ -48,18 +48,21 @@ final class BlobFetch implements AutoCloseable {
     private final Semaphore slots = new Semaphore(AT_ONCE, true);
     private volatile boolean closed;
 
-    /** @param others the servers that may have it, in the order in which they are asked */
+    /** @param others the servers that may have a blob, in the order to try them */
     BlobFetch(RegistryStore store, Supplier<List<Server>> others, BlobTransport transport) {
         this.store = store;
         this.others = others;
         this.transport = transport;
     }
 
-    /** True: it is in the store; false: no server has it. Fails with {@link UncheckedIOException} if it cannot be said. */
+    /**
+     * Starts or joins a transfer. The result is true once the blob is in the store, and false if no server has it. It
+     * fails with {@link UncheckedIOException} if that cannot be determined.
+     */
     CompletableFuture<Boolean> start(BlobRef blob) {
         if (running.size() >= MAX_WAITING) {
             return CompletableFuture.failedFuture(
-                    new UncheckedIOException(new IOException("too many blobs are to be fetched")));
+                    new UncheckedIOException(new IOException("too many blobs are waiting to be fetched")));
         }
         CompletableFuture<Boolean> mine = new CompletableFuture<>();
         CompletableFuture<Boolean> known = running.putIfAbsent(blob.digest(), mine);
@@ -109,7 +112,7 @@ final class BlobFetch implements AutoCloseable {
             } catch (BlobAbsentException e) {
                 log.debug("a server lacks a blob digest={} server={}", blob.digest(), server.id(), e);
             } catch (IOException e) {
-                log.warn("a blob was not fetched, asking the next digest={} server={}", blob.digest(), server.id(), e);
+                log.warn("cannot fetch a blob, trying the next server digest={} server={}", blob.digest(), server.id(), e);
                 failure = e;
             }
         }
@@ -130,13 +133,13 @@ final class BlobFetch implements AutoCloseable {
             Files.deleteIfExists(file);
             if (before == 0 || !append(server, blob, file, 0)) {
                 Files.deleteIfExists(file);
-                throw new IOException("the server sends other content than " + blob.digest());
+                throw new IOException("the server sent content that does not match " + blob.digest());
             }
         }
         store.adopt(blob.digest());
     }
 
-    /** Whether the file is the blob now. What broke off stays. */
+    /** Appends the rest of the blob to the file, and returns whether its digest matches. Partial content is kept. */
     private boolean append(Server server, BlobRef blob, Path file, long offset) throws IOException {
         MessageDigest hash = Digests.newSha256();
         byte[] buffer = new byte[1 << 16];
@@ -161,13 +164,13 @@ final class BlobFetch implements AutoCloseable {
             }
         }
         if (size < blob.size()) {
-            throw new IOException("the blob broke off after " + size + " of " + blob.size() + " bytes");
+            throw new IOException("the blob transfer ended after " + size + " of " + blob.size() + " bytes");
         }
         return size == blob.size()
                 && HexFormat.of().formatHex(hash.digest()).equals(blob.digest().hex());
     }
 
-    /** Nothing new begins with another server; what is under way ends with its connection or its limit. */
+    /** Starts no further transfers. Running ones end with their connection or their timeout. */
     @Override
     public void close() {
         closed = true;

@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** What this server answers to others about its content. Thread-safe; runs on the threads of their calls. */
+/** Serves other servers' requests for this server's blobs. Thread-safe; runs on the threads of their calls. */
 public final class BlobShelf {
     private final RegistryStore store;
     private final ReplicatedBlobs blobs;
@@ -34,7 +34,7 @@ public final class BlobShelf {
         this.blobs = blobs;
     }
 
-    /** As {@link BlobTransport#find}. */
+    /** The server side of {@link BlobTransport#find}. */
     public Map<OciDigest, Long> find(String repository, Collection<OciDigest> digests) throws IOException {
         Map<OciDigest, Long> found = new LinkedHashMap<>();
         for (OciDigest digest : digests) {
@@ -53,7 +53,10 @@ public final class BlobShelf {
         return found;
     }
 
-    /** As {@link BlobTransport#keep}. What is here stays for a day, whatever the log says till then. */
+    /**
+     * The server side of {@link BlobTransport#keep}. The blobs are retained for a day even if the log does not
+     * reference them.
+     */
     public void keep(List<BlobRef> wanted, Duration limit) throws IOException, InterruptedException {
         List<CompletableFuture<Boolean>> coming = new ArrayList<>();
         for (BlobRef blob : wanted) {
@@ -65,29 +68,29 @@ public final class BlobShelf {
         for (CompletableFuture<Boolean> each : coming) {
             try {
                 if (!each.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS)) {
-                    throw new IOException("no server has a blob that was to be kept");
+                    throw new IOException("no server has a blob that must be replicated");
                 }
             } catch (ExecutionException e) {
-                throw new IOException("a blob cannot be fetched", e.getCause());
+                throw new IOException("cannot fetch a blob", e.getCause());
             } catch (TimeoutException e) {
-                throw new IOException("a blob is still on its way", e);
+                throw new IOException("timed out waiting for a blob transfer", e);
             }
         }
     }
 
-    /** @throws BlobAbsentException if it is not here, or is not that long */
+    /** @throws BlobAbsentException if this server does not have the blob, or the offset is out of range */
     public InputStream open(OciDigest digest, long offset) throws IOException {
-        Path file = store.file(digest).orElseThrow(() -> new BlobAbsentException("there is no " + digest));
+        Path file = store.file(digest).orElseThrow(() -> new BlobAbsentException("this server does not have blob " + digest));
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
             if (offset < 0 || offset > channel.size()) {
                 channel.close();
-                throw new BlobAbsentException("there is no such part of " + digest);
+                throw new BlobAbsentException("the offset is out of range for blob " + digest);
             }
             channel.position(offset);
             return Channels.newInputStream(channel);
         } catch (NoSuchFileException e) {
-            throw new BlobAbsentException("there is no " + digest);
+            throw new BlobAbsentException("this server does not have blob " + digest);
         }
     }
 }

@@ -10,23 +10,28 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** How another server is asked. Thread-safe; blocks. Answers are not to be believed. */
+/** The blocking client for blob requests to other servers. Responses must be verified. Thread-safe. */
 public interface BlobTransport {
     /**
-     * Sizes in bytes of those that it has.
+     * Returns the sizes, in bytes, of the given blobs that the server has.
      *
-     * @param repository only what was uploaded to it there; empty for whatever is on disk
+     * @param repository considers only blobs uploaded to this repository on that server; empty for all blobs on its
+     *     disk
      */
     Map<OciDigest, Long> find(Server server, String repository, Collection<OciDigest> digests) throws IOException;
 
-    /** Returns once it has all on disk. @throws IOException if it has not within the limit */
+    /**
+     * Asks the server to store the blobs, and returns once all are on its disk.
+     *
+     * @throws IOException if that does not happen within the limit
+     */
     void keep(Server server, List<BlobRef> blobs, Duration limit) throws IOException;
 
     /**
-     * The content from an offset; may break off, or be something else. The caller closes it.
+     * Streams a blob from an offset. The content may be truncated or wrong. The caller must close the stream.
      *
-     * @param limit for all of it
-     * @throws BlobAbsentException if it says that it does not have it
+     * @param limit the timeout for the whole transfer
+     * @throws BlobAbsentException if the server reports that it does not have the blob
      */
     InputStream read(Server server, OciDigest digest, long offset, Duration limit) throws IOException;
 }

@@ -24,11 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this server's store as the log says, on one virtual thread of ours: gets what is named and lacking, so that a server that
- * joined or was away catches up, and deletes what has not been named for a day. Every server does so for itself.
+ * Reconciles this server's blob store with the log, on one virtual thread. It fetches referenced blobs that are
+ * missing, so that a new or returning server catches up, and deletes blobs that have been unreferenced for a day. It
+ * runs on every server.
  */
 public final class BlobUpkeep implements AutoCloseable {
-    /** How a server confirms that its views are the newest. */
+    /** Confirms that this server's views are up to date. */
     @FunctionalInterface
     public interface Confirmation {
         boolean confirm(Duration limit) throws InterruptedException;
@@ -39,7 +40,10 @@ public final class BlobUpkeep implements AutoCloseable {
     private static final Duration LOOK_AT_ALL = Duration.ofMinutes(1);
     private static final Duration COLLECT = Duration.ofHours(1);
     private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(5);
-    /** A push takes a minute at most from the first check of a blob to the event; a client may take a while for its uploads. */
+    /**
+     * The grace period for unreferenced blobs. A push takes at most a minute from its first blob check to its event,
+     * but the client's uploads may take much longer.
+     */
     static final Duration KEPT_UNNAMED = Duration.ofDays(1);
 
     private static final int WINDOW = 16;
@@ -51,10 +55,10 @@ public final class BlobUpkeep implements AutoCloseable {
     private final Clock clock;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("blob-upkeep").unstarted(this::run);
-    /** Used by our thread only. */
+    /** Used only by the upkeep thread. */
     private long seen;
 
-    /** @param blobs null for a server that has no others: nothing can be got */
+    /** @param blobs null for a single server, which has no peers to fetch from */
     public BlobUpkeep(
             StateReader state, RegistryStore store, @Nullable ReplicatedBlobs blobs, Confirmation newest, Clock clock) {
         this.state = state;
@@ -64,7 +68,7 @@ public final class BlobUpkeep implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Once, after the store is open. */
+    /** Call it once, after the store is open. */
     public void start() {
         thread.start();
     }
@@ -87,7 +91,7 @@ public final class BlobUpkeep implements AutoCloseable {
                         }
                     }
                 } catch (RuntimeException e) {
-                    log.warn("the registry's content cannot be kept up, trying again", e);
+                    log.warn("cannot reconcile the registry's blobs, trying again", e);
                 }
             } while (!closing.await(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
@@ -95,7 +99,10 @@ public final class BlobUpkeep implements AutoCloseable {
         }
     }
 
-    /** Gets what is lacking, of all or of what changed. What cannot be got now is lacking the next time, too. */
+    /**
+     * Fetches the missing blobs of all manifests, or only of changed ones. A failed fetch is retried by the next full
+     * pass.
+     */
     private void catchUp(boolean all) {
         if (fetch == null) {
             return;
@@ -127,7 +134,7 @@ public final class BlobUpkeep implements AutoCloseable {
             lacking += isHere(each) ? 0 : 1;
         }
         if (lacking > 0) {
-            log.warn("content that the log names is on no server that can be reached blobs={}", lacking);
+            log.warn("referenced blobs are not available on any reachable server blobs={}", lacking);
         }
     }
 
@@ -135,12 +142,12 @@ public final class BlobUpkeep implements AutoCloseable {
         try {
             return fetched.join();
         } catch (CompletionException e) {
-            log.debug("content that the log names cannot be fetched now", e);
+            log.debug("cannot fetch a referenced blob", e);
             return false;
         }
     }
 
-    /** Deletes what is not named, if it is sure what is; empty if it is not. */
+    /** Deletes unreferenced blobs and returns their number, or empty if the views cannot be confirmed as up to date. */
     OptionalInt collect() throws InterruptedException {
         Instant before = clock.instant().minus(KEPT_UNNAMED);
         if (!newest.confirm(CONFIRM_WITHIN)) {
@@ -152,7 +159,7 @@ public final class BlobUpkeep implements AutoCloseable {
         try {
             int gone = store.collect(named, before);
             if (gone > 0) {
-                log.info("content deleted that nothing names files={}", gone);
+                log.info("deleted unreferenced blobs files={}", gone);
             }
             return OptionalInt.of(gone);
         } catch (IOException e) {
@@ -160,7 +167,7 @@ public final class BlobUpkeep implements AutoCloseable {
         }
     }
 
-    /** Nothing is interrupted: that would break a database connection. */
+    /** Does not interrupt the thread, because that would break its database connection. */
     @Override
     public void close() {
         closing.countDown();

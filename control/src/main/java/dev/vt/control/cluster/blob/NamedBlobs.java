@@ -8,8 +8,9 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What the log names: manifests and their blobs, unless the manifest was deleted before a moment and no release of a living app is
- * made of it. An app is deleted only when nothing of it runs, so instances are of living apps.
+ * Finds the manifests and blobs that the log references. A deleted manifest still counts if it was deleted after a
+ * given time, or if a release of an existing app uses it. Instances need no check, because an app can be deleted only
+ * when none of its instances run.
  */
 final class NamedBlobs {
     private static final String RELEASED = """
@@ -29,8 +30,8 @@ final class NamedBlobs {
     private NamedBlobs() {}
 
     /**
-     * @param after only of manifests that changed after this event; 0 for all
-     * @param deletedSince also of manifests that were deleted after it
+     * @param after considers only manifests changed after this event; 0 for all
+     * @param deletedSince also includes manifests deleted after this time
      */
     static List<BlobRef> of(Handle handle, long after, Instant deletedSince) {
         return handle.createQuery(NAMED)

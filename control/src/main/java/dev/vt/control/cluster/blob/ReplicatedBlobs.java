@@ -26,11 +26,16 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The registry's content at the servers of a Raft group. Thread-safe; runs on the threads of requests, which wait. */
+/**
+ * Replicates the registry's blobs among the servers of a Raft group. Thread-safe; blocks the request threads that call
+ * it.
+ */
 public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
     /**
-     * @param voters ids of the servers that vote now
-     * @param live every server that has not left
+     * The servers that hold blobs.
+     *
+     * @param voters the ids of the current voters
+     * @param live all servers that have not left the cluster
      */
     public record Group(String self, Supplier<Set<String>> voters, Supplier<List<Server>> live) {
         List<Server> others() {
@@ -41,14 +46,14 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
     }
 
     /**
-     * How long is waited for.
+     * The timeouts of replication.
      *
-     * @param answers to questions about what others have
-     * @param content bytes of one blob from another server
-     * @param majority that has all of a push
+     * @param answers for asking other servers which blobs they have
+     * @param content for fetching blobs from another server
+     * @param majority for replicating a push to a majority of voters
      */
     public record Patience(Duration answers, Duration content, Duration majority) {
-        /** Together below the 60 s for which a forwarded request waits for the leader. */
+        /** Their sum is below the 60 s that a forwarded request waits for the leader. */
         public static final Patience DEFAULT =
                 new Patience(Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(30));
     }
@@ -98,7 +103,7 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
         });
     }
 
-    /** Asks all others at once, until an answer is enough or none is left. */
+    /** Asks all other servers concurrently, until a response is sufficient or all have responded. */
     private boolean ask(String repository, Collection<OciDigest> digests, Predicate<Map<OciDigest, Long>> enough) {
         List<Server> others = group.others();
         BlockingQueue<Map<OciDigest, Long>> answers = new ArrayBlockingQueue<>(Math.max(1, others.size()));
@@ -122,7 +127,7 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
         try {
             return transport.find(server, repository, digests);
         } catch (IOException e) {
-            log.debug("a server does not say which blobs it has server={}", server.id(), e);
+            log.debug("cannot list the blobs of a server server={}", server.id(), e);
             return Map.of();
         }
     }
@@ -139,9 +144,9 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
             }
             return all;
         } catch (TimeoutException e) {
-            throw unavailable("the content is still on its way from another server; try again");
+            throw unavailable("the content is still being fetched from another server; try again");
         } catch (ExecutionException e) {
-            log.warn("content cannot be fetched blobs={}", blobs.size(), e.getCause());
+            log.warn("cannot fetch blobs blobs={}", blobs.size(), e.getCause());
             throw unavailable("the content cannot be fetched from another server now; try again");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -168,7 +173,7 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
             Boolean kept = left == 0 ? null : poll(answers, deadline);
             if (kept == null) {
                 throw unavailable(
-                        have + " of " + voters.size() + " servers have the content, " + needed + " must; try again");
+                        have + " of " + voters.size() + " servers have the content, but " + needed + " are required; try again");
             }
             have += kept ? 1 : 0;
         }
@@ -195,7 +200,7 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
             transport.keep(server, blobs, limit);
             return true;
         } catch (IOException e) {
-            log.info("a server does not have what was pushed yet server={}", server.id(), e);
+            log.info("pushed blobs are not yet replicated to a server server={}", server.id(), e);
             return false;
         }
     }

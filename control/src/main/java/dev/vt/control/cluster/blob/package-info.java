@@ -1,18 +1,18 @@
 /**
- * The bytes of the registry's blobs and manifests at several servers (ADR 48). That there is a manifest, the log says
- * ({@code control.registry}); this package sees to it that its bytes are where they must be.
+ * Replicates the registry's blobs and manifests between servers (ADR 48). The log records which manifests exist
+ * ({@code apps.registry}); this package stores their bytes on the servers that need them.
  *
  * <pre>
- * push      ReplicatedBlobs.secure ── KeepBlobs ──► every other voter ── ReadBlob ──► a server that has it
- * pull      ReplicatedBlobs.fetch  ── ReadBlob ───► a server that has it
- * time      BlobUpkeep: gets what the log names and is not here; deletes what the log has not named for a day
+ * push        ReplicatedBlobs.secure ── KeepBlobs ──► every other voter ── ReadBlob ──► a server that has it
+ * pull        ReplicatedBlobs.fetch  ── ReadBlob ───► a server that has it
+ * background  BlobUpkeep fetches missing referenced blobs, and deletes those unreferenced for a day
  * </pre>
  *
- * <p><b>Architecture Invariant:</b> what another server sends is not believed. It may send no more bytes than the log says, and
- * only content of the right SHA-256 gets its name.
+ * <p><b>Architecture Invariant:</b> content from another server is never trusted. It may be no larger than the log
+ * states, and is stored only if its SHA-256 matches.
  *
- * <p><b>Architecture Invariant:</b> nothing is deleted by a message. Each server deletes by itself what its own views do not name,
- * after it has confirmed that they are the newest.
+ * <p><b>Architecture Invariant:</b> no message deletes a blob. Each server deletes the blobs that its own views do not
+ * reference, after confirming that the views are up to date.
  */
 @NullMarked
 package dev.vt.control.cluster.blob;

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The configuration in force: a record per section of the document, immutable. The defaults are the numbers of the
- * specification; the rule that a key belongs to stands beside it.
+ * The cluster configuration as immutable records, one per section of the document. Each key declares its default and
+ * range with {@link Key}.
  */
 public record ClusterConfig(
         Raft raft,
@@ -27,25 +27,25 @@ public record ClusterConfig(
         Acme acme,
         Limits limits,
         Sites sites) {
-    /** What holds where nobody has said anything. */
+    /** The configuration before any revision is set. */
     public static final ClusterConfig DEFAULT = ConfigSchema.defaults();
 
     /**
-     * Raft: servers and consensus (cluster.md §1).
+     * Servers and Raft consensus.
      *
-     * @param desiredVoters servers that vote (V3)
-     * @param compareEvery how often the leader compares voters with the wish (V3)
-     * @param promoteAfterUp an observer is up this long before it may vote (V4)
-     * @param promoteMaxLag entries an observer may lag and still be promoted (V4)
-     * @param removeFailedAfter a failed server is removed after (V6)
-     * @param transferWithin limit of a leadership transfer (V7)
-     * @param noLeaderWait a write waits this long for a leader (V10)
-     * @param electionTimeoutMin shortest random election timeout (V12)
-     * @param electionTimeoutMax longest random election timeout (V12)
-     * @param heartbeat of the leader (V12)
-     * @param snapshotEntries entries between snapshots (V8)
-     * @param snapshotLog or bytes of log between them (V8)
-     * @param keptEntries entries kept behind a snapshot (V8)
+     * @param desiredVoters the desired number of voting servers
+     * @param compareEvery how often the leader compares the voters with the desired number
+     * @param promoteAfterUp how long an observer must be up before it can become a voter
+     * @param promoteMaxLag the maximum number of log entries by which an observer may lag and still be promoted
+     * @param removeFailedAfter how long a server must be unreachable before it is removed
+     * @param transferWithin the timeout of a leadership transfer
+     * @param noLeaderWait how long a write waits for a leader
+     * @param electionTimeoutMin the minimum of the randomized election timeout
+     * @param electionTimeoutMax the maximum of the randomized election timeout
+     * @param heartbeat the interval between the leader's heartbeats
+     * @param snapshotEntries the number of log entries that triggers a snapshot
+     * @param snapshotLog the log size that triggers a snapshot
+     * @param keptEntries the number of log entries retained after a snapshot
      */
     public record Raft(
             @Key(value = 3, min = 1, max = 7) int desiredVoters,
@@ -86,18 +86,20 @@ public record ClusterConfig(
             int keptEntries) {}
 
     /**
-     * Detection: which nodes are believed alive (cluster.md D1 to D4, D7).
+     * Detection of node failures.
      *
-     * @param suspectAfter silence that makes a node suspect (D2)
-     * @param offlineAfter silence that makes it offline, with a second signal (D2)
-     * @param heartbeatsToReturn heartbeats of a node that was given up before it counts again (D2)
-     * @param massSuspicionPercent more nodes than this suspect: nobody is evicted for silence (D3)
-     * @param flapChanges changes of health in the window that make a node flap (D4)
-     * @param flapWindow the window, and the first time it must be stable (D4)
-     * @param flapStableMax the longest time it must be stable (D4)
-     * @param clockSkewMax no new work beyond this clock offset (D7)
-     * @param heartbeatEvery of agents (D1)
-     * @param clockOffsetAdvice clock offset that is worth a word (D7)
+     * @param suspectAfter the time without a heartbeat after which a node is suspect
+     * @param offlineAfter the time without a heartbeat after which a node is offline, if a second signal confirms it
+     * @param heartbeatsToReturn the number of heartbeats that an offline node must send before it is used again
+     * @param massSuspicionPercent if more than this percentage of nodes is suspect, no node is evicted for missed
+     *     heartbeats
+     * @param flapChanges the number of health changes within the flap window that marks a node as flapping
+     * @param flapWindow the window for counting health changes, and the initial time that a flapping node must stay
+     *     stable
+     * @param flapStableMax the maximum time that a flapping node must stay stable
+     * @param clockSkewMax the clock offset above which a node gets no new work
+     * @param heartbeatEvery the interval between agent heartbeats
+     * @param clockOffsetAdvice the clock offset above which a warning is reported
      */
     public record Detection(
             @Key(value = 15, min = 5, max = 3600, unit = Unit.SECONDS)
@@ -126,31 +128,31 @@ public record ClusterConfig(
             Duration clockOffsetAdvice) {}
 
     /**
-     * Scheduler: placement and rollouts (scheduler.md).
+     * Placement and rollouts.
      *
-     * @param strategy of instances (§3)
-     * @param reservedMemory of a node for the system, before the percentage (§2)
-     * @param reservedMemoryPercent of physical memory for the system (§2)
-     * @param cpuOvercommitPercent CPU requests a node may hold, of its cores (§2)
-     * @param driverOrder which driver a node uses when the group names none
-     * @param firecrackerOverhead memory beside an instance's cap (§2)
-     * @param qemuOverhead as above
-     * @param containerOverhead as above
-     * @param simOverhead as above
-     * @param edgeDrainDelay between leaving the backend set and the stop signal (§4)
-     * @param failureWindow in which replacements are counted (K10)
-     * @param maxReplacements in the window, then the group is stalled (K10)
-     * @param stalledRetry between attempts of a stalled group (K10)
-     * @param firstBackoff between the first two replacements; doubles (K10)
-     * @param maxBackoff the longest delay between replacements (K10)
-     * @param maxEvictionsPerGroup at once, of a draining node (K12)
-     * @param maxEvictionsPerNode at once (K12)
-     * @param vmStrategy of VMs (§3)
-     * @param rebalance whether work is moved to even out nodes (cluster.md S5)
-     * @param rebalanceEvery between its looks
-     * @param rebalanceGainPercent of the score a move must gain
-     * @param rebalanceRest between two moves of the same VM
-     * @param rebalanceMoves at once in the cluster
+     * @param strategy the placement strategy for instances
+     * @param reservedMemory the fixed amount of each node's memory reserved for the system
+     * @param reservedMemoryPercent the additional percentage of physical memory reserved for the system
+     * @param cpuOvercommitPercent the limit on a node's total CPU requests, as a percentage of its cores
+     * @param driverOrder the order of preference among drivers, for a group that names none
+     * @param firecrackerOverhead the memory reserved per Firecracker instance in addition to its limit
+     * @param qemuOverhead the memory reserved per QEMU instance in addition to its limit
+     * @param containerOverhead the memory reserved per container instance in addition to its limit
+     * @param simOverhead the memory reserved per simulated instance in addition to its limit
+     * @param edgeDrainDelay the delay between removing an instance from the edges' backends and stopping it
+     * @param failureWindow the window in which replacements of failed instances are counted
+     * @param maxReplacements the number of replacements within the window after which a group is stalled
+     * @param stalledRetry the interval between attempts for a stalled group
+     * @param firstBackoff the initial delay between replacements, which doubles each time
+     * @param maxBackoff the maximum delay between replacements
+     * @param maxEvictionsPerGroup the limit on concurrent evictions per group during a drain
+     * @param maxEvictionsPerNode the limit on concurrent evictions per draining node
+     * @param vmStrategy the placement strategy for standalone VMs
+     * @param rebalance whether workloads are moved to even out the load on nodes
+     * @param rebalanceEvery the interval between rebalancing passes
+     * @param rebalanceGainPercent the minimum score improvement that justifies a move
+     * @param rebalanceRest the minimum time between two moves of the same VM
+     * @param rebalanceMoves the limit on concurrent moves in the cluster
      */
     public record Scheduler(
             @Key(
@@ -214,13 +216,14 @@ public record ClusterConfig(
     }
 
     /**
-     * Ha: restart elsewhere and fencing (cluster.md §7).
+     * High availability: fencing, and restarting VMs on another node.
      *
-     * @param guardKillAfter a guard kills its VM this long after the last renewal (H2)
-     * @param guardAckWindow how fresh an acknowledgement must be for a renewal (H2)
-     * @param selfFenceAfter silence to the leader and half of the node set that fences (H3)
-     * @param deviceWithin limit of a power-off hook (H3)
-     * @param maxRestartsPerHour of a VM, then restart_limit (H6)
+     * @param guardKillAfter the time after the last lease renewal at which a guard kills its VM
+     * @param guardAckWindow the maximum age of an acknowledgement that renews the lease
+     * @param selfFenceAfter the time without contact to the leader and half of the node set after which a node fences
+     *     itself
+     * @param deviceWithin the timeout of a power-off hook
+     * @param maxRestartsPerHour the limit on restarts of a VM, after which it reports {@code restart_limit}
      */
     public record Ha(
             @Key(value = 30, min = 5, max = 600, unit = Unit.SECONDS, awaits = "high availability of VMs")
@@ -239,29 +242,30 @@ public record ClusterConfig(
             int maxRestartsPerHour) {}
 
     /**
-     * Network: addresses and overlay (network.md).
+     * Addresses and the overlay network.
      *
-     * @param addressCooldown before an instance's address may be given again (A6)
-     * @param nodeCooldown before a node's address may be given again (A6)
-     * @param mtu of the overlay (O1)
-     * @param wireguardPort UDP (O1)
-     * @param keepalive of nodes behind NAT; 0 is off (O8)
-     * @param echoEvery of the mesh (O10)
-     * @param echoMissesDegraded missed echoes (O10)
-     * @param echoMissesDown missed echoes (O10)
-     * @param relay partial meshes are relayed (O11)
-     * @param keyRotation life of an overlay key (O12)
-     * @param internal between instances of one env (P1)
-     * @param dnsTtl of answers (D4)
-     * @param dnsNegativeTtl of negative answers (D4)
-     * @param egress the most that an env may reach outside (E1)
-     * @param egressList that, if {@code egress} is {@code list}: {@code [prefix]:port}
-     * @param egressNat {@code always}: instances also leave under their node's address if the prefix is global (E2)
-     * @param egressMail instances may open port 25 outside (E4)
-     * @param ipv4Pool addresses that environments may take, as prefixes (A7)
-     * @param ipv4Excluded what is in them and not given (A7)
-     * @param flowsPerInstance tracked at once (E4)
-     * @param newFlowsPerSecond of an instance (E4)
+     * @param addressCooldown the time before an instance's address can be reused
+     * @param nodeCooldown the time before a node's address can be reused
+     * @param mtu the MTU of the overlay
+     * @param wireguardPort the UDP port of WireGuard
+     * @param keepalive the keepalive interval for nodes behind NAT; 0 disables it
+     * @param echoEvery the interval between echo probes on the mesh
+     * @param echoMissesDegraded the number of missed echoes that marks a link as degraded
+     * @param echoMissesDown the number of missed echoes that marks a link as down
+     * @param relay whether traffic is relayed between nodes that cannot reach each other directly
+     * @param keyRotation the lifetime of an overlay key
+     * @param internal the default policy for traffic between instances of one environment
+     * @param dnsTtl the TTL of DNS answers
+     * @param dnsNegativeTtl the TTL of negative DNS answers
+     * @param egress the widest outbound access that an environment may have
+     * @param egressList the allowed destinations, as {@code [prefix]:port}, if {@code egress} is {@code list}
+     * @param egressNat {@code always} translates outbound traffic to the node's address even if the cluster prefix is
+     *     global
+     * @param egressMail whether instances may connect to external hosts on port 25
+     * @param ipv4Pool the IPv4 prefixes from which environments get addresses
+     * @param ipv4Excluded the addresses and prefixes within the pool that are never allocated
+     * @param flowsPerInstance the limit on tracked connections per instance
+     * @param newFlowsPerSecond the limit on new connections per second per instance
      */
     public record Network(
             @Key(value = 24, min = 1, max = 720, unit = Unit.HOURS)
@@ -332,29 +336,29 @@ public record ClusterConfig(
     }
 
     /**
-     * Edge: ingress (ingress.md).
+     * Ingress at the edges.
      *
-     * @param sniffTimeout for a ClientHello (§2)
-     * @param maxSniff of a ClientHello (§2)
-     * @param connectTimeout to one backend (B3)
-     * @param connectRetries other backends tried (B3)
-     * @param connectWithin in all (B3)
-     * @param ejectFailures connect failures that eject a backend (B4)
-     * @param ejectFor at first; doubles (B4)
-     * @param ejectMax at most (B4)
-     * @param staleAfter without a server, then backends are probed (B5)
-     * @param tlsIdle of a TLS connection (F4)
-     * @param halfClosedIdle of a connection with one end closed (F2)
-     * @param maxConnections of an edge (F5)
-     * @param maxConnectionsPerRoute (F5)
-     * @param maxConnectionsPerClient of a /64 or an IPv4 address (F5)
-     * @param newConnectionsPerClient each second (F5)
-     * @param drain open connections may last this long (C6)
-     * @param hostnameReservation a freed name stays its org's (R2)
-     * @param hostnameProof before a hostname is served (R2)
-     * @param deniedPorts no route may listen on, besides those that nobody may (R5)
-     * @param httpPort where edges accept plain HTTP, for redirects and ACME challenges
-     * @param appDomain under which {@code vt launch} gives web apps a hostname; empty: it does not
+     * @param sniffTimeout the timeout for receiving a TLS ClientHello
+     * @param maxSniff the maximum size of a TLS ClientHello
+     * @param connectTimeout the timeout for connecting to one backend
+     * @param connectRetries the number of other backends tried after a failed connection
+     * @param connectWithin the total timeout for connecting to a backend, including retries
+     * @param ejectFailures the number of connection failures that ejects a backend
+     * @param ejectFor the initial duration of an ejection, which doubles each time
+     * @param ejectMax the maximum duration of an ejection
+     * @param staleAfter the time without a server connection after which an edge probes backends itself
+     * @param tlsIdle the idle timeout of a TLS connection
+     * @param halfClosedIdle the idle timeout of a half-closed connection
+     * @param maxConnections the limit on connections per edge
+     * @param maxConnectionsPerRoute the limit on connections per route
+     * @param maxConnectionsPerClient the limit on connections per IPv4 address or IPv6 /64
+     * @param newConnectionsPerClient the limit on new connections per second per client
+     * @param drain how long open connections may continue while draining
+     * @param hostnameReservation how long a released hostname stays reserved for its org
+     * @param hostnameProof the proof of ownership required before a hostname is served
+     * @param deniedPorts the ports that routes may not use, in addition to the ports that are always reserved
+     * @param httpPort the port on which edges accept plain HTTP, for redirects and ACME challenges
+     * @param appDomain the domain under which {@code vt launch} gives web apps a hostname; empty disables this
      */
     public record Edge(
             @Key(value = 200, min = 10, max = 60000, unit = Unit.MS)
@@ -414,15 +418,15 @@ public record ClusterConfig(
     }
 
     /**
-     * Storage: volumes and pools (storage.md).
+     * Volumes and storage pools.
      *
-     * @param poolWarnPercent free, below which a pool warns (ST3)
-     * @param poolLowPercent free, below which it takes nothing new (ST3)
-     * @param poolOvercommitPercent sum of sizes of the capacity (ST3)
-     * @param undeleteWithin a deleted volume's bytes are held (ST8)
-     * @param snapshotsPerVolume of users
-     * @param snapshotLife unless kept
-     * @param backupSnapshotLife of a snapshot made for a backup
+     * @param poolWarnPercent the percentage of free space below which a pool reports a warning
+     * @param poolLowPercent the percentage of free space below which a pool accepts no new volumes
+     * @param poolOvercommitPercent the limit on the total size of a pool's volumes, as a percentage of its capacity
+     * @param undeleteWithin how long the data of a deleted volume is retained
+     * @param snapshotsPerVolume the limit on user snapshots per volume
+     * @param snapshotLife the lifetime of a snapshot that is not marked to be kept
+     * @param backupSnapshotLife the lifetime of a snapshot taken for a backup
      */
     public record Storage(
             @Key(value = 20, min = 1, max = 90) int poolWarnPercent,
@@ -442,17 +446,18 @@ public record ClusterConfig(
             Duration backupSnapshotLife) {}
 
     /**
-     * Backup: of the control plane (observability-and-ops.md §8) and of volumes (storage.md).
+     * Backups of the control plane and of volumes.
      *
-     * @param segmentEvery at the latest a segment is shipped
-     * @param segmentSize or when it has this many bytes
-     * @param fullEvery a full backup
-     * @param controlPlaneKeepLast files that a server keeps of those it made (cluster.md B1)
-     * @param stores where backups of volumes go, {@code NAME=dir:/PATH} or {@code NAME=s3:URL/BUCKET[/PREFIX] ENV}; the first gets new ones (ST11)
-     * @param volumeEvery a backup of each volume (ST16)
-     * @param volumesAtOncePerNode (ST16)
-     * @param volumeKeepLast good ones (ST17)
-     * @param drillEvery a backup of each org is restored, checked and thrown away (ST18)
+     * @param segmentEvery the maximum time before a log segment is shipped
+     * @param segmentSize the size at which a log segment is shipped
+     * @param fullEvery the interval between full backups of the control plane
+     * @param controlPlaneKeepLast the number of control plane backup files that each server retains
+     * @param stores the stores for volume backups, as {@code NAME=dir:/PATH} or {@code NAME=s3:URL/BUCKET[/PREFIX]
+     *     ENV}; new backups go to the first
+     * @param volumeEvery the interval between backups of each volume
+     * @param volumesAtOncePerNode the limit on concurrent volume backups per node
+     * @param volumeKeepLast the number of successful backups retained per volume
+     * @param drillEvery the interval between restore drills, which restore, check and discard one backup of each org
      */
     public record Backup(
             @Key(value = 60, min = 1, max = 3600, unit = Unit.SECONDS, awaits = "continuous backup")
@@ -487,12 +492,12 @@ public record ClusterConfig(
     }
 
     /**
-     * Retention: how long things are kept.
+     * Retention periods.
      *
-     * @param idempotency answers to idempotency keys (api.md A8)
-     * @param workloadLogs what a new environment begins with (exec-and-logs.md §7)
-     * @param deletedBackups backups of a deleted volume (ST8)
-     * @param credentials after expiry (state.md §5)
+     * @param idempotency how long responses to idempotency keys are retained
+     * @param workloadLogs the initial log retention of a new environment
+     * @param deletedBackups how long the backups of a deleted volume are retained
+     * @param credentials how long credential records are retained after they expire
      */
     public record Retention(
             @Key(value = 24, min = 24, max = 168, unit = Unit.HOURS)
@@ -507,19 +512,20 @@ public record ClusterConfig(
             Duration credentials) {}
 
     /**
-     * Kernel and init of new guests (runtime.md RT18).
+     * The kernel and init of new guests.
      *
-     * @param bundle the default
-     * @param fallback takes its place when it fails; if both are the same, nothing does
-     * @param rollbackBoots it is judged once there were so many in ten minutes
-     * @param rollbackPercent of them that failed, from which on it is set back
+     * @param bundle the default kernel bundle
+     * @param fallback the bundle that replaces the default if it fails; the same value as {@code bundle} disables
+     *     rollback
+     * @param rollbackBoots the number of boots within ten minutes after which the failure rate is evaluated
+     * @param rollbackPercent the percentage of failed boots that triggers a rollback to the fallback
      */
     public record Kernel(
             @Key(words = OWN, form = NAME) String bundle,
             @Key(words = OWN, form = NAME) String fallback,
             @Key(value = 20, min = 1, max = 10000) int rollbackBoots,
             @Key(value = 10, min = 1, max = 100) int rollbackPercent) {
-        /** On each node the bundle that its agent was started with. */
+        /** Selects, on each node, the bundle that its agent was started with. */
         public static final String OWN = "own";
 
         static final String NAME = OWN + "|" + NodePlan.KERNEL_BUNDLE_NAME;
@@ -539,10 +545,11 @@ public record ClusterConfig(
     }
 
     /**
-     * Logs of workloads (exec-and-logs.md §7).
+     * Workload logs.
      *
-     * @param forwarders where each node sends the lines of its instances besides keeping them: {@code NAME=URL}, with the environment whose secrets hold
-     *     its credentials after a space, or {@code NAME=file}
+     * @param forwarders the destinations to which each node also sends its instances' logs: {@code NAME=file}, or
+     *     {@code NAME=URL} optionally followed by a space and the id of the environment whose secrets hold the
+     *     credentials
      */
     public record Logs(
             @Key(
@@ -555,10 +562,10 @@ public record ClusterConfig(
     }
 
     /**
-     * Certificates of servers, nodes and edges (security.md SC-6). Those that are out there keep the life they were given.
+     * The certificates of servers, nodes and edges. A change does not affect certificates that are already issued.
      *
-     * @param life of each that is issued; renewed from two thirds on
-     * @param overlap for which the one before is taken beside its successor
+     * @param life the lifetime of a new certificate; it is renewed after two thirds of it
+     * @param overlap how long the previous certificate is still accepted after a renewal
      */
     public record Certificates(
             @Key(value = 30, min = 1, max = 90, unit = Unit.DAYS)
@@ -568,12 +575,13 @@ public record ClusterConfig(
             Duration overlap) {}
 
     /**
-     * The CA from which HTTP routes get their certificates (RFC 8555).
+     * The ACME CA from which HTTP routes get their certificates (RFC 8555).
      *
-     * @param directory its URL; a server with {@code --dev} never contacts the default
-     * @param email the contact of the cluster's account; may be empty
-     * @param trustedCa PEM certificates to trust for the directory's own HTTPS; empty: those of the system
-     * @param dnsServer {@code HOST[:PORT]} that the DNS check of hostnames asks; empty: the system's name servers
+     * @param directory the CA's directory URL; a server with {@code --dev} never contacts the default
+     * @param email the contact address of the cluster's account; may be empty
+     * @param trustedCa the PEM certificates to trust for the directory's HTTPS; empty uses the system's
+     * @param dnsServer the {@code HOST[:PORT]} that the DNS check of hostnames queries; empty uses the system's name
+     *     servers
      */
     public record Acme(
             @Key(words = DEFAULT_DIRECTORY, form = ".{1,512}")
@@ -586,21 +594,21 @@ public record ClusterConfig(
     }
 
     /**
-     * Limits: of the API (api.md §8).
+     * API limits.
      *
-     * @param body of a request
-     * @param pageItems of a list
-     * @param eventPageItems of events
-     * @param eventStreamsPerOrg open at once
-     * @param execPerInstance sessions at once
-     * @param execPerEnv sessions at once
-     * @param execGrantsPerHour of an org
-     * @param readsPerMinute of an org and subject
-     * @param writesPerMinute of an org and subject
-     * @param signInsPerMinute of an address
-     * @param tokensPerMinute of a principal
-     * @param logStreamsPerOrg open at once
-     * @param logStreamsPerToken open at once
+     * @param body the maximum size of a request body
+     * @param pageItems the maximum number of items in a page of a list
+     * @param eventPageItems the maximum number of events in a page
+     * @param eventStreamsPerOrg the limit on open event streams per org
+     * @param execPerInstance the limit on concurrent exec sessions per instance
+     * @param execPerEnv the limit on concurrent exec sessions per environment
+     * @param execGrantsPerHour the limit on new exec sessions per hour per org
+     * @param readsPerMinute the rate limit on reads per org and caller
+     * @param writesPerMinute the rate limit on writes per org and caller
+     * @param signInsPerMinute the rate limit on sign-ins per IP address
+     * @param tokensPerMinute the rate limit on token requests per service principal
+     * @param logStreamsPerOrg the limit on open log streams per org
+     * @param logStreamsPerToken the limit on open log streams per token
      */
     public record Limits(
             @Key(value = 1L << 20, min = 65536, max = 8L << 20)
@@ -626,16 +634,16 @@ public record ClusterConfig(
             @Key(value = 10, min = 1, max = 10000) int logStreamsPerToken) {}
 
     /**
-     * Sites: jobs on site hosts (sites.md).
+     * Jobs on site hosts.
      *
-     * @param jobAttempts of a job (J3)
-     * @param jobTimeout of one attempt (J4)
-     * @param jobSilence of a job, then it has failed (J4)
-     * @param jobLogs of a job's events (J8)
-     * @param freshBackup how old a backup may be before an update (D4)
-     * @param driftCheck how old a check may be before a promotion (R2)
-     * @param automaticRollback a release older than this is not rolled back by itself
-     * @param backups of a site
+     * @param jobAttempts the maximum number of attempts per job
+     * @param jobTimeout the timeout of one attempt
+     * @param jobSilence the time without progress after which a job fails
+     * @param jobLogs how long a job's events are retained
+     * @param freshBackup the maximum age of the backup required before an update
+     * @param driftCheck the maximum age of the drift check required before a promotion
+     * @param automaticRollback the age after which a release is no longer rolled back automatically
+     * @param backups how long a site's backups are retained
      */
     public record Sites(
             @Key(value = 3, min = 1, max = 4, awaits = "sites")

@@ -3,16 +3,22 @@ package dev.vt.control.cluster.config;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of the configuration. */
+/** The commands on the configuration. */
 sealed interface ConfigCommand {
     ObjectNode document();
 
-    /** @param document keys that are left out take their default */
+    /**
+     * Replaces the document.
+     *
+     * @param document omitted keys take their default
+     */
     record Set(ObjectNode document, @Nullable String comment) implements ConfigCommand {}
 
     /**
-     * @param document of that revision
-     * @param toRevision whose content is wanted again
+     * Restores the content of an earlier revision.
+     *
+     * @param toRevision the earlier revision
+     * @param document the document of that revision
      */
     record RollBack(
             long toRevision, ObjectNode document, @Nullable String comment) implements ConfigCommand {}

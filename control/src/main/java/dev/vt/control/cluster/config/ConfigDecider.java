@@ -9,7 +9,10 @@ import dev.vt.kernel.Problem;
 import java.util.List;
 import java.util.Map;
 
-/** Pure: a document becomes the next revision if it is valid and different. */
+/**
+ * Decides configuration commands: a document becomes the next revision if it is valid and differs from the current one.
+ * Pure.
+ */
 final class ConfigDecider {
     private ConfigDecider() {}
 

@@ -11,9 +11,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What differs between two documents, by sorted path (C3). Pure. */
+/** The differences between two documents, sorted by key path. Pure. */
 record ConfigDiff(List<Changed> changes) {
-    /** @param before null if the key was not there; {@code after} likewise */
+    /** One changed key. {@code before} or {@code after} is null if that document lacks the key. */
     record Changed(
             String path,
             @Nullable JsonNode before,
@@ -34,7 +34,7 @@ record ConfigDiff(List<Changed> changes) {
                 .toList());
     }
 
-    /** An int and a long of the same value are the same. */
+    /** Compares as text, so that an int and a long of the same value are equal. */
     private static boolean same(@Nullable JsonNode a, @Nullable JsonNode b) {
         return a != null && b != null && a.toString().equals(b.toString());
     }

@@ -10,9 +10,13 @@ import dev.vt.eventlog.Owner;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Lets a reconciler change a key: a revision like any other, with the system as its author. Thread-safe. */
+/** Lets a reconciler change a key. The change is an ordinary revision whose author is the system. Thread-safe. */
 public final class ConfigEdits {
-    /** @param comment why, for whoever reads the revisions */
+    /**
+     * A new value for one key.
+     *
+     * @param comment the reason, shown in the revision history
+     */
     public record Edit(String section, String key, String value, String comment) {}
 
     private final ConfigRevisions revisions;
@@ -23,7 +27,7 @@ public final class ConfigEdits {
         this.clusters = clusters;
     }
 
-    /** @param wanted decides by the newest revision; if there is a newer one by then, the draft is made again */
+    /** @param wanted chooses the edit from the newest revision; it runs again if another revision is committed first */
     public void edit(Draft draft, Function<ClusterConfig, Optional<Edit>> wanted) {
         ConfigState state = revisions.newest().map(ConfigRevision::state).orElseGet(ConfigState::initial);
         wanted.apply(ConfigSchema.lenient(state.document())).ifPresent(edit -> {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to the configuration (state.md §3). The document has every key. */
+/** The events of the configuration. Each contains the complete document. */
 sealed interface ConfigEvent {
     long revision();
 
@@ -15,7 +15,7 @@ sealed interface ConfigEvent {
     @Nullable
     String comment();
 
-    /** The revision that was gone back to, or null. */
+    /** Returns the revision that a rollback restored, or null. */
     default @Nullable Long toRevision() {
         return null;
     }

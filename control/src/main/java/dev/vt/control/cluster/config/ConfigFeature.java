@@ -10,13 +10,13 @@ import dev.vt.eventlog.Projection;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Registers the configuration. Comes before whatever reads it while applying. */
+/** Registers the configuration. It must be registered before any feature whose projection reads the configuration. */
 public final class ConfigFeature implements Feature {
     private final ConfigHandlers handlers;
 
     /**
-     * @param serverId of this server
-     * @param raft whether servers vote (V13)
+     * @param serverId this server's id
+     * @param raft whether the log is in Raft mode
      */
     public ConfigFeature(
             Mutations mutations,

@@ -31,9 +31,13 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: the configuration, its revisions and what is in force, for operators. */
+/** The HTTP endpoints with which operators read and change the configuration, its revisions and its status. */
 final class ConfigHandlers {
-    /** @param document whole; what it leaves out takes its default */
+    /**
+     * The request body that sets the configuration.
+     *
+     * @param document the whole document; omitted keys take their default
+     */
     record SetRequest(
             @Nullable ObjectNode document, @Nullable String comment) {}
 
@@ -145,11 +149,11 @@ final class ConfigHandlers {
         return comment == null || comment.isBlank() ? null : comment;
     }
 
-    /** A10: two operators must not overwrite each other unseen. */
+    /** Prevents two operators from silently overwriting each other's changes. */
     private static void requireIfMatch(Call call) {
         if (call.ifMatch().isEmpty()) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.IF_MATCH_REQUIRED, "If-Match with the revision that was read is needed")
+                    Problem.of(ErrorCode.IF_MATCH_REQUIRED, "this request requires an If-Match header with the revision that you last read")
                             .withHint("read " + CONFIG + " and send its ETag"));
         }
     }
@@ -233,7 +237,7 @@ final class ConfigHandlers {
         }
     }
 
-    /** Revision 0 is the defaults; without {@code to} it is compared with what is in force. */
+    /** Revision 0 is the defaults. {@code to} defaults to the newest revision. */
     private Reply diff(Call call) {
         ConfigState newest = revisions.newest().map(ConfigRevision::state).orElseGet(ConfigState::initial);
         long from = call.number("from", Math.max(0, newest.revision() - 1), 0, Long.MAX_VALUE);

@@ -20,17 +20,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One key of the document.
+ * One key of the configuration document.
  *
- * @param section snake case
- * @param name in the section, snake case, with its unit
- * @param component of the section's record
+ * @param section the section's name, in snake case
+ * @param name the key's name within the section, in snake case with its unit
+ * @param component the component of the section's record
  */
 record ConfigKey(String section, String name, RecordComponent component, Key rules) {
     private static final int MAX_NUMBERS = 64;
     private static final int MAX_TEXTS = 8;
 
-    /** What is wrong with a value; the value itself is not repeated. */
+    /** A validation error. It never quotes the value. */
     record Wrong(String code, String message) {}
 
     static ConfigKey of(String section, RecordComponent component) {
@@ -44,7 +44,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         return name.replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
     }
 
-    /** As people write it: {@code detection.suspect_after_seconds}. */
+    /** Returns the full name, such as {@code detection.suspect_after_seconds}. */
     String path() {
         return section + "." + name;
     }
@@ -70,7 +70,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         return LongNode.valueOf(rules.value());
     }
 
-    /** Empty if the value may stand here. */
+    /** Validates a value. Returns empty if it is valid. */
     Optional<Wrong> wrong(JsonNode value) {
         if (type() == boolean.class) {
             return value.isBoolean() ? Optional.empty() : wrongType("true or false");
@@ -78,7 +78,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         if (type() == String.class && !rules.form().isEmpty()) {
             return value.isTextual() && value.asText().matches(rules.form())
                     ? Optional.empty()
-                    : Optional.of(new Wrong("not_allowed", "must be a text like " + rules.form()));
+                    : Optional.of(new Wrong("not_allowed", "must be a string that matches " + rules.form()));
         }
         if (type() == String.class) {
             return value.isTextual() ? word(value) : wrongType("one of " + words());
@@ -87,13 +87,13 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
             if (!value.isArray()) {
                 return wrongType(
                         hasNumbers()
-                                ? "a list of whole numbers"
-                                : rules.form().isEmpty() ? "a list of " + words() : "a list of texts");
+                                ? "a list of integers"
+                                : rules.form().isEmpty() ? "a list of " + words() : "a list of strings");
             }
             return hasNumbers() ? numbers(value) : list(value);
         }
         if (!value.isIntegralNumber()) {
-            return wrongType("a whole number");
+            return wrongType("an integer");
         }
         boolean inRange =
                 value.canConvertToLong() && value.longValue() >= rules.min() && value.longValue() <= rules.max();
@@ -115,20 +115,23 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         Set<String> seen = new HashSet<>();
         for (JsonNode value : values) {
             if (!value.isTextual() || !words().contains(value.asText()) || !seen.add(value.asText())) {
-                return Optional.of(new Wrong("not_allowed", "must hold each of " + words() + " at most once"));
+                return Optional.of(new Wrong("not_allowed", "may contain only " + words() + ", each at most once"));
             }
         }
         return seen.isEmpty() ? Optional.of(new Wrong("not_allowed", "must not be empty")) : Optional.empty();
     }
 
-    /** May be empty: there are none by default. What is before the first {@code =} names one and stands once. */
+    /**
+     * Validates a list of strings, which may be empty. The text before the first {@code =} is the entry's name and must
+     * be unique.
+     */
     private Optional<Wrong> texts(JsonNode values) {
         Set<String> names = new HashSet<>();
         for (JsonNode value : values) {
             boolean fits = value.isTextual() && value.asText().matches(rules.form());
             if (!fits || !names.add(value.asText().replaceFirst("=.*$", "")) || names.size() > MAX_TEXTS) {
                 return Optional.of(new Wrong(
-                        "not_allowed", "must hold at most " + MAX_TEXTS + " different texts like " + rules.form()));
+                        "not_allowed", "must contain at most " + MAX_TEXTS + " distinct strings that match " + rules.form()));
             }
         }
         return Optional.empty();
@@ -139,7 +142,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
                 && list.getActualTypeArguments()[0] == Integer.class;
     }
 
-    /** May be empty: there are none by default. */
+    /** Validates a list of integers, which may be empty. */
     private Optional<Wrong> numbers(JsonNode values) {
         Set<Integer> seen = new HashSet<>();
         for (JsonNode value : values) {
@@ -150,7 +153,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
             if (!inRange || !seen.add(value.intValue()) || seen.size() > MAX_NUMBERS) {
                 return Optional.of(new Wrong(
                         "not_allowed",
-                        "must hold at most " + MAX_NUMBERS + " different numbers from " + rules.min() + " to "
+                        "must contain at most " + MAX_NUMBERS + " distinct integers from " + rules.min() + " to "
                                 + rules.max()));
             }
         }
@@ -165,7 +168,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         return Optional.of(new Wrong("invalid_type", "must be " + wanted));
     }
 
-    /** The component's value; the JSON has been found right. */
+    /** Converts a validated JSON value to the component's type. */
     Object value(JsonNode json) {
         if (type() == boolean.class) {
             return json.booleanValue();
@@ -193,7 +196,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         return json.intValue();
     }
 
-    /** The component's value in a configuration. */
+    /** Returns this key's value in a configuration. */
     Object read(ClusterConfig config) {
         try {
             for (RecordComponent holder : ClusterConfig.class.getRecordComponents()) {

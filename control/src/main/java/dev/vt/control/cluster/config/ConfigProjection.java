@@ -10,7 +10,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
-/** {@code config.*} → the core view {@code config_revisions}: every revision, for ever. */
+/** Projects {@code config.*} events into the core view {@code config_revisions}, which retains every revision. */
 final class ConfigProjection implements Projection {
     private static final String DDL = """
             CREATE TABLE config_revisions (

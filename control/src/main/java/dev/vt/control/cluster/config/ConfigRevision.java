@@ -9,10 +9,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of {@code config_revisions}.
+ * A row of the {@code config_revisions} view.
  *
- * @param eventId that made it
- * @param toRevision which one it goes back to, or null
+ * @param toRevision the revision that it restores, or null
+ * @param eventId the event that created it
  */
 record ConfigRevision(
         long revision,
@@ -43,7 +43,7 @@ record ConfigRevision(
         return new ConfigState(revision, document);
     }
 
-    /** Without the document, for lists. */
+    /** Returns the JSON form without the document, for lists. */
     ObjectNode summary() {
         ObjectNode out = Json.object().put("revision", revision).put("comment", comment);
         out.put("to_revision", toRevision);

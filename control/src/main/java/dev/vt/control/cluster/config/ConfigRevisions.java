@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** The revisions as the view has them. Thread-safe. */
+/** Queries the {@code config_revisions} view. Thread-safe. */
 final class ConfigRevisions {
     private final StateReader state;
 
@@ -14,12 +14,12 @@ final class ConfigRevisions {
         this.state = state;
     }
 
-    /** @param clusterId the configuration is the cluster's, by its id */
+    /** Returns the configuration's aggregate key, which uses the cluster's id. */
     static AggregateKey key(String clusterId) {
         return new AggregateKey("config", clusterId);
     }
 
-    /** Empty while nobody has set anything. */
+    /** Returns empty if the configuration was never set. */
     Optional<ConfigRevision> newest() {
         return state.read(ConfigRevisions::newest);
     }
@@ -37,7 +37,7 @@ final class ConfigRevisions {
                 .findOne());
     }
 
-    /** At most {@code limit} revisions beyond one, newest first if {@code descending}. */
+    /** Returns at most {@code limit} revisions after the given one, newest first if {@code descending}. */
     List<ConfigRevision> page(long after, boolean descending, int limit) {
         String sql = "SELECT * FROM config_revisions WHERE revision " + (descending ? "<" : ">")
                 + " :after ORDER BY revision " + (descending ? "DESC" : "ASC") + " LIMIT :limit";

@@ -7,9 +7,13 @@ import dev.vt.overlay.address.Ipv6Prefix;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What must hold between keys, and what is only worth a word (C1). Pure. */
+/** Validates constraints between keys, and produces advice about valid but questionable values. Pure. */
 final class ConfigRules {
-    /** @param code for example {@code even_voters} */
+    /**
+     * A warning that does not make the configuration invalid.
+     *
+     * @param code for example {@code even_voters}
+     */
     record Advice(String code, String path, String message) {}
 
     private ConfigRules() {}
@@ -78,12 +82,12 @@ final class ConfigRules {
                 "network.echo_misses_down");
         if (network.egress().equals("list") && network.egressList().isEmpty()) {
             out.add(new Violation(
-                    "conflict", "network.egress_list", "must list something if network.egress is list", null));
+                    "conflict", "network.egress_list", "must not be empty if network.egress is list", null));
         }
         network.egressList().stream()
                 .filter(each -> !isDestination(each))
                 .forEach(each ->
-                        out.add(new Violation("invalid", "network.egress_list", each + " is no [prefix]:port", null)));
+                        out.add(new Violation("invalid", "network.egress_list", each + " is not of the form [prefix]:port", null)));
         addresses(out, network.ipv4Pool(), "network.ipv4_pool");
         addresses(out, network.ipv4Excluded(), "network.ipv4_excluded");
         config.registry().privateHosts().stream()
@@ -115,7 +119,7 @@ final class ConfigRules {
                         "invalid",
                         "logs.forwarders",
                         "must be " + LogDestination.FORMS
-                                + "; and after a space the environment that has its credentials",
+                                + ", optionally followed by a space and the environment that holds its credentials",
                         null));
             }
         }
@@ -129,7 +133,7 @@ final class ConfigRules {
             try {
                 Ipv4Range.parse(range);
             } catch (IllegalArgumentException e) {
-                out.add(new Violation("invalid", path, range + " is no IPv4 prefix of /16 to /32", null));
+                out.add(new Violation("invalid", path, range + " is not an IPv4 prefix of /16 to /32", null));
             }
         }
     }
@@ -158,7 +162,7 @@ final class ConfigRules {
         }
     }
 
-    /** @param raft whether servers vote at all (V13) */
+    /** @param raft whether the log is in Raft mode */
     static List<Advice> advice(ClusterConfig config, boolean raft) {
         List<Advice> out = new ArrayList<>();
         int voters = config.raft().desiredVoters();

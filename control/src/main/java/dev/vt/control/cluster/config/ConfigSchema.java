@@ -16,19 +16,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of {@link ClusterConfig}, read off its components; documents in, records out. Pure. */
+/**
+ * Derives the configuration keys from the components of {@link ClusterConfig}, and converts documents to records. Pure.
+ */
 final class ConfigSchema {
     /**
-     * @param code {@code unknown_key}, {@code invalid_type}, {@code out_of_range}, {@code not_allowed} or {@code conflict}
-     * @param path of the key
-     * @param nearest what an unknown key was perhaps meant to be
+     * An error in a document.
+     *
+     * @param code {@code unknown_key}, {@code invalid_type}, {@code out_of_range}, {@code not_allowed} or
+     *     {@code conflict}
+     * @param path the key's path
+     * @param nearest the known key most similar to an unknown one
      */
     record Violation(
             String code,
             String path,
             String message,
             @Nullable String nearest) {
-        /** As in {@code details.errors[]} (api.md §5). */
+        /** Returns the form used in an error response's {@code details.errors[]}. */
         Map<String, Object> details() {
             Map<String, Object> out = new LinkedHashMap<>();
             out.put("code", code);
@@ -41,9 +46,13 @@ final class ConfigSchema {
         }
     }
 
-    /** What a document says: the configuration, or all that keeps it from being one. */
+    /** The result of parsing a document: a configuration, or all of its violations. */
     sealed interface Reading {
-        /** @param document with every key */
+        /**
+         * A valid document.
+         *
+         * @param document the document with all defaults filled in
+         */
         record Valid(ObjectNode document, ClusterConfig config) implements Reading {}
 
         record Invalid(List<Violation> violations) implements Reading {
@@ -53,7 +62,7 @@ final class ConfigSchema {
         }
     }
 
-    /** By section, in the order of the records. */
+    /** The keys of each section, in declaration order. */
     private static final Map<String, List<ConfigKey>> SECTIONS = sections();
 
     private ConfigSchema() {}
@@ -71,7 +80,7 @@ final class ConfigSchema {
         return out;
     }
 
-    /** Every key, by section and name. */
+    /** Returns all keys, in declaration order. */
     static List<ConfigKey> keys() {
         return SECTIONS.values().stream().flatMap(List::stream).toList();
     }
@@ -80,7 +89,7 @@ final class ConfigSchema {
         return build(complete(Json.object()));
     }
 
-    /** Everything that is wrong, at once. */
+    /** Parses and validates a document, reporting all violations together. */
     static Reading read(JsonNode document) {
         List<Violation> violations = new ArrayList<>();
         document.properties().forEach(section -> checkSection(section.getKey(), section.getValue(), violations));
@@ -126,11 +135,11 @@ final class ConfigSchema {
         return new Violation(
                 "unknown_key",
                 shown,
-                nearest == null ? "is not a key" : "is not a key; did you mean " + nearest + "?",
+                nearest == null ? "is not a known key" : "is not a known key; did you mean " + nearest + "?",
                 nearest);
     }
 
-    /** The document with the defaults of this program where it says nothing; keys it does not know are dropped. */
+    /** Returns the document with this version's defaults for missing keys, and without unknown keys. */
     static ObjectNode complete(JsonNode document) {
         ObjectNode out = Json.object();
         SECTIONS.forEach((section, keys) -> {
@@ -144,8 +153,8 @@ final class ConfigSchema {
     }
 
     /**
-     * The typed form of a document that some program found valid once; what this program does not understand in it is as if
-     * it were not there. Never fails on what is in the log.
+     * Parses a stored document, which some version of vt has validated. Keys and values that this version does not
+     * understand are ignored, so it never fails on a document from the log.
      */
     static ClusterConfig lenient(JsonNode document) {
         ObjectNode known = complete(document);
@@ -158,7 +167,7 @@ final class ConfigSchema {
         return build(known);
     }
 
-    /** Values by path, as {@code raft.desired_voters}. */
+    /** Returns the values by path, such as {@code raft.desired_voters}. */
     static SortedMap<String, JsonNode> flat(JsonNode document) {
         SortedMap<String, JsonNode> out = new TreeMap<>();
         document.properties()

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 
 /**
- * The newest revision.
+ * The newest revision of the configuration.
  *
- * @param revision 0 before the first, with the defaults of this program as document
+ * @param revision 0 before the first revision, when the document holds this version's defaults
  */
 record ConfigState(long revision, ObjectNode document) {
     static ConfigState initial() {

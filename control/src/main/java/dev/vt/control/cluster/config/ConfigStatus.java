@@ -6,8 +6,8 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.Json;
 
 /**
- * Which revision is in force where (C4). Servers are what reads the configuration; agents and edges get plans and tables that
- * were made under it. Of another server only itself knows: its revision is null here.
+ * Reports which revision each server is using. Only servers read the configuration; agents and edges receive plans and
+ * tables derived from it. A server knows only its own revision, so that of the others is null.
  */
 final class ConfigStatus {
     private final StateReader state;

@@ -12,19 +12,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The configuration in force on this server. A {@link LogWatch} replaces an immutable record;
- * everybody reads it without waiting. Before {@link #start} it is the default. Thread-safe.
+ * Holds this server's active configuration. A {@link LogWatch} replaces the immutable record, so reads never block.
+ * Before {@link #start}, it holds the defaults. Thread-safe.
  */
 public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ConfigWatch.class);
 
-    /** @param revision 0 while nobody has set anything */
+    /**
+     * The active configuration.
+     *
+     * @param revision 0 if the configuration was never set
+     */
     record InForce(long revision, ClusterConfig config) {}
 
     private final ConfigRevisions revisions;
     private final LogWatch watch;
     private volatile InForce inForce = new InForce(0, ClusterConfig.DEFAULT);
-    /** What keys that wait for a restart still are. */
+    /** The configuration at start-up, which still applies for keys that require a restart. */
     private volatile ClusterConfig atStart = ClusterConfig.DEFAULT;
 
     public ConfigWatch(StateReader state, EventReader events) {
@@ -32,7 +36,7 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
         this.watch = new LogWatch("config-watch", events, EventFilter.type(ConfigEventCodec.PREFIX), this::refresh);
     }
 
-    /** Reads what is in force, then follows; once, after the store is open. */
+    /** Loads the current configuration and starts following changes. Call it once, after the store is open. */
     public void start() {
         refresh();
         atStart = inForce.config();
@@ -44,7 +48,10 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
         return inForce.config();
     }
 
-    /** As a core projection sees it while it applies: of the same moment on every server (S14). */
+    /**
+     * Returns the configuration as of this transaction. Core projections use it, so that every server applies an event
+     * with the same configuration.
+     */
     public static ClusterConfig asOf(Handle tx) {
         return ConfigRevisions.newest(tx)
                 .map(newest -> ConfigSchema.lenient(newest.document()))
@@ -55,7 +62,7 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
         return inForce;
     }
 
-    /** Keys of this server that differ from the revision in force until it is started again (C4). */
+    /** Returns the changed keys that take effect only when this server restarts. */
     List<String> awaitingRestart() {
         ClusterConfig now = inForce.config();
         ClusterConfig then = atStart;
@@ -67,13 +74,13 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
                 .toList();
     }
 
-    /** Takes over the newest revision now; for whoever has just committed one. */
+    /** Loads the newest revision immediately, for a caller that has just committed one. */
     synchronized void refresh() {
         Optional<ConfigRevision> newest = revisions.newest();
         if (newest.isPresent() && newest.get().revision() > inForce.revision()) {
             inForce = new InForce(
                     newest.get().revision(), ConfigSchema.lenient(newest.get().document()));
-            log.info("configuration in force revision={}", newest.get().revision());
+            log.info("configuration applied revision={}", newest.get().revision());
         }
     }
 

@@ -7,10 +7,10 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Addresses of the operator's IPv4 pool: a prefix or one address.
+ * A range of the operator's IPv4 pool: a prefix or a single address.
  *
- * @param first as an unsigned number
- * @param length of the prefix, 16 to 32
+ * @param first the first address, as an unsigned number
+ * @param length the prefix length, 16 to 32
  */
 public record Ipv4Range(long first, int length) {
     private static final int BITS = 32;
@@ -37,12 +37,12 @@ public record Ipv4Range(long first, int length) {
         return 1L << (BITS - length);
     }
 
-    /** How many addresses it has. */
+    /** Returns the number of addresses. */
     public long size() {
         return size(length);
     }
 
-    /** As people write it, for example {@code 10.9.0.0/24}. */
+    /** Returns the CIDR notation, for example {@code 10.9.0.0/24}. */
     public String cidr() {
         return text(first) + "/" + length;
     }
@@ -51,12 +51,15 @@ public record Ipv4Range(long first, int length) {
         return address >= first && address < first + size(length);
     }
 
-    /** All of them, ascending: edges have routes to each, so none is the network's or everybody's. */
+    /**
+     * Returns all addresses in ascending order. Edges route each one individually, so there is no network or broadcast
+     * address.
+     */
     public Stream<Long> addresses() {
         return LongStream.range(first, first + size(length)).boxed();
     }
 
-    /** Dotted decimal. */
+    /** Formats an address in dotted decimal. */
     public static String text(long address) {
         return (address >> 24 & 255) + "." + (address >> 16 & 255) + "." + (address >> 8 & 255) + "." + (address & 255);
     }

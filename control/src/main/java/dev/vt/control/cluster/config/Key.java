@@ -6,13 +6,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Makes a component of {@link ClusterConfig} a key of the document. Its name is the component's in snake case and its unit:
- * {@code suspectAfter} in seconds is {@code suspect_after_seconds}.
+ * Declares a component of {@link ClusterConfig} as a configuration key. The key's name is the component's name in snake
+ * case plus its unit: {@code suspectAfter} in seconds is {@code suspect_after_seconds}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 @interface Key {
-    /** Of a {@code Duration}. */
+    /** The unit of a {@code Duration} key. */
     enum Unit {
         NONE(0, ""),
         MS(1, "_ms"),
@@ -38,7 +38,7 @@ import java.lang.annotation.Target;
         }
     }
 
-    /** The default of a number in the key's unit, or 1 for true. */
+    /** The default of a numeric key, in its unit. For a boolean key, 1 means true. */
     long value() default 0;
 
     long min() default 0;
@@ -47,18 +47,24 @@ import java.lang.annotation.Target;
 
     Unit unit() default Unit.NONE;
 
-    /** The default of a word, or of a list of words. */
+    /** The default of a string key or a list of strings. */
     String[] words() default {};
 
-    /** The words there are. */
+    /** The allowed values of an enumerated key. */
     String[] oneOf() default {};
 
-    /** What a text looks like, or each of a list's at most eight, as a regular expression. Empty: they are words. */
+    /**
+     * The regular expression that a string, or each of a list's at most eight strings, must match. Empty for an
+     * enumerated key.
+     */
     String form() default "";
 
-    /** Takes effect when a server starts, not at once. */
+    /** Whether a change takes effect only when a server restarts. */
     boolean restart() default false;
 
-    /** Nothing reads it yet; names what will. Empty: somebody does, and a test finds out who. */
+    /**
+     * For a key that nothing reads yet, the feature that will read it. If it is empty, a test checks that some code
+     * reads the key.
+     */
     String awaits() default "";
 }

@@ -1,18 +1,19 @@
 /**
- * The cluster's configuration: one replicated, versioned document (cluster.md C1 to C4).
+ * The cluster configuration: one replicated, versioned document.
  *
  * <pre>
  * PUT {document} ─► ConfigSchema ─► config.set ─► config_revisions ─► ConfigWatch ─► ClusterConfig ─► scheduler, detection, limits …
  *                   all violations    whole document    by revision      one per server    typed, immutable
  * </pre>
  *
- * <p>{@link dev.vt.control.cluster.config.ClusterConfig} is the only list of keys: its components are the keys, their annotations the
- * defaults and ranges; schema, document and record cannot disagree. A document may leave keys out; what is stored has all of
- * them, so that a revision means the same under every program that reads it. A component that acts on a key reads it through the
- * supplier each time it decides, and never keeps it. {@code ClusterConfigKeysTest} finds out who reads what.
+ * <p>{@link dev.vt.control.cluster.config.ClusterConfig} is the only list of keys. Its components are the keys and
+ * their annotations give the defaults and ranges, so the schema, the document and the record cannot disagree. A request
+ * may omit keys, but the stored document has all of them, so a revision means the same to every version of vt. Code
+ * that uses a key reads it from the supplier each time and never caches it. {@code ClusterConfigKeysTest} checks which
+ * keys are read.
  *
- * <p>Revision 0 is what the program brings along, before anybody has set anything. A rollback is a new revision with old content,
- * held against the rules of today. No key holds a secret.
+ * <p>Revision 0 is the built-in defaults. A rollback is a new revision with old content, validated against the current
+ * rules. No key holds a secret.
  */
 @NullMarked
 package dev.vt.control.cluster.config;

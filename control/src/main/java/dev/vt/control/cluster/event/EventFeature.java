@@ -7,7 +7,7 @@ import dev.vt.eventlog.EventReader;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Registers the log's endpoints. */
+/** Registers the endpoints that read the event log. */
 public final class EventFeature implements Feature {
     private final EventHandlers handlers;
 
@@ -15,7 +15,7 @@ public final class EventFeature implements Feature {
         this.handlers = new EventHandlers(events, limits);
     }
 
-    /** Open streams of events, and how many events the slowest is behind. */
+    /** Returns the number of open event streams. */
     public int openStreams() {
         return handlers.openStreams();
     }

@@ -26,12 +26,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: pages and streams of events. */
+/** The HTTP endpoints that list and stream events. */
 final class EventHandlers {
     private static final Set<String> FILTERS =
             Set.of("type", "project_id", "app_id", "env_id", "aggregate_type", "aggregate_id", "after_event_id");
     private static final int DEFAULT_LIMIT = 100;
-    /** S28. */
+    /** How long to wait for this server to catch up with a cursor that the client got from another server. */
     private static final Duration AHEAD_WAIT = Duration.ofSeconds(10);
 
     private final EventReader events;
@@ -102,7 +102,7 @@ final class EventHandlers {
                 .orElse(0);
     }
 
-    /** After {@code Last-Event-ID}, else {@code after_event_id}, else what happens from now on. */
+    /** Returns the cursor from {@code Last-Event-ID}, or else {@code after_event_id}, or else the head of the log. */
     private long startOf(Call call) {
         Optional<String> resumed = call.header("last-event-id");
         if (resumed.isPresent()) {
@@ -131,7 +131,7 @@ final class EventHandlers {
         Optional<String> type = call.parameter("aggregate_type");
         Optional<String> id = call.parameter("aggregate_id");
         new Checks()
-                .that(type.isPresent() == id.isPresent(), "aggregate_id", "goes with aggregate_type")
+                .that(type.isPresent() == id.isPresent(), "aggregate_id", "must be given together with aggregate_type")
                 .done();
         return new EventFilter(
                 orgId,

@@ -8,7 +8,7 @@ import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.Json;
 import java.time.Duration;
 
-/** Follows the log into one stream: every event once, a {@code head} every ten seconds (A15, S27). One thread. */
+/** Streams the log to one client: each event once, and a {@code head} message every ten seconds. Runs on one thread. */
 final class EventTail {
     private static final int READ = 200;
     private static final Duration WAIT = Duration.ofMillis(500);
@@ -25,7 +25,7 @@ final class EventTail {
         this.cursor = after;
     }
 
-    /** Everything up to here has been written; read by whoever measures. */
+    /** Returns the id up to which all events have been sent. Read by the metrics thread. */
     long cursor() {
         return cursor;
     }

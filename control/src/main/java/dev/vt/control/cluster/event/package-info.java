@@ -1,6 +1,6 @@
 /**
- * The log as clients read it: pages by cursor and streams, one sequence for both (S26). A tenant's view is forced to its org
- * (S29); operators may read all.
+ * The API for reading the event log, as pages or as streams. Both use event ids as the cursor. Tenants see only their
+ * org's events; operators can read all.
  */
 @NullMarked
 package dev.vt.control.cluster.event;

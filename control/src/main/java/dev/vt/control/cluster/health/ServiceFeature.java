@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** The public endpoints. */
+/** The endpoints that need no authentication: health, readiness, version, capabilities and schemas. */
 public final class ServiceFeature implements Feature {
-    /** Of the program. */
+    /** The version of vt. */
     public static final String VERSION = "0.1.0";
 
     private static final Pattern SCHEMA_NAME = Pattern.compile("[a-z][a-z0-9-]*(\\.[a-z0-9-]+)*");
@@ -37,10 +37,10 @@ public final class ServiceFeature implements Feature {
     private final Supplier<Set<String>> architectures;
 
     /**
-     * @param features names of what this server has
-     * @param openApi the merged document
-     * @param readiness per check {@code ok} or what is wrong
-     * @param drivers that nodes offer now
+     * @param features the names of this server's features
+     * @param openApi the merged OpenAPI document
+     * @param readiness the result of each check: {@code ok}, or a description of the problem
+     * @param drivers the drivers that nodes currently offer
      */
     public ServiceFeature(
             List<String> features,

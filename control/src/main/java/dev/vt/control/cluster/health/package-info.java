@@ -1,4 +1,4 @@
-/** What a server says about itself without a token: health, readiness, versions, capabilities, contracts. */
+/** The unauthenticated endpoints that describe a server: health, readiness, version, capabilities and API contracts. */
 @NullMarked
 package dev.vt.control.cluster.health;
 

@@ -6,11 +6,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * The cluster as the view shows it.
+ * The single row of the {@code clusters} view.
  *
  * @param ipv6Prefix a /48
- * @param leaderId server id, empty before the first leader
- * @param epoch of that leader
+ * @param leaderId the leader's server id; empty before the first leader
+ * @param epoch that leader's epoch
  */
 public record Cluster(AggregateRow row, String name, String ipv6Prefix, int featureLevel, String leaderId, long epoch) {
     static Cluster of(ResultSet row) throws SQLException {

@@ -20,16 +20,16 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Registers the cluster, its servers, and the maintenance of the log. */
+/** Registers the cluster, its servers, and the log maintenance endpoints. */
 public final class ClusterFeature implements Feature {
     private final ClusterHandlers handlers;
     private final List<Reconciler> reconcilers;
 
     /**
-     * @param group null in direct mode
-     * @param config in force
-     * @param diverged ids of servers that must be seeded again (S13)
-     * @param understands the feature level of another server's program; 0 if it has not said so lately (S25)
+     * @param group the Raft group; null in direct mode
+     * @param config the active Raft configuration
+     * @param diverged whether a server's state has diverged, so that it must be reseeded
+     * @param understands the feature level that another server supports; 0 if it has not reported recently
      */
     public ClusterFeature(
             Mutations mutations,

@@ -40,13 +40,13 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: the cluster and its maintenance, for operators. */
+/** The HTTP endpoints with which operators manage the cluster, its servers and its views. */
 final class ClusterHandlers {
-    /** Body of an update: JSON Merge Patch; what is not there stays. */
+    /** The body of an update, a JSON Merge Patch: omitted fields are unchanged. */
     record Update(@Nullable String zone) {}
 
     private static final String SERVER = "/v1/servers/{server_id}";
-    /** As the values of labels, from one of which it may come. */
+    /** The same syntax as label values, because a zone can come from a label. */
     private static final Pattern ZONE = Pattern.compile("[A-Za-z0-9._:-]{0,128}");
 
     private final Mutations mutations;
@@ -153,7 +153,7 @@ final class ClusterHandlers {
         return Reply.ok(out);
     }
 
-    /** How often this log was restored from a backup (B2). */
+    /** Returns how many times this log has been restored. */
     private int recoveryEpoch() {
         return state.side("recovery", "epoch").map(SideRecord::version).orElse(0);
     }
@@ -200,7 +200,7 @@ final class ClusterHandlers {
                 this::json);
     }
 
-    /** Says what is wanted; the membership controller makes the group so. */
+    /** Records the desired change, which {@link MembershipController} then applies to the Raft group. */
     private Reply change(Call call, Command command) {
         return mutations.run(
                 call,
@@ -209,7 +209,8 @@ final class ClusterHandlers {
                             servers.find(call.pathParameter("server_id")).orElseThrow(Refusals::notFound);
                     draft.target(Servers.key(server.id()), server.version()).id("server", server.id());
                     ServerDecider.Facts facts = facts();
-                    // Of two requests at once the second is decided again: together they might lose the quorum.
+                    // Require all other servers to be unchanged: two concurrent requests that are each safe could
+                    // together lose the quorum.
                     facts.live().stream()
                             .filter(other -> !other.id().equals(server.id()))
                             .forEach(other -> draft.expect(Servers.key(other.id()), other.version()));
@@ -231,7 +232,7 @@ final class ClusterHandlers {
                 this::json);
     }
 
-    /** Audited before it happens. Who repeats it after a failure gets it tried again: it happened only once the other leads. */
+    /** Audits the transfer and then performs it. Repeating the request after a failure tries the transfer again. */
     private Reply transferLeadership(Call call) {
         String target = call.pathParameter("server_id");
         Reply reply = mutations.run(
@@ -252,14 +253,14 @@ final class ClusterHandlers {
             try {
                 group.get().transferLeadership(target, config.get().transferWithin());
             } catch (MembershipException e) {
-                throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the group did not hand leadership over")
+                throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the leadership transfer did not complete")
                         .withHint("vt cluster servers"));
             }
         }
         return reply;
     }
 
-    /** V8. Each server has a log of its own, so only the server that is asked can do it. */
+    /** Each server has its own Raft log, so the request must be sent to the server that it names. */
     private Reply snapshot(Call call) {
         String target = call.pathParameter("server_id");
         if (servers.find(target).isEmpty()) {
@@ -267,12 +268,12 @@ final class ClusterHandlers {
         }
         if (!target.equals(self)) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.INVALID_STATE, "another server cannot purge the log of " + target)
+                    Problem.of(ErrorCode.INVALID_STATE, "this server cannot take a snapshot for server " + target)
                             .withDetails(Map.of("server_id", self))
-                            .withHint("ask that server itself: --server"));
+                            .withHint("send the request to that server with --server"));
         }
         if (group == null) {
-            throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "in direct mode there is no Raft log"));
+            throw new ProblemException(Problem.of(ErrorCode.NOT_SUPPORTED, "there is no Raft log in direct mode"));
         }
         reads.record(call, "server.snapshot", target);
         return Reply.ok(Json.object()
@@ -327,7 +328,7 @@ final class ClusterHandlers {
         return out;
     }
 
-    /** Audited before it starts: what cannot be recorded is not done. */
+    /** Audits the rebuild first, so that it does not happen if it cannot be audited. */
     private Reply rebuild(Call call) {
         Maintenance.View view = view(call);
         mutations.run(call, draft -> Audit.allowed(draft, call, "view.rebuild", view.name()), id -> Optional.empty());
@@ -340,7 +341,7 @@ final class ClusterHandlers {
         Verification all = maintenance.verify();
         ObjectNode out = json(all);
         ObjectNode digests = out.putObject("digests");
-        // A derived view that lags was not compared and has none.
+        // A lagging derived view was not compared and has no digest.
         all.digests().forEach((table, digest) -> {
             if (view.tables().contains(table)) {
                 digests.put(table, digest);
@@ -356,7 +357,7 @@ final class ClusterHandlers {
                 .orElseThrow(Refusals::notFound);
     }
 
-    /** S19: each server is asked for its own. */
+    /** The result covers only this server; each server must be verified separately. */
     private ObjectNode json(Verification verification) {
         ObjectNode out = Json.object()
                 .put("server_id", self)

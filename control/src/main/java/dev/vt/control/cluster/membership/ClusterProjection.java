@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** {@code cluster.*} → the core view {@code clusters}, which has one row. */
+/** Projects {@code cluster.*} events into the core view {@code clusters}, which has one row. */
 final class ClusterProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
             "clusters",
@@ -68,7 +68,7 @@ final class ClusterProjection implements Projection {
             case "cluster.feature_level_raised" ->
                 TABLE.update(
                         tx, event, Map.of("feature_level", payload.path("level").asInt()));
-            // What came before it may be incomplete; the row stays what the log says. The authority is a side record.
+            // These events change only the row's version: the CA and the recovery epoch are side records.
             case "cluster.recovered", Authorities.CHANGED -> TABLE.update(tx, event, Map.of());
             default -> throw new IllegalArgumentException("not a cluster event: " + event.type());
         }

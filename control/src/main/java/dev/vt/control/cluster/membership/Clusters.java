@@ -3,7 +3,7 @@ package dev.vt.control.cluster.membership;
 import dev.vt.control.framework.resource.StateReader;
 import java.util.Optional;
 
-/** What other nouns may know of the cluster. Thread-safe. */
+/** The facade for the cluster record. Thread-safe. */
 public final class Clusters {
     private final StateReader state;
 
@@ -11,7 +11,7 @@ public final class Clusters {
         this.state = state;
     }
 
-    /** Empty only before the first start has committed. */
+    /** Returns empty only before the first start has committed. */
     public Optional<Cluster> current() {
         return state.read(handle -> handle.createQuery("SELECT * FROM clusters ORDER BY id LIMIT 1")
                 .map((row, context) -> Cluster.of(row))
@@ -25,6 +25,6 @@ public final class Clusters {
 
     /** @throws IllegalStateException before the first start has committed */
     public Cluster require() {
-        return current().orElseThrow(() -> new IllegalStateException("the cluster is not initialised yet"));
+        return current().orElseThrow(() -> new IllegalStateException("the cluster is not initialized yet"));
     }
 }

@@ -10,9 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Which servers are none any more (V6), on every server. A {@link LogWatch} keeps a map; everybody reads it
- * without waiting, because a TLS handshake must not wait for the database. An id never comes back, so being late only admits
- * for a moment longer; whoever is unknown is no matter of ours: a server that is behind must hear a leader it has not heard of.
+ * Tracks, on every server, which servers have left the cluster. A {@link LogWatch} maintains an in-memory map, because
+ * a TLS handshake must not wait for the database.
+ *
+ * <p>Ids are never reused, so a stale map only admits a removed server slightly longer. Unknown servers are not
+ * refused, because a lagging server must accept a leader that it does not know yet.
  */
 public final class Departures implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Departures.class);
@@ -28,7 +30,7 @@ public final class Departures implements AutoCloseable {
         this.self = self;
     }
 
-    /** Reads who is gone, then follows; once, after the store is open. */
+    /** Loads the departed servers and starts following changes. Call it once, after the store is open. */
     public void start() {
         watch.start();
     }
@@ -37,7 +39,10 @@ public final class Departures implements AutoCloseable {
         return gone.containsKey(serverId);
     }
 
-    /** Why this server is none any more: {@code left}, {@code removed} or {@code failed}; empty while it is one. */
+    /**
+     * Returns why this server is no longer a member ({@code left}, {@code removed} or {@code failed}), or empty while
+     * it is one.
+     */
     public Optional<String> ofSelf() {
         return Optional.ofNullable(gone.get(self));
     }
@@ -46,7 +51,7 @@ public final class Departures implements AutoCloseable {
         boolean before = isGone(self);
         gone = servers.gone();
         if (isGone(self) && !before) {
-            log.warn("this server is no member any more server={} reason={}", self, gone.get(self));
+            log.warn("this server is no longer a member of the cluster server={} reason={}", self, gone.get(self));
         }
     }
 

@@ -11,17 +11,17 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** S13: of servers that tell what they hold as of one event, who is wrong. Pure. */
+/** Determines which servers have diverged, from the hashes that they report for the same event. Pure. */
 final class Divergence {
     private Divergence() {}
 
     /**
-     * Those that differ from what more than half of all servers say; if no answer has so many, from the leader. Without
-     * either nobody can tell who is right, and nobody is wrong.
+     * Returns the servers whose hash differs from the majority's or, without a majority, from the leader's. If there is
+     * neither, no server is reported.
      *
-     * @param hashes by server id, of those that answer and have the event
-     * @param servers how many there are, whether they answer or not
-     * @param leader id, empty if none is known
+     * @param hashes by server id, for the servers that responded and have the event
+     * @param servers the total number of servers, including those that did not respond
+     * @param leader the leader's id, or empty if it is unknown
      */
     static Set<String> diverged(Map<String, String> hashes, int servers, String leader) {
         Map<String, Long> counts =
@@ -43,10 +43,11 @@ final class Divergence {
     }
 
     /**
-     * The same of each view as of each event that servers have digests of: which views are wrong, by server. A server may have left
-     * out an event, or have other code, and might be the one that agrees; so the leader decides only among all that answer.
+     * Returns the diverged views of each server, by applying {@link #diverged} to every view at every event that has
+     * digests. A server may lack a digest because it skipped that event or runs other code, and it might have completed
+     * a majority. The leader therefore breaks a tie only if all responding servers have the digest.
      *
-     * @param kept by server id, of those that answer
+     * @param kept the digests of each responding server, by id
      */
     static SortedMap<String, SortedSet<String>> viewsDiverged(
             Map<String, List<ViewDigests>> kept, int servers, String leader) {

@@ -6,15 +6,16 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 
-/** V6: which server has been silent for so long that nobody waits for it any more. Pure. */
+/** Selects a server that has been unreachable for long enough to be removed. Pure. */
 final class FailedServers {
     private FailedServers() {}
 
     /**
-     * The one silent longest whose loss V5 permits; one at a time, so that each is decided by what the one before left.
+     * Returns the longest-unreachable server whose removal keeps a quorum. It returns one at a time, so that each
+     * decision sees the previous removal.
      *
-     * @param silence since each member answered the leader; a new leader counts from its election, and whoever is not in it
-     *     is no member yet
+     * @param silence the time since each member last responded to the leader, counted from the election at the
+     *     earliest; a server without an entry is not yet a member
      */
     static Optional<Server> next(ServerDecider.Facts facts, Map<String, Duration> silence, Duration limit) {
         return facts.live().stream()

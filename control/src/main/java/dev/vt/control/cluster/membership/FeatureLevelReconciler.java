@@ -14,8 +14,9 @@ import java.util.OptionalInt;
 import java.util.function.ToIntFunction;
 
 /**
- * Raises the cluster's feature level to what every member understands, one level at a time, never back (S25). Servers tell each other
- * what they understand while they compare their logs; whoever has not said so lately understands what the cluster has, and no more.
+ * Raises the cluster's feature level, one step at a time, to the highest level that all servers support. It never
+ * lowers it. Servers report their level during state comparison; one that has not reported recently is assumed to
+ * support only the current level.
  */
 final class FeatureLevelReconciler implements Reconciler {
     private final StateReader state;
@@ -25,8 +26,8 @@ final class FeatureLevelReconciler implements Reconciler {
     private final ToIntFunction<String> others;
 
     /**
-     * @param supported by this server
-     * @param others what another server said last, by its id; 0 if it does not answer
+     * @param supported the level that this server supports
+     * @param others the level that another server last reported, by id; 0 if it does not respond
      */
     FeatureLevelReconciler(
             StateReader state, Clusters clusters, SystemMutations system, int supported, ToIntFunction<String> others) {
@@ -52,7 +53,7 @@ final class FeatureLevelReconciler implements Reconciler {
         return eventType.startsWith("server.");
     }
 
-    /** The next level, if everybody understands it. Pure. */
+    /** Returns the next level if all servers support it. Pure. */
     static OptionalInt next(int current, Collection<Integer> understood) {
         boolean all = !understood.isEmpty() && understood.stream().allMatch(level -> level > current);
         return all ? OptionalInt.of(current + 1) : OptionalInt.empty();

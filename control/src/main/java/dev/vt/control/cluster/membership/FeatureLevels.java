@@ -9,21 +9,24 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What servers of different programs can read of each other's log (S25). The events of a closed level are listed in
- * {@code closed-levels.json}; whatever is not there belongs to the newest level by itself, and is written only once every server runs
- * a program that knows it. A release closes its level: it adds its events to the list and their level to {@code $levels} of their schema file, and the next program has the next level.
+ * Feature levels, which let servers of different versions share a log. The events of released (closed) levels are
+ * listed in {@code closed-levels.json}. Any other event belongs to the newest level, and is written only once all
+ * servers support that level.
+ *
+ * <p>A release closes its level by adding its events to that list, and their level to {@code $levels} in their schema
+ * file. The next version then uses the next level.
  */
 public final class FeatureLevels {
-    /** Of this program. */
+    /** The feature level of this version. */
     public static final int SUPPORTED = 4;
 
     private FeatureLevels() {}
 
-    /** Events that every program understands whose level is below {@link #SUPPORTED}, as {@code type@version}. */
+    /** Returns the events of all closed levels, as {@code type@version}. */
     static Set<String> closed() {
         try (InputStream in = FeatureLevels.class.getResourceAsStream("closed-levels.json")) {
             if (in == null) {
-                throw new IllegalStateException("closed-levels.json is not in the program");
+                throw new IllegalStateException("the resource closed-levels.json is missing");
             }
             Set<String> events = new HashSet<>();
             Json.parse(in.readAllBytes()).required("events").forEach(event -> events.add(event.textValue()));
@@ -33,7 +36,7 @@ public final class FeatureLevels {
         }
     }
 
-    /** Gives events of the open level theirs. */
+    /** Assigns {@link #SUPPORTED} to every event that is not in a closed level. */
     public static EventSchemas.Builder applied(EventSchemas.Builder events) {
         return events.openLevel(SUPPORTED, closed());
     }

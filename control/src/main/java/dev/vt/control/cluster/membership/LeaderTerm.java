@@ -28,14 +28,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This server's term as leader. Its own virtual thread watches the log's lock; when it is ours, it announces a new epoch, and
- * makes the cluster if there is none. {@link #epoch} may be asked from any thread.
+ * Tracks this server's term as leader. A virtual thread polls the log's lock. When this server acquires it, the thread
+ * appends a new epoch, first creating the cluster if there is none. {@link #epoch} may be called from any thread.
  */
 public final class LeaderTerm implements Leadership, AutoCloseable {
     /**
-     * What this server says of itself in {@code server.joined}.
+     * This server's description, as recorded in {@code server.joined}.
      *
-     * @param newClustersPrefix of the cluster that it makes if there is none (network.md A1); null: a random local one
+     * @param newClustersPrefix the IPv6 prefix to use if this server creates the cluster; null for a random unique
+     *     local prefix
      */
     public record Self(
             String serverId,
@@ -66,10 +67,10 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch first = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("leader-term").unstarted(this::watch);
-    /** 0: does not lead. */
+    /** 0 while this server is not the leader. */
     private volatile long epoch;
 
-    /** @param holdsLock whether the log is ours to append to */
+    /** @param holdsLock whether this server may append to the log */
     public LeaderTerm(
             Self self,
             EventLog eventLog,
@@ -91,7 +92,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
         thread.start();
     }
 
-    /** Waits until this server has led once; false when the time ran out. */
+    /** Waits until this server has become the leader at least once. Returns false on timeout. */
     public boolean await(Duration limit) throws InterruptedException {
         return first.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -147,7 +148,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
             String wanted = self.newClustersPrefix();
             if (wanted != null && !wanted.equals(cluster.get().ipv6Prefix())) {
                 log.warn(
-                        "the cluster keeps its prefix prefix={} wanted={}",
+                        "ignoring the requested IPv6 prefix because the cluster already has one prefix={} wanted={}",
                         cluster.get().ipv6Prefix(),
                         wanted);
             }
@@ -155,7 +156,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
             clusterId = ids.next("cls");
             events.add(created(clusterId));
         }
-        // The first, and one that goes on from a backup or takes over a shared database.
+        // This applies to the first server, a server restored from a backup, and one that takes over a shared database.
         if (!clusters.hasServer(self.serverId())) {
             events.add(joined());
         }
@@ -174,11 +175,11 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
             case AppendResult.Applied applied -> {
                 epoch = current + 1;
                 first.countDown();
-                log.info("leads the cluster cluster={} server={} epoch={}", clusterId, self.serverId(), epoch);
+                log.info("this server is now the leader cluster={} server={} epoch={}", clusterId, self.serverId(), epoch);
             }
             case AppendResult.Rejected rejected ->
-                log.warn("another server leads now kind={} facts={}", rejected.kind(), rejected.facts());
-            case AppendResult.Unknown unknown -> log.warn("no answer about the new epoch reason={}", unknown.reason());
+                log.warn("another server became the leader kind={} facts={}", rejected.kind(), rejected.facts());
+            case AppendResult.Unknown unknown -> log.warn("the outcome of appending the new epoch is unknown reason={}", unknown.reason());
         }
     }
 
@@ -194,7 +195,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
         return Servers.joined(self.serverId(), self.name(), self.addresses(), self.version());
     }
 
-    /** A /48 below fd00::/8 with 40 random bits (RFC 4193). */
+    /** Returns a /48 in fd00::/8 with 40 random bits (RFC 4193). */
     private String uniqueLocalPrefix() {
         byte[] bits = new byte[5];
         random.nextBytes(bits);

@@ -4,9 +4,13 @@ import dev.vt.eventlog.Verification;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What an operator may do to the log's views. Blocks as long as it takes. Thread-safe. */
+/** The maintenance operations on the log and its views. They block until they finish. Thread-safe. */
 public interface Maintenance {
-    /** @param lastEventId how far it is */
+    /**
+     * The status of a view.
+     *
+     * @param lastEventId the last event applied to it
+     */
     record View(String name, boolean core, int codeVersion, long lastEventId, List<String> tables) {
         public View {
             tables = List.copyOf(tables);
@@ -21,9 +25,9 @@ public interface Maintenance {
     Verification verify();
 
     /**
-     * Fixes the state and purges the Raft log behind it (V8), on this server.
+     * Takes a Raft snapshot on this server and truncates the Raft log behind it.
      *
-     * @return the index of the last entry in it; empty in direct mode, where there is no such log
+     * @return the index of the last entry in the snapshot; empty in direct mode, which has no Raft log
      */
     OptionalLong snapshot();
 }

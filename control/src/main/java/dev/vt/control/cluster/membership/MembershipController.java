@@ -28,9 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the Raft group what the servers' records say (V3–V5): who joined gets the log, who has caught up gets a vote until there
- * are enough, who shall have none loses it, who left or failed is no member. One change at a time, the least urgent last; then
- * writes down what has become of it. A change that fails is tried again later and later ({@link Retry}).
+ * Reconciles the Raft group with the server records. It adds joined servers as observers, promotes observers that have
+ * caught up until there are enough voters, demotes ineligible voters, and removes servers that left or failed. It makes
+ * one change at a time, the most urgent first, and records the result. A failed change is retried with backoff
+ * ({@link Retry}).
  */
 final class MembershipController implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(MembershipController.class);
@@ -46,7 +47,7 @@ final class MembershipController implements Reconciler {
     private final Clock clock;
     private final DoubleSupplier random;
     private final Predicate<String> diverged;
-    /** Of {@link #tried}; like it, used by the reconciler's thread only. */
+    /** The backoff of {@link #tried}. Both are used only by the reconciler's thread. */
     private Retry retry = Retry.NONE;
 
     private String problem = "";
@@ -103,7 +104,7 @@ final class MembershipController implements Reconciler {
                 membership.silence(),
                 config.get().removeFailedAfter());
         if (failed.isPresent()) {
-            // The event wakes us, and then it is no member.
+            // The event triggers another run, which removes the server from the group.
             return ReconcileReport.of(known.size(), changed + giveUp(failed.get()));
         }
         Optional<Step> step = plan.next();
@@ -153,7 +154,7 @@ final class MembershipController implements Reconciler {
         }
     }
 
-    /** What the decider must know of the group; on the leader. */
+    /** Collects the state of the group for {@link ServerDecider}. Valid only on the leader. */
     static ServerDecider.Facts facts(RaftMembership membership, List<Server> live, String self) {
         Map<String, Duration> silence = membership.silence();
         return new ServerDecider.Facts(
@@ -193,7 +194,7 @@ final class MembershipController implements Reconciler {
         return changed;
     }
 
-    /** A group that does not change is the matter of who leads it. */
+    /** Conditions of the group as a whole are reported on the leader. */
     private String condition(String id) {
         if (diverged.test(id)) {
             return "state_diverged";
@@ -223,7 +224,7 @@ final class MembershipController implements Reconciler {
     }
 
     private int giveUp(Server server) {
-        log.warn("server has failed, it is removed server={}", server.id());
+        log.warn("removing a failed server server={}", server.id());
         SystemMutations.Outcome outcome = system.asSystem(
                 "membership",
                 draft -> draft.expect(Servers.key(server.id()), server.version())

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which one change of the Raft group comes next, from what the leader sees of group and records at one moment (V3–V5). Pure.
+ * Chooses the next change to the Raft group, from the leader's view of the group and the server records. Pure.
  *
- * @param seen the group
- * @param servers the records, by id, in this order
- * @param lag entries that each member lacks
- * @param silence since each member answered the leader
- * @param up for how long each member has answered without a gap; counted from the leader's election
- * @param self the leader
+ * @param seen the current group
+ * @param servers the server records, ordered by id
+ * @param lag the number of entries that each member lacks
+ * @param silence the time since each member last responded to the leader
+ * @param up how long each member has been continuously reachable, counted from the leader's election
+ * @param self the leader's id
  */
 record MembershipPlan(
         Membership seen,
@@ -27,7 +27,7 @@ record MembershipPlan(
         Map<String, Duration> up,
         String self,
         ClusterConfig.Raft config) {
-    /** One change of the group. */
+    /** One change to the group. */
     sealed interface Step {
         record Add(String id, String address) implements Step {}
 
@@ -37,11 +37,11 @@ record MembershipPlan(
 
         record Remove(String id) implements Step {}
 
-        /** Leadership goes first: the leader itself is to lose its vote or to be removed. */
+        /** Transfers leadership, which must happen before the leader is demoted or removed. */
         record HandOver(String to) implements Step {}
     }
 
-    /** What to do first; empty if all is as it should be, or if nothing can be done safely now. */
+    /** Returns the most urgent change, or empty if none is needed or none is safe now. */
     Optional<Step> next() {
         return removal().or(this::addition).or(this::demotion).or(this::promotion);
     }
@@ -64,7 +64,10 @@ record MembershipPlan(
                 .findFirst();
     }
 
-    /** V4: who shall have no vote; of too many the dead first, then those of doubled zones, then the highest id, the leader last. */
+    /**
+     * Demotes ineligible voters first. Of surplus voters it prefers unreachable ones, then those that share a zone,
+     * then the highest id, and the leader last.
+     */
     private Optional<Step> demotion() {
         List<String> voters = seen.voters().stream()
                 .map(Membership.Member::id)
@@ -86,7 +89,7 @@ record MembershipPlan(
                 .findFirst();
     }
 
-    /** V4: first who brings a zone that has no vote yet, then who lacks least, then the lowest id. */
+    /** Prefers an observer in a zone that has no voter, then the lowest lag, then the lowest id. */
     private Optional<Step> promotion() {
         if (seen.voters().size() >= config.desiredVoters()) {
             return Optional.empty();
@@ -102,14 +105,14 @@ record MembershipPlan(
                 .map(Step.Promote::new);
     }
 
-    /** Whether it is known to fail with no voter. Of a server without a zone that is not known. */
+    /** Returns whether the server has a zone that no voter is in. */
     private boolean bringsZone(String id) {
         String zone = zone(id);
         return !zone.isEmpty()
                 && seen.voters().stream().noneMatch(voter -> zone(voter.id()).equals(zone));
     }
 
-    /** Whether another voter is in its zone, so that the zone keeps a vote without it. */
+    /** Returns whether another voter is in the server's zone. */
     private boolean isDoubled(String id) {
         String zone = zone(id);
         return !zone.isEmpty()
@@ -123,7 +126,10 @@ record MembershipPlan(
         return server == null ? "" : server.zone();
     }
 
-    /** V5: never so that the voters that can be reached are no majority of those that are left. */
+    /**
+     * Returns a step that removes a vote, unless the reachable voters would no longer be a majority of the remaining
+     * ones.
+     */
     private Optional<Step> withoutVote(String id, Step step) {
         List<String> left = seen.voters().stream()
                 .map(Membership.Member::id)
@@ -135,7 +141,7 @@ record MembershipPlan(
         return id.equals(self) ? successor(left).map(Step.HandOver::new) : Optional.of(step);
     }
 
-    /** Who keeps its vote, with the least lag. */
+    /** Returns the reachable, eligible voter with the lowest lag. */
     private Optional<String> successor(List<String> voters) {
         return voters.stream()
                 .filter(voter -> reaches(voter) && isEligible(voter))
@@ -152,7 +158,7 @@ record MembershipPlan(
         return id.equals(self) || MembershipController.isReachable(id, silence);
     }
 
-    /** V5: there are not as many servers that may have a vote as there shall be votes. */
+    /** Returns whether there are fewer eligible servers than desired voters. */
     boolean hasTooFew() {
         return seen.voters().size() < config.desiredVoters()
                 && servers.values().stream().filter(Server::eligible).count() < config.desiredVoters();

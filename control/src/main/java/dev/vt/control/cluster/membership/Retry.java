@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * V6: when a change of the group that failed is tried again: after 1 s, doubling to 60 s, each with a random part. Pure.
+ * The backoff after a failed membership change: 1 s, doubling up to 60 s, with jitter. Pure.
  *
- * @param failures in a row
- * @param notBefore of the next try
+ * @param failures the number of consecutive failures
+ * @param notBefore the earliest time of the next attempt
  */
 record Retry(int failures, Instant notBefore) {
     static final Retry NONE = new Retry(0, Instant.MIN);
@@ -15,10 +15,10 @@ record Retry(int failures, Instant notBefore) {
     private static final Duration FIRST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofSeconds(60);
     private static final int STUCK_AFTER = 10;
-    /** Doubled this often, the first wait is beyond the longest. */
+    /** This many doublings take the first delay past the maximum. */
     private static final int DOUBLINGS = 6;
 
-    /** @param random from 0 to 1: the wait is between half and all of what it would be */
+    /** @param random from 0 to 1; scales the delay to between half and all of its value */
     Retry failed(Instant now, double random) {
         Duration whole = FIRST.multipliedBy(1L << Math.min(failures, DOUBLINGS));
         Duration wait = whole.compareTo(LONGEST) > 0 ? LONGEST : whole;
@@ -30,12 +30,12 @@ record Retry(int failures, Instant notBefore) {
         return !now.isBefore(notBefore);
     }
 
-    /** Ten failures: an operator should look ({@code membership_stuck}). */
+    /** Returns whether there were enough failures to report {@code membership_stuck} to operators. */
     boolean isStuck() {
         return failures >= STUCK_AFTER;
     }
 
-    /** How long to sleep, {@code period} at most. */
+    /** Returns the time until the next attempt, at most {@code period}. */
     Duration until(Instant now, Duration period) {
         if (failures == 0) {
             return period;

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Where a server in Raft mode is reached, in {@code server.joined} as three URLs.
+ * The addresses of a server in Raft mode, stored in {@code server.joined} as three URLs.
  *
  * @param api {@code http://} or {@code https://}
  * @param grpc {@code grpc://}, for nodes, edges and servers
  * @param raft {@code raft://}
  */
 public record ServerAddresses(URI api, URI grpc, URI raft) {
-    /** Empty if it is not one of each. */
+    /** Returns empty unless the list has exactly one valid URL of each kind. */
     public static Optional<ServerAddresses> parse(List<String> addresses) {
         URI api = null;
         URI grpc = null;
@@ -45,12 +45,12 @@ public record ServerAddresses(URI api, URI grpc, URI raft) {
         return List.of(api.toString(), grpc.toString(), raft.toString());
     }
 
-    /** {@code host:port}, IPv6 in brackets. */
+    /** Returns {@code host:port}, with an IPv6 address in brackets. */
     public String raftAddress() {
         return raft.getAuthority();
     }
 
-    /** Names and addresses that its certificate must carry; IPv6 without brackets. */
+    /** Returns the names and addresses that the server's certificate must include, with IPv6 addresses unbracketed. */
     public List<String> hosts() {
         TreeSet<String> hosts = new TreeSet<>();
         for (URI uri : List.of(api, grpc, raft)) {

@@ -9,30 +9,32 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What an operator may ask of the membership (V4–V6). Pure. What is accepted is only wanted; {@link MembershipController} makes
- * the group so, one change at a time. Votes that are already wanted away count as gone here, so that two requests, each harmless
- * alone, do not add up.
+ * Decides operators' membership commands. Pure. An accepted command only records the desired state, which
+ * {@link MembershipController} applies one change at a time. Pending demotions and removals count as done, so that two
+ * requests that are each safe cannot together lose the quorum.
  */
 final class ServerDecider {
-    /** What is asked. */
+    /** A membership command. */
     enum Command {
-        /** May have a vote. */
+        /** Makes the server eligible to vote. */
         PROMOTE,
-        /** Shall have none. */
+        /** Makes the server ineligible to vote. */
         DEMOTE,
-        /** An operator takes it out. */
+        /** Removes the server at an operator's request. */
         REMOVE,
-        /** It goes by itself, leadership first. */
+        /** Removes the server at its own request, after it transfers leadership. */
         LEAVE
     }
 
     /**
-     * @param raft false in direct mode, where nobody votes (V13)
-     * @param live every server that has not left
-     * @param voters ids, of the group as it is; in direct mode whoever leads
-     * @param reachable ids of those that answer the leader, and of the leader
-     * @param leader id of who leads and decides this
-     * @param lag how many committed entries each other member lacks; who is not in it has not said
+     * The state of the Raft group.
+     *
+     * @param raft false in direct mode, which has no voting
+     * @param live all servers that have not left
+     * @param voters the ids of the current voters; in direct mode, the leader
+     * @param reachable the ids of the leader and the servers that respond to it
+     * @param leader the leader's id
+     * @param lag the number of committed entries that each other member lacks; absent if unknown
      */
     record Facts(
             boolean raft,
@@ -49,7 +51,7 @@ final class ServerDecider {
         }
     }
 
-    /** V4: more entries than these behind is too far for a vote, and for leading. */
+    /** The maximum lag, in entries, of a server that leadership can be transferred to. */
     static final long CAUGHT_UP = 1000;
 
     private ServerDecider() {}
@@ -69,33 +71,36 @@ final class ServerDecider {
         };
     }
 
-    /** V4: the zone only orders promotions and demotions to come, so it may be said of any server at any time. */
+    /** A zone can be set at any time, because it only affects the order of future promotions and demotions. */
     static Decision<NewEvent> zone(Server server, String zone) {
         return server.zone().equals(zone) ? Decision.unchanged() : Decision.accept(Servers.zone(server.id(), zone));
     }
 
-    /** Who shall lead; nothing if it does. A leader that must first catch up would be a gap in which nobody writes. */
+    /**
+     * Decides a leadership transfer, and returns the new leader's id. A lagging target is refused, because writes would
+     * stall while it catches up.
+     */
     static Decision<String> transfer(Server server, Facts facts) {
         if (!facts.raft()) {
             return Decision.refuse(
-                    ErrorCode.NOT_SUPPORTED, "the log is in direct mode, where the lock decides who leads");
+                    ErrorCode.NOT_SUPPORTED, "leadership cannot be transferred in direct mode, where a database lock determines the leader");
         }
         if (server.id().equals(facts.leader())) {
             return Decision.unchanged();
         }
         if (!facts.voters().contains(server.id()) || !server.eligible()) {
-            return Decision.refuse(ErrorCode.SERVER_NOT_VOTER, "a server without a vote cannot lead");
+            return Decision.refuse(ErrorCode.SERVER_NOT_VOTER, "only a voter can become the leader");
         }
         if (!facts.reachable().contains(server.id())) {
-            return Decision.refuse(ErrorCode.SERVER_LAGGING, "the server does not answer the leader");
+            return Decision.refuse(ErrorCode.SERVER_LAGGING, "the server is not responding to the leader");
         }
         long lag = facts.lag().getOrDefault(server.id(), Long.MAX_VALUE);
         return lag > CAUGHT_UP
-                ? Decision.refuse(ErrorCode.SERVER_LAGGING, "the server lacks more than " + CAUGHT_UP + " entries")
+                ? Decision.refuse(ErrorCode.SERVER_LAGGING, "the server lags by more than " + CAUGHT_UP + " log entries")
                 : Decision.accept(server.id());
     }
 
-    /** V5: the voters that can be reached must be a majority of those that are left. */
+    /** Returns whether, without this server, the reachable voters would not be a majority of the remaining voters. */
     static boolean losesQuorum(Server server, Facts facts) {
         if (!facts.voters().contains(server.id())) {
             return false;
@@ -118,10 +123,10 @@ final class ServerDecider {
 
     private static Decision<NewEvent> unsafe() {
         return Decision.refuse(
-                ErrorCode.QUORUM_UNSAFE, "the voters that would be left and can be reached are no majority");
+                ErrorCode.QUORUM_UNSAFE, "the remaining reachable voters would not form a quorum");
     }
 
     private static Decision<NewEvent> direct() {
-        return Decision.refuse(ErrorCode.NOT_SUPPORTED, "the log is in direct mode, where servers have no votes");
+        return Decision.refuse(ErrorCode.NOT_SUPPORTED, "servers do not vote in direct mode");
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** {@code server.*} → the core view {@code servers}. */
+/** Projects {@code server.*} events into the core view {@code servers}. */
 final class ServerProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
             "servers",
@@ -95,7 +95,7 @@ final class ServerProjection implements Projection {
                         tx,
                         event,
                         Map.of("voter_eligible", payload.path("voter_eligible").asBoolean()));
-            // With the reason, so that the server can be told which of them it was.
+            // Store the reason as the state, so that the departed server can report it.
             case "server.left" ->
                 TABLE.update(
                         tx,

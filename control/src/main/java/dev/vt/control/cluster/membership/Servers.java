@@ -17,14 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What other nouns may know of servers, and how they change. Thread-safe. */
+/** The facade for servers: looks them up and builds their events. Thread-safe. */
 public final class Servers {
     /**
-     * @param voter as the group was when the controller last wrote it down
-     * @param eligible whether it may have a vote, if there are not enough (V4)
-     * @param condition code of what is wrong with it; empty if nothing is
-     * @param zone whose failure takes it along; empty if nobody has said (V4)
-     * @param addresses empty for a server that joined without them, in direct mode
+     * A server that has not left the cluster.
+     *
+     * @param voter whether it was a voter when the controller last recorded the group
+     * @param eligible whether it may be promoted when there are too few voters
+     * @param condition the code of its current problem; empty if there is none
+     * @param zone its failure domain; empty if not set
+     * @param addresses empty for a server that joined in direct mode, without addresses
      */
     public record Server(
             String id,
@@ -43,7 +45,7 @@ public final class Servers {
         this.state = state;
     }
 
-    /** Those that have not left, by id. */
+    /** Returns the servers that have not left, ordered by id. */
     public List<Server> live() {
         return state.read(handle -> handle.createQuery(
                         "SELECT id, resource_version, name, member, voter_eligible, state,"
@@ -66,7 +68,7 @@ public final class Servers {
         return live().stream().filter(server -> server.id().equals(id)).findFirst();
     }
 
-    /** Those that left or were removed, with the reason of their {@code server.left}. */
+    /** Returns the servers that left or were removed, with the reason from their {@code server.left}. */
     Map<String, String> gone() {
         return state.read(handle -> handle
                 .createQuery("SELECT id, state FROM servers WHERE deleted_at IS NOT NULL ORDER BY id")
@@ -89,9 +91,9 @@ public final class Servers {
     }
 
     /**
-     * Puts a new server into the draft; the caller consumes the token in the same draft.
+     * Adds a new server to the draft. The caller must consume the enrollment token in the same draft.
      *
-     * @param zone as the token's label says; empty if it does not
+     * @param zone from the token's label; empty if it has none
      */
     public static void enroll(
             Draft draft, String id, String name, List<String> addresses, String version, String zone) {
@@ -99,7 +101,7 @@ public final class Servers {
                 .require(
                         new Precondition.Claim("server_name", name, key(id)),
                         ErrorCode.NAME_TAKEN,
-                        "another server has this name")
+                        "another server already has this name")
                 .append(joined(id, name, addresses, version));
         if (!zone.isEmpty()) {
             draft.append(zone(id, zone));
@@ -113,7 +115,7 @@ public final class Servers {
         return new NewEvent(key(id), "server.joined", Owner.NONE, payload);
     }
 
-    /** Goes with {@link #left}: its name may be that of the server that takes its place. */
+    /** Releases the server's name for reuse. Use it together with {@link #left}. */
     static Precondition freed(String id) {
         return new Precondition.ReleaseAll(key(id));
     }
@@ -133,7 +135,7 @@ public final class Servers {
                 key(id), "server.zone_set", Owner.NONE, Json.object().put("zone", zone));
     }
 
-    /** Goes with {@link #recovered}. */
+    /** Releases the names of all servers except the survivor. Use it together with {@link #recovered}. */
     public static List<Precondition> freed(List<Server> live, Optional<String> survivor) {
         return live.stream()
                 .map(Server::id)
@@ -143,11 +145,11 @@ public final class Servers {
     }
 
     /**
-     * How a cluster goes on of which servers, and perhaps events, are lost (B2, B3).
+     * Returns the events with which a cluster resumes after losing servers, and possibly events.
      *
-     * @param survivor the only one that stays
+     * @param survivor the only server that remains
      * @param kind {@code backup} or {@code survivor}
-     * @param last the last event that is left
+     * @param last the id of the last surviving event
      */
     public static List<NewEvent> recovered(
             Cluster cluster, List<Server> live, Optional<String> survivor, String kind, long last, int epoch) {
@@ -157,7 +159,7 @@ public final class Servers {
                 LogRecovery.EVENT,
                 Owner.NONE,
                 Json.object().put("kind", kind).put("last_event_id", last).put("recovery_epoch", epoch)));
-        // One program is all there is (S25).
+        // Only this server remains, so the cluster can use its feature level.
         for (int level = cluster.featureLevel() + 1; level <= FeatureLevels.SUPPORTED; level++) {
             events.add(new NewEvent(
                     Cluster.key(cluster.id()),
@@ -172,7 +174,7 @@ public final class Servers {
         return events;
     }
 
-    /** Writes down what the group has become. */
+    /** Appends an event that records a change to the server in the Raft group. */
     static void changed(Draft draft, Server server, String type, ObjectNode payload) {
         draft.expect(key(server.id()), server.version())
                 .append(new NewEvent(key(server.id()), type, Owner.NONE, payload));

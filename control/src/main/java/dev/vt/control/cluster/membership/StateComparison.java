@@ -20,23 +20,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What servers tell each other every ten seconds; first of all whether this server's log and views are the others' (S13). One virtual thread asks every other server for the chain's hash at
- * an event that was the newest here one period ago, so that whoever keeps up has it, and for the digests of its views. Each server
- * judges itself: one that is wrong cannot be trusted to be told. It never becomes right again.
+ * Compares this server's log and views with those of the other servers every ten seconds, and exchanges other status
+ * with them. One virtual thread asks each server for its view digests, and for its chain hash at the event that was the
+ * newest here one period ago, which any server that keeps up has.
+ *
+ * <p>Each server decides for itself whether it has diverged, and does not rely on being told. Divergence is permanent.
  */
 public final class StateComparison implements AutoCloseable {
-    /** How another server is asked. */
+    /** The client that queries another server. */
     @FunctionalInterface
     public interface Peer {
-        /** Empty if it does not answer in time. */
+        /** Returns empty if the server does not respond in time. */
         Optional<Answer> ask(Server server, long eventId);
     }
 
     /**
-     * Who goes by which authorities, as one server sees it (SC-7).
+     * One server's report on the progress of a CA rotation.
      *
-     * @param authorities fingerprints of those in force there, the one that issues first
-     * @param members ids of nodes and edges heard there that go by the same
+     * @param authorities the fingerprints of that server's active CAs, the issuer's first
+     * @param members the ids of the nodes and edges connected to it that use the same CAs
      */
     public record Followers(List<String> authorities, Set<String> members) {
         static final Followers UNKNOWN = new Followers(List.of(), Set.of());
@@ -48,11 +50,13 @@ public final class StateComparison implements AutoCloseable {
     }
 
     /**
-     * @param chainHash at the event that was asked for; empty if the server has not got it
-     * @param views of the last boundaries; those of two servers need not be the same ones
-     * @param featureLevel that its program understands; 0 from one that does not say so
-     * @param heardNodes ids of nodes whose heartbeats it gets
-     * @param followers who goes by the authorities in force there
+     * Another server's response.
+     *
+     * @param chainHash the hash at the requested event; empty if the server does not have that event
+     * @param views the view digests at recent boundaries, which may differ between servers
+     * @param featureLevel the level that the server supports; 0 if it does not report one
+     * @param heardNodes the ids of the nodes whose heartbeats it receives
+     * @param followers the members that use its active CAs
      */
     public record Answer(
             Optional<String> chainHash,
@@ -83,13 +87,13 @@ public final class StateComparison implements AutoCloseable {
     private volatile Map<String, Integer> levels = Map.of();
     private volatile Set<String> heardNodes = Set.of();
     private volatile Map<String, Followers> followers = Map.of();
-    /** Used by our thread only. */
+    /** Used only by the comparison thread. */
     private long mark;
 
     /**
-     * @param views of this server
-     * @param leader id
-     * @param stopServing called when this server is found to be wrong, and every second after: it may lead again
+     * @param views this server's view digests
+     * @param leader the leader's id
+     * @param stopServing called when this server has diverged, and then every second, because it could be elected again
      */
     public StateComparison(
             StateReader state,
@@ -107,7 +111,7 @@ public final class StateComparison implements AutoCloseable {
         this.stopServing = stopServing;
     }
 
-    /** Once, after the store is open. */
+    /** Call it once, after the store is open. */
     public void start() {
         mark = state.head();
         thread.start();
@@ -117,22 +121,25 @@ public final class StateComparison implements AutoCloseable {
         return isDiverged(self);
     }
 
-    /** As this server sees it; who does not answer stays what it was. */
+    /**
+     * Returns whether this server considers the given one diverged. A server that does not respond keeps its last
+     * status.
+     */
     public boolean isDiverged(String serverId) {
         return diverged.contains(serverId);
     }
 
-    /** The feature level of a server's program, by the last round; 0 if it did not answer then. */
+    /** Returns the feature level that a server reported in the last round, or 0 if it did not respond. */
     public int understands(String serverId) {
         return levels.getOrDefault(serverId, 0);
     }
 
-    /** Whether another server had heard the node when it was asked last, at most a quarter of a minute ago. */
+    /** Returns whether another server was receiving the node's heartbeats in the last round, at most 15 seconds ago. */
     public boolean isHeardElsewhere(String nodeId) {
         return heardNodes.contains(nodeId);
     }
 
-    /** What a server said of the authorities in the last round; nothing if it did not answer then. */
+    /** Returns a server's CA report from the last round, or an empty report if it did not respond. */
     public Followers followers(String serverId) {
         return followers.getOrDefault(serverId, Followers.UNKNOWN);
     }
@@ -195,7 +202,7 @@ public final class StateComparison implements AutoCloseable {
         byLog.stream()
                 .filter(server -> !isDiverged(server))
                 .forEach(server -> log.error(
-                        "a server's log differs (state_diverged); it must be seeded again"
+                        "a server's log has diverged (state_diverged); it must join again with an empty data directory"
                                 + " server={} event={} hashes={}",
                         server,
                         event,
@@ -203,7 +210,7 @@ public final class StateComparison implements AutoCloseable {
         byViews.forEach((server, names) -> {
             if (!isDiverged(server)) {
                 log.error(
-                        "a server's views differ (state_diverged); it must be seeded again server={} views={}",
+                        "a server's views have diverged (state_diverged); it must join again with an empty data directory server={} views={}",
                         server,
                         names);
             }
@@ -213,7 +220,7 @@ public final class StateComparison implements AutoCloseable {
         diverged = Set.copyOf(after);
     }
 
-    /** The chain's hash at an event of this server; empty if it is not here. */
+    /** Returns this server's chain hash at an event, or empty if it does not have the event. */
     public static Optional<String> chainHash(StateReader state, long eventId) {
         return state.events(eventId - 1, 1).stream()
                 .filter(event -> event.eventId() == eventId)
@@ -221,7 +228,7 @@ public final class StateComparison implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Nothing is interrupted: that would break a database connection. */
+    /** Does not interrupt the thread, because that would break its database connection. */
     @Override
     public void close() {
         closing.countDown();

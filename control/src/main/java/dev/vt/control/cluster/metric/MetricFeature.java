@@ -12,7 +12,7 @@ public final class MetricFeature implements Feature {
     private final ServerMetrics metrics;
     private final Runnable gauges;
 
-    /** @param gauges puts the present readings into the registry; run before each scrape */
+    /** @param gauges updates the gauges; runs before each scrape */
     public MetricFeature(ServerMetrics metrics, Runnable gauges) {
         this.metrics = metrics;
         this.gauges = gauges;

@@ -1,11 +1,11 @@
 package dev.vt.control.cluster.metric;
 
-/** Is told of every call that ended. Called on the calls' threads: implementations only count. */
+/** Receives the outcome of every gRPC call. It runs on the call's thread, so implementations must only count. */
 @FunctionalInterface
 public interface RpcObserver {
     /**
-     * @param method {@code vt.cluster.v1.NodeService/Drain}
-     * @param code {@code ok}, or the code of the refusal
+     * @param method for example {@code vt.cluster.v1.NodeService/Drain}
+     * @param code {@code ok}, or the error code of the refusal
      */
     void called(String method, String code);
 }

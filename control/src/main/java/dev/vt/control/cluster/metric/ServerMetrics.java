@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The server's registry: counts on the hot path without a lock, asks the gauges when it is scraped. Thread-safe. */
+/** The server's metrics registry. Counters and timers are lock-free; gauges are set before each scrape. Thread-safe. */
 public final class ServerMetrics
         implements LogMetrics, HttpObserver, RpcObserver, RenewalObserver, ReconcileObserver, AutoCloseable {
     public static final String CONTENT_TYPE = "application/openmetrics-text; version=1.0.0; charset=utf-8";
@@ -49,9 +49,9 @@ public final class ServerMetrics
     };
 
     /**
-     * One reading of a gauge.
+     * One value of a gauge.
      *
-     * @param labels values in the order of the family's labels
+     * @param labels the label values, in the order of the family's labels
      */
     public record Reading(List<String> labels, double value) {
         public Reading {
@@ -89,7 +89,7 @@ public final class ServerMetrics
         gc.bindTo(registry);
     }
 
-    /** Counts one; more than 200 different label sets of a family are one called {@code other}. */
+    /** Increments a counter. Label sets beyond the family's limit of 200 are counted as {@code other}. */
     public void count(Family family, String... labels) {
         add(family, 1, labels);
     }
@@ -159,12 +159,12 @@ public final class ServerMetrics
         return out;
     }
 
-    /** What this server is; a family of its own kind, whose name OpenMetrics gives the suffix {@code _info}. */
+    /** Sets the build information, an OpenMetrics info family whose name gets the suffix {@code _info}. */
     public void build(String version, int featureLevel) {
         build.setLabelValues(version, Integer.toString(featureLevel));
     }
 
-    /** As OpenMetrics text. */
+    /** Returns all metrics as OpenMetrics text. */
     public String scrape() {
         return registry.scrape("application/openmetrics-text");
     }

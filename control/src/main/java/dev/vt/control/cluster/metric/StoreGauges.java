@@ -9,7 +9,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jdbi.v3.core.Handle;
 
-/** Reads the gauges: the log, its views, its consumers, nodes and instances. Thread-safe. */
+/** Updates the gauges of the event log, its views and its consumers. Thread-safe. */
 public final class StoreGauges implements Runnable {
     private final ServerMetrics metrics;
     private final ControlStore store;

@@ -1,9 +1,9 @@
 /**
- * What the server counts about itself (observability-and-ops.md §1), as OpenMetrics at {@code /metrics}, for operators.
+ * The server's metrics, served to operators as OpenMetrics at {@code /metrics}.
  *
- * <p>{@link dev.vt.control.cluster.metric.Families} is the only list of families; a label that is not declared there cannot be written
- * (OB1). Names of hosts, tenants and things are never labels. What has many values is cut at 200 series, the rest is
- * {@code other}.
+ * <p>{@link dev.vt.control.cluster.metric.Families} is the only list of metric families, and a label that is not
+ * declared there cannot be written. Names of hosts, tenants and resources are never labels. A family has at most 200
+ * series; further values are reported as {@code other}.
  */
 @NullMarked
 package dev.vt.control.cluster.metric;

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This server's event store as nouns see it. It exists before the store is open, because the store wants the nouns'
- * projections; using it earlier is a bug. Thread-safe once {@link #open} has returned.
+ * The handle through which features use this server's event store. It is created before the store opens, because
+ * opening needs the features' projections. Using it before then is a bug. Thread-safe once {@link #open} has returned.
  */
 public final class ControlStore implements StateReader, EventLog, EventReader, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ControlStore.class);
@@ -41,19 +41,19 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
     private volatile EventSchemas schemas = EventSchemas.builder().build();
 
     /**
-     * Called once, before anything else.
+     * Opens the store. Call it once, before any other method.
      *
-     * @param known whose levels are held when something is appended (S25)
+     * @param known the event schemas, whose feature levels are enforced on append
      */
     public void open(EventSchemas known, Supplier<EventStore> opener) {
         schemas = known;
         open(opener);
     }
 
-    /** As {@link #open(EventSchemas, Supplier)}, for a log that knows one level. */
+    /** Like {@link #open(EventSchemas, Supplier)}, without enforcing feature levels. */
     public void open(Supplier<EventStore> opener) {
         if (store != null) {
-            throw new IllegalStateException("the store is open");
+            throw new IllegalStateException("the store is already open");
         }
         store = opener.get();
     }
@@ -73,13 +73,13 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
             return visible(store().log().append(batch));
         } catch (ApplyHaltedException e) {
             log.error("cannot append, apply has halted batch={}", batch.batchId(), e);
-            throw new ProblemException(Problem.of(ErrorCode.APPLY_HALTED, "the log has halted; an operator is needed"));
+            throw new ProblemException(Problem.of(ErrorCode.APPLY_HALTED, "the event log has halted; an operator must intervene"));
         }
     }
 
     /**
-     * The leader may have applied it before this server did: whoever appended reads it here; and whoever was rejected because these
-     * views are behind reads newer ones.
+     * Waits briefly for this server to catch up with the leader, so that a caller reads its own write, or retries a
+     * rejected one with newer views.
      */
     private AppendResult visible(AppendResult result) {
         try {
@@ -96,7 +96,9 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
         return result;
     }
 
-    /** S25: what not every server can read is not written. Whoever would write it asks for the level first. */
+    /**
+     * Refuses events that not all servers can read yet. A feature that writes such events should check the level first.
+     */
     private void holdLevel(Batch batch) {
         int needed = batch.events().stream()
                 .mapToInt(event -> schemas.level(event.type(), event.version()))
@@ -105,12 +107,12 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
         if (needed > 1 && needed > featureLevel()) {
             throw new ProblemException(Problem.of(
                             ErrorCode.NOT_SUPPORTED,
-                            "this needs feature level " + needed + ", which not all servers understand yet")
-                    .withHint("run the same program on every server: vt cluster servers"));
+                            "this operation requires feature level " + needed + ", which not all servers support yet")
+                    .withHint("run the same version on every server: vt cluster servers"));
         }
     }
 
-    /** What every server understands, by the log (S25). */
+    /** Returns the cluster's feature level, which all servers support. */
     public int featureLevel() {
         return read(handle -> handle.createQuery("SELECT feature_level FROM clusters ORDER BY id LIMIT 1")
                 .mapTo(Integer.class)
@@ -153,14 +155,14 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
         return awaitBeyond(eventId - 1, limit) >= eventId;
     }
 
-    /** A database that does not answer now is unavailable, not a defect of ours. */
+    /** Reports an unreachable database as {@code unavailable} instead of an internal error. */
     private static <T> T reachable(Supplier<T> query) {
         try {
             return query.get();
         } catch (RuntimeException e) {
             if (isUnreachable(e)) {
-                log.warn("the database does not answer", e);
-                throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the database does not answer"));
+                log.warn("the database is not responding", e);
+                throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the database is not responding"));
             }
             throw e;
         }

@@ -14,22 +14,22 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * The directory of one server, only its owner's.
+ * The data directory of one server, private to its owner.
  *
  * <pre>
  * lock             held while a server runs here
- * server-id        srv_…, made once
- * postgres/        the embedded PostgreSQL, unless a URL points at another
- * master.key       the key that wraps all others
- * backups/         of the control plane, sealed by the master key
- * ca.pem           the cluster authority's certificate, for those who join
- * bootstrap-code   until the first operator is made
- * recovery-code    after {@code vt server recover-operator}, until it is used
- * raft.json        in Raft mode: how this server came into its cluster
+ * server-id        srv_…, created once
+ * postgres/        the embedded PostgreSQL, unless an external one is configured
+ * master.key       the key that wraps all other keys
+ * backups/         control plane backups, encrypted with the master key
+ * ca.pem           the cluster's CA certificate, for joining machines
+ * bootstrap-code   exists until the first operator is created
+ * recovery-code    written by {@code vt server recover-operator}; exists until it is used
+ * raft.json        in Raft mode: how this server joined its cluster
  * raft/            in Raft mode: the Raft log
- * recovering       while vt server restore works; a server does not start on half of a cluster
- * joining.key      while vt server join works; a server does not start before that has ended
- * server.key, server.pem, server-ca.pem   in Raft mode: by what the other servers know this one
+ * recovering       exists while vt server restore runs; prevents a server from starting
+ * joining.key      exists while vt server join runs; prevents a server from starting
+ * server.key, server.pem, server-ca.pem   in Raft mode: this server's TLS identity among the servers
  * </pre>
  */
 public final class DataDir implements AutoCloseable {
@@ -42,9 +42,9 @@ public final class DataDir implements AutoCloseable {
     }
 
     /**
-     * Makes the directory if it is not there, and takes its lock; a lock ends with the process that holds it.
+     * Creates the directory if necessary and locks it. The lock is released when the process exits.
      *
-     * @throws DataDirBusyException if another process runs on it
+     * @throws DataDirBusyException if another process holds the lock
      */
     public static DataDir open(Path root) {
         try {
@@ -69,7 +69,7 @@ public final class DataDir implements AutoCloseable {
         try {
             return channel.tryLock() != null;
         } catch (OverlappingFileLockException e) {
-            // Held by this very process.
+            // This process already holds the lock.
             return false;
         }
     }
@@ -86,7 +86,7 @@ public final class DataDir implements AutoCloseable {
         return masterKeyOf(root);
     }
 
-    /** Of a data directory that nobody has opened. */
+    /** Returns the path of the master key without opening the data directory. */
     public static Path masterKeyOf(Path root) {
         return root.resolve("master.key");
     }
@@ -99,7 +99,7 @@ public final class DataDir implements AutoCloseable {
         return root.resolve("recovering");
     }
 
-    /** From now on no server starts here, until {@link #recovered}. */
+    /** Marks a restore as in progress. No server starts here until {@link #recovered}. */
     public void recover() {
         publish(recovering(), "vt server restore has not finished\n");
     }
@@ -108,17 +108,17 @@ public final class DataDir implements AutoCloseable {
         Files.deleteIfExists(recovering());
     }
 
-    /** Whether it has its part of a cluster: the authority's certificate is what is written last. */
+    /** Returns whether the directory belongs to a cluster. The CA certificate is the last file written. */
     public boolean isInitialised() {
         return Files.exists(root.resolve("ca.pem"));
     }
 
-    /** Whether a restore was broken off. */
+    /** Returns whether a restore was interrupted. */
     public boolean isHalfRecovered() {
         return Files.exists(recovering());
     }
 
-    /** Copies the cluster's master key to its place, for its owner only; one of a join that was refused goes. */
+    /** Installs the cluster's master key, readable only by its owner. It replaces any key left by a refused join. */
     public void takeMasterKey(Path from) throws IOException {
         Path next = root.resolve("master.key.new");
         Files.deleteIfExists(next);
@@ -127,14 +127,14 @@ public final class DataDir implements AutoCloseable {
         Files.move(next, masterKey(), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** The id that the cluster gave. */
+    /** Stores the id that the cluster assigned. */
     public void setServerId(String id) throws IOException {
         Path next = root.resolve("server-id.new");
         Files.writeString(next, id + "\n", StandardCharsets.US_ASCII);
         Files.move(next, root.resolve("server-id"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** This server's id; made at the first call. */
+    /** Returns this server's id, creating it on the first call. */
     public String serverId(IdSource ids) {
         Path file = root.resolve("server-id");
         try {
@@ -155,7 +155,7 @@ public final class DataDir implements AutoCloseable {
         }
     }
 
-    /** Replaces a file that anybody on this machine may read, in one step. */
+    /** Atomically replaces a world-readable file. */
     public static void publish(Path file, String content) {
         try {
             Path next = file.resolveSibling(file.getFileName() + ".new");

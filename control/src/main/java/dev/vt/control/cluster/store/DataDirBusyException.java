@@ -2,11 +2,11 @@ package dev.vt.control.cluster.store;
 
 import java.nio.file.Path;
 
-/** Another server runs on this data directory. */
+/** Thrown when another server is already running on the data directory. */
 public final class DataDirBusyException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     DataDirBusyException(Path root) {
-        super("another server runs on " + root);
+        super("another server is already running on " + root);
     }
 }

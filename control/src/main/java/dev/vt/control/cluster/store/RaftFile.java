@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * {@code raft.json} of the data directory: that this server keeps its log by Raft, and how it came to it.
+ * The data directory's {@code raft.json}, which records that this server uses Raft mode and how it joined.
  *
  * @param seed the gRPC address of the server through which it joined; empty on the first server of a cluster
- * @param refused ids of servers that are let in no more, known before the log is open: those of a group that was given up
- * @param flags with which it says where it is reached; the others know it there, so it keeps them
+ * @param refused the ids of servers from before a recovery, which must be refused even before the log is open
+ * @param flags the flags that set this server's advertised addresses, stored because the other servers know it by them
  */
 public record RaftFile(Optional<URI> seed, Set<String> refused, SortedMap<String, String> flags) {
     private static final String NAME = "raft.json";
@@ -34,7 +34,7 @@ public record RaftFile(Optional<URI> seed, Set<String> refused, SortedMap<String
         this(seed, Set.of(), new TreeMap<>());
     }
 
-    /** Empty in direct mode. */
+    /** Returns empty in direct mode. */
     public static Optional<RaftFile> load(Path dataDir) {
         Path file = dataDir.resolve(NAME);
         if (!Files.exists(file)) {

@@ -29,11 +29,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the cluster's authority as a side record: its key sealed by the master key, its certificate in clear. While it changes (SC-7)
- * the record also says how far that is and who is trusted beside it, and the key of the next authority waits in a second record.
+ * Stores the cluster's certificate authority (CA) in a side record: the private key wrapped by the master key, and the
+ * certificate in plain text. During a rotation the record also holds the current step and the second trusted
+ * certificate, and the next CA's key is stored in a second record.
  */
 public final class Authorities {
-    /** Of the cluster's aggregate; what is trusted changes with it. */
+    /** The event appended to the cluster aggregate whenever the set of trusted CAs changes. */
     public static final String CHANGED = "cluster.authority_changed";
 
     private static final String KIND = "wrapped_key";
@@ -51,10 +52,10 @@ public final class Authorities {
     private Authorities() {}
 
     /**
-     * What may be known of the authority.
+     * The public state of the CA.
      *
-     * @param trusted the one that issues first
-     * @param since when this step was taken; null: there was no change yet
+     * @param trusted the trusted CA certificates, the issuing one first
+     * @param since when the current step started; null if the CA was never rotated
      */
     public record Standing(
             AuthorityStep step,
@@ -64,7 +65,7 @@ public final class Authorities {
             trusted = List.copyOf(trusted);
         }
 
-        /** SHA-256 of each, in hexadecimal digits. */
+        /** Returns the SHA-256 of each trusted certificate, in hexadecimal. */
         public List<String> fingerprints() {
             return trusted.stream().map(CertificateAuthority::fingerprint).toList();
         }
@@ -84,17 +85,17 @@ public final class Authorities {
         }
     }
 
-    /** Empty before the first leader has made it, as far as this server's views go. */
+    /** Returns the state of the CA, or empty until this server's views contain the CA that the first leader creates. */
     public static Optional<Standing> standing(StateReader state) {
         return state.side(KIND, KEY).map(record -> Standing.of(Json.parse(record.content())));
     }
 
-    /** Whether the first leader has made it, as far as this server's views go. */
+    /** Returns whether this server's views contain the CA yet. */
     public static boolean exists(StateReader state) {
         return state.side(KIND, KEY).isPresent();
     }
 
-    /** SHA-256 of the certificate of the one that issues, in hexadecimal digits; empty before there is one. */
+    /** Returns the SHA-256 of the issuing CA's certificate in hexadecimal, or an empty string if there is no CA yet. */
     public static String fingerprint(StateReader state) {
         return standing(state)
                 .map(standing -> standing.fingerprints().getFirst())
@@ -102,10 +103,12 @@ public final class Authorities {
     }
 
     /**
-     * The cluster's authority; the first leader makes it. Of two servers that try at once one wins, and both get the same.
+     * Opens the cluster's CA, and creates it if this is the first leader. If two servers race, one wins and both get
+     * the same CA.
      *
-     * @param life of what it signs, asked each time
-     * @throws CertificateAuthorityException if there is none and this server may not append, or if it does not open
+     * @param life the lifetime of issued certificates, read for each certificate
+     * @throws CertificateAuthorityException if there is no CA and this server cannot append, or if the CA cannot be
+     *     opened
      */
     static AuthoritySet openOrCreate(
             StateReader state, SystemMutations mutations, KeyWrapper keys, Supplier<Duration> life, Clock clock) {
@@ -119,7 +122,7 @@ public final class Authorities {
             });
             if (outcome instanceof SystemMutations.Outcome.Refused(var problem)) {
                 throw new CertificateAuthorityException(
-                        "cannot keep a new certificate authority: "
+                        "cannot store the new certificate authority: "
                                 + problem.code().code(),
                         null);
             }
@@ -127,19 +130,19 @@ public final class Authorities {
         return open(state, keys, life, clock);
     }
 
-    /** @throws CertificateAuthorityException if there is none, or if it does not open */
+    /** @throws CertificateAuthorityException if there is no CA, or if it cannot be opened */
     static AuthoritySet open(StateReader state, KeyWrapper keys, Supplier<Duration> life, Clock clock) {
         JsonNode record = state.side(KIND, KEY)
                 .map(found -> Json.parse(found.content()))
-                .orElseThrow(() -> new CertificateAuthorityException("the certificate authority is not there", null));
+                .orElseThrow(() -> new CertificateAuthorityException("the cluster has no certificate authority", null));
         return new AuthoritySet(
                 open(record, keys, life, clock), Standing.of(record).trusted());
     }
 
     /**
-     * Begins a change: from now on {@code next} is trusted, too.
+     * Starts a rotation: {@code next} becomes trusted in addition to the current CA.
      *
-     * @param cluster whose authority it is
+     * @param cluster the cluster's aggregate
      */
     public static void begin(
             Draft draft, StateReader state, AggregateKey cluster, CertificateAuthority next, KeyWrapper keys) {
@@ -150,12 +153,12 @@ public final class Authorities {
         put(draft, cluster, record, AuthorityStep.TRUSTING);
     }
 
-    /** Takes the next step of the change that is under way. */
+    /** Advances the rotation in progress by one step. */
     public static void advance(Draft draft, StateReader state, AggregateKey cluster) {
         SideRecord before = current(draft, state);
         ObjectNode record = (ObjectNode) Json.parse(before.content());
         switch (AuthorityStep.of(record.path("step").asText())) {
-            case SETTLED -> throw new IllegalStateException("the authority does not change");
+            case SETTLED -> throw new IllegalStateException("no CA rotation is in progress");
             case TRUSTING -> {
                 SideRecord waiting = state.side(KIND, NEXT).orElseThrow();
                 ObjectNode next = (ObjectNode) Json.parse(waiting.content());

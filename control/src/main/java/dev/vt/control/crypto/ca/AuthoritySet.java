@@ -5,31 +5,31 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The authorities in force at one moment: one issues, and while it changes another is trusted beside it (SC-7).
+ * The CAs that are active at one moment: the issuer, and during a rotation a second trusted CA.
  *
- * @param trusted the certificate of the one that issues first
+ * @param trusted the trusted CA certificates, the issuer's first
  */
 public record AuthoritySet(CertificateAuthority issuer, List<X509Certificate> trusted) {
     public AuthoritySet {
         trusted = List.copyOf(trusted);
     }
 
-    /** One that does not change. */
+    /** Returns a set with a single CA. */
     public static AuthoritySet of(CertificateAuthority only) {
         return new AuthoritySet(only, List.of(only.certificate()));
     }
 
-    /** Whether one of them signed a certificate, be it over or not. */
+    /** Returns whether a trusted CA signed the certificate. Expiry is not checked. */
     public boolean signed(X509Certificate certificate) {
         return trusted.stream().anyMatch(authority -> CertificateAuthority.signed(authority, certificate));
     }
 
-    /** SHA-256 of each, in order. */
+    /** Returns the SHA-256 of each trusted certificate, in order. */
     public List<String> fingerprints() {
         return trusted.stream().map(CertificateAuthority::fingerprint).toList();
     }
 
-    /** What clients trust. */
+    /** Returns the PEM bundle that clients must trust. */
     public String pem() {
         return trusted.stream().map(CertificateAuthority::pem).collect(Collectors.joining());
     }

@@ -2,13 +2,13 @@ package dev.vt.control.crypto.ca;
 
 import java.util.Locale;
 
-/** How far a change of the cluster's authority is (SC-7). */
+/** The step that a rotation of the cluster's CA has reached. */
 public enum AuthorityStep {
-    /** There is one authority. */
+    /** No rotation is in progress; there is one CA. */
     SETTLED,
-    /** The next one is trusted, too; the old one still issues. */
+    /** The next CA is trusted too, but the old CA still issues certificates. */
     TRUSTING,
-    /** The new one issues; the old one, whose key is gone, is still trusted. */
+    /** The new CA issues certificates. The old CA's key is deleted, but its certificate is still trusted. */
     ISSUING;
 
     public String wire() {

@@ -49,11 +49,11 @@ import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 
-/** Signs certificates (RFC 5280) with the cluster's key. Thread-safe. */
+/** Signs X.509 certificates (RFC 5280) with the cluster's CA key. Thread-safe. */
 public final class CertificateAuthority {
     private static final String CURVE = "secp256r1";
     private static final Duration AUTHORITY_LIFE = Duration.ofDays(3650);
-    // Clocks of machines that join may be behind.
+    // The clock of a joining machine may be behind.
     private static final Duration BACKDATED = Duration.ofHours(1);
 
     private final PrivateKey key;
@@ -69,7 +69,7 @@ public final class CertificateAuthority {
         this.clock = clock;
     }
 
-    /** A certificate with its key. */
+    /** A certificate chain and its private key. */
     public record Identity(PrivateKey key, List<X509Certificate> chain) {
         public Identity {
             chain = List.copyOf(chain);
@@ -77,9 +77,9 @@ public final class CertificateAuthority {
     }
 
     /**
-     * A new authority with a key of its own, in memory only.
+     * Creates a CA with a new key, in memory only.
      *
-     * @param life of what it signs, asked each time (SC-6)
+     * @param life the lifetime of issued certificates, read for each certificate
      */
     public static CertificateAuthority create(Supplier<Duration> life, Clock clock) {
         try {
@@ -100,25 +100,25 @@ public final class CertificateAuthority {
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             return new CertificateAuthority(pair.getPrivate(), sign(builder, pair.getPrivate()), life, clock);
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new CertificateAuthorityException("cannot make the authority's certificate", e);
+            throw new CertificateAuthorityException("cannot create the CA certificate", e);
         }
     }
 
     /**
-     * The authority that {@link #encodedKey} and {@link #pem} were taken from.
+     * Restores a CA from the results of {@link #encodedKey} and {@link #pem}.
      *
-     * @throws CertificateAuthorityException if they are not a key and its certificate
+     * @throws CertificateAuthorityException if the key or the certificate cannot be parsed
      */
     static CertificateAuthority restore(byte[] encodedKey, String pem, Supplier<Duration> life, Clock clock) {
         try {
             PrivateKey key = KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(encodedKey));
             return new CertificateAuthority(key, readPem(pem), life, clock);
         } catch (IOException | GeneralSecurityException e) {
-            throw new CertificateAuthorityException("the certificate authority is damaged", e);
+            throw new CertificateAuthorityException("the stored CA key or certificate is corrupt", e);
         }
     }
 
-    /** PKCS#8; the caller wipes it. */
+    /** Returns the private key in PKCS#8 form. The caller must wipe it. */
     byte[] encodedKey() {
         return key.getEncoded();
     }
@@ -127,7 +127,7 @@ public final class CertificateAuthority {
         return certificate;
     }
 
-    /** A fresh key and certificate for a server of this cluster; both kept in memory only. */
+    /** Creates a key and a TLS server certificate for a server of this cluster. Neither is stored. */
     public Identity serverIdentity(List<String> hostNames, List<String> addresses) {
         try {
             KeyPair pair = newKeyPair();
@@ -138,7 +138,7 @@ public final class CertificateAuthority {
                     subject("vt server", "server"), pair.getPublic(), List.of(KeyPurposeId.id_kp_serverAuth), names);
             return new Identity(pair.getPrivate(), List.of(server, certificate));
         } catch (GeneralSecurityException e) {
-            throw new CertificateAuthorityException("cannot make a server certificate", e);
+            throw new CertificateAuthorityException("cannot create a server certificate", e);
         }
     }
 
@@ -163,12 +163,12 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Signs a member's request; its subject and extensions are ignored.
+     * Signs the certificate request of a node or edge. The subject and extensions in the request are ignored.
      *
      * @param id becomes the common name
-     * @param kind {@code node} or {@code edge}, becomes the organisational unit
-     * @param clusterId goes into the alternative name {@code vt://<cluster>/<kind>/<id>} (SC-3)
-     * @throws InvalidRequestException if the bytes are not a request for an EC P-256 key signed by that key
+     * @param kind {@code node} or {@code edge}; becomes the organizational unit
+     * @param clusterId goes into the subject alternative name {@code vt://<cluster>/<kind>/<id>}
+     * @throws InvalidRequestException if the bytes are not a self-signed request for an EC P-256 key
      */
     public X509Certificate signMember(byte[] requestDer, String id, String kind, String clusterId) {
         PublicKey publicKey = requestedKey(requestDer);
@@ -178,23 +178,26 @@ public final class CertificateAuthority {
     }
 
     /**
-     * Signs the request of a server that joins: it is client and server of the others.
+     * Signs the certificate request of a joining server, for both client and server authentication.
      *
-     * @param hosts names and IP addresses by which the others reach it
-     * @throws InvalidRequestException if the bytes are not a request for an EC P-256 key signed by that key
+     * @param hosts the names and IP addresses at which other servers reach it
+     * @throws InvalidRequestException if the bytes are not a self-signed request for an EC P-256 key
      */
     public X509Certificate signServer(byte[] requestDer, String id, String clusterId, List<String> hosts) {
         return server(requestedKey(requestDer), id, clusterId, hosts);
     }
 
-    /** As {@link #signServer}, for a server that has the authority: the first, and whichever renews its own. */
+    /**
+     * Like {@link #signServer}, for a server that holds the CA key: the first server, or one that renews its own
+     * certificate.
+     */
     public ServerIdentity newServer(String id, String clusterId, List<String> hosts) {
         try {
             KeyPair pair = newKeyPair();
             return new ServerIdentity(
                     pair.getPrivate(), server(pair.getPublic(), id, clusterId, hosts), List.of(certificate));
         } catch (GeneralSecurityException e) {
-            throw new CertificateAuthorityException("cannot make this server's identity", e);
+            throw new CertificateAuthorityException("cannot create this server's key and certificate", e);
         }
     }
 
@@ -212,7 +215,7 @@ public final class CertificateAuthority {
                 names);
     }
 
-    /** Whether this authority signed a certificate, be it over or not. */
+    /** Returns whether this CA signed the certificate. Expiry is not checked. */
     public boolean signed(X509Certificate other) {
         return signed(certificate, other);
     }
@@ -222,15 +225,15 @@ public final class CertificateAuthority {
             other.verify(authority.getPublicKey());
             return true;
         } catch (GeneralSecurityException e) {
-            // Another issuer's, or damaged: in either case not ours.
+            // The certificate has another issuer or is corrupt.
             return false;
         }
     }
 
     /**
-     * The public key of a request.
+     * Returns the public key of a certificate request.
      *
-     * @throws InvalidRequestException if the bytes are not a request for an EC P-256 key signed by that key
+     * @throws InvalidRequestException if the bytes are not a self-signed request for an EC P-256 key
      */
     public static PublicKey requestedKey(byte[] requestDer) {
         try {
@@ -246,7 +249,7 @@ public final class CertificateAuthority {
         } catch (IOException | GeneralSecurityException | PKCSException | OperatorCreationException e) {
             throw new InvalidRequestException("not a PKCS#10 certificate request", e);
         } catch (IllegalArgumentException | IllegalStateException | ClassCastException e) {
-            // Bouncy Castle's ASN.1 parser throws these on hostile bytes.
+            // Bouncy Castle's ASN.1 parser throws these on malformed input.
             throw new InvalidRequestException("not a PKCS#10 certificate request", e);
         }
     }
@@ -319,7 +322,7 @@ public final class CertificateAuthority {
         return bytes;
     }
 
-    /** SHA-256 of the certificate as 64 hexadecimal digits. */
+    /** Returns the SHA-256 of the certificate as 64 hexadecimal digits. */
     public static String fingerprint(X509Certificate certificate) {
         try {
             return Digests.sha256Hex(certificate.getEncoded());
@@ -328,7 +331,7 @@ public final class CertificateAuthority {
         }
     }
 
-    /** What clients trust. */
+    /** Returns the CA certificate in PEM form. */
     public String pem() {
         return pem(certificate);
     }
@@ -343,12 +346,12 @@ public final class CertificateAuthority {
         return out.toString();
     }
 
-    /** @throws CertificateAuthorityException if the text is no certificate */
+    /** @throws CertificateAuthorityException if the text is not a certificate */
     static X509Certificate certificate(String pem) {
         try {
             return readPem(pem);
         } catch (IOException | GeneralSecurityException e) {
-            throw new CertificateAuthorityException("the certificate of the authority is damaged", e);
+            throw new CertificateAuthorityException("the CA certificate is corrupt", e);
         }
     }
 
@@ -358,7 +361,7 @@ public final class CertificateAuthority {
             if (holder instanceof org.bouncycastle.cert.X509CertificateHolder found) {
                 return new JcaX509CertificateConverter().getCertificate(found);
             }
-            throw new CertificateAuthorityException("the authority's PEM holds no certificate", null);
+            throw new CertificateAuthorityException("the CA's PEM text contains no certificate", null);
         }
     }
 }

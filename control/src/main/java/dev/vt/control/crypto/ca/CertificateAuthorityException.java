@@ -2,7 +2,7 @@ package dev.vt.control.crypto.ca;
 
 import org.jspecify.annotations.Nullable;
 
-/** The authority's files or keys do not work; nobody can join until an operator mends it. */
+/** Thrown when the CA's keys or certificates cannot be used. No machine can join until an operator fixes the cause. */
 public final class CertificateAuthorityException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The authorities by which this server goes, in memory. After {@link #follow} a {@link LogWatch} renews them when the log says that
- * they changed (SC-7). Thread-safe.
+ * Holds this server's active CAs in memory. After {@link #follow}, a {@link LogWatch} reloads them whenever the log
+ * reports a rotation step. Thread-safe.
  */
 public final class CurrentAuthorities implements Supplier<AuthoritySet>, AutoCloseable {
     private final StateReader state;
@@ -26,7 +26,7 @@ public final class CurrentAuthorities implements Supplier<AuthoritySet>, AutoClo
     private volatile List<String> inForce = List.of();
     private @Nullable LogWatch watch;
 
-    /** @param life of what is signed, asked each time */
+    /** @param life the lifetime of issued certificates, read for each certificate */
     public CurrentAuthorities(
             StateReader state, EventReader events, KeyWrapper keys, Supplier<Duration> life, Clock clock) {
         this.state = state;
@@ -36,7 +36,10 @@ public final class CurrentAuthorities implements Supplier<AuthoritySet>, AutoClo
         this.clock = clock;
     }
 
-    /** Reads them, or makes the first; once this server leads, or another has made it. */
+    /**
+     * Loads the CAs, or creates the first one. Call it once this server is the leader or another server has created the
+     * CA.
+     */
     public void open(SystemMutations mutations) {
         current = Authorities.openOrCreate(state, mutations, keys, life, clock);
     }
@@ -46,12 +49,17 @@ public final class CurrentAuthorities implements Supplier<AuthoritySet>, AutoClo
     public AuthoritySet get() {
         AuthoritySet now = current;
         if (now == null) {
-            throw new IllegalStateException("the authority is not open yet");
+            throw new IllegalStateException("the CA is not loaded yet");
         }
         return now;
     }
 
-    /** @param apply has this server go by them; called now, and then after each change by the watch's thread until it passes */
+    /**
+     * Starts following CA changes.
+     *
+     * @param apply installs the current CAs in this server; called now, and after each change by the watch thread until
+     *     it succeeds
+     */
     public void follow(Runnable apply) {
         LogWatch made = new LogWatch("authorities", events, EventFilter.type(Authorities.CHANGED), () -> {
             AuthoritySet now = Authorities.open(state, keys, life, clock);
@@ -63,7 +71,9 @@ public final class CurrentAuthorities implements Supplier<AuthoritySet>, AutoClo
         made.start();
     }
 
-    /** Fingerprints of those that this server goes by in every way, the one that issues first; empty before it does. */
+    /**
+     * Returns the fingerprints of the CAs that this server has fully installed, the issuer's first; empty until it has.
+     */
     public List<String> inForce() {
         return inForce;
     }

@@ -10,13 +10,13 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys in force at each handshake, so that a renewed certificate needs no restart; connections that stand keep theirs.
- * Thread-safe if the supplier is.
+ * A key manager that looks up the current key at each handshake, so that a renewed certificate needs no restart.
+ * Established connections are not affected. Thread-safe if the supplier is.
  */
 final class CurrentKeys extends X509ExtendedKeyManager {
     private final Supplier<@Nullable X509ExtendedKeyManager> keys;
 
-    /** @param keys null: there are none yet */
+    /** @param keys supplies null while there is no key yet */
     CurrentKeys(Supplier<@Nullable X509ExtendedKeyManager> keys) {
         this.keys = keys;
     }

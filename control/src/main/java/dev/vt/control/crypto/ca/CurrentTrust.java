@@ -12,17 +12,17 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The authorities in force at each handshake, so that another one needs no restart (SC-7); as {@link CurrentKeys} for keys.
- * Thread-safe if its parts are.
+ * A trust manager that looks up the trusted CAs at each handshake, so that a CA rotation needs no restart.
+ * {@link CurrentKeys} does the same for keys. Thread-safe if its parts are.
  */
 final class CurrentTrust extends X509ExtendedTrustManager {
-    /** Whom to ask now. */
+    /** Supplies the current trust manager. */
     @FunctionalInterface
     interface Source {
         X509ExtendedTrustManager current() throws CertificateException;
     }
 
-    /** What is asked of a peer whose chain is good. */
+    /** An additional check on a peer whose certificate chain is valid. */
     @FunctionalInterface
     interface Condition {
         Condition NONE = chain -> {};
@@ -40,7 +40,7 @@ final class CurrentTrust extends X509ExtendedTrustManager {
         this.ofServers = ofServers;
     }
 
-    /** Trusts whoever one of these signed. */
+    /** Returns a trust manager that accepts certificates signed by any of these CAs. */
     static X509ExtendedTrustManager in(Collection<X509Certificate> authorities) {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
@@ -53,7 +53,7 @@ final class CurrentTrust extends X509ExtendedTrustManager {
             trust.init(store);
             return (X509ExtendedTrustManager) trust.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException e) {
-            throw new CertificateAuthorityException("cannot set up whom this server trusts", e);
+            throw new CertificateAuthorityException("cannot build this server's trust store", e);
         }
     }
 
@@ -93,7 +93,10 @@ final class CurrentTrust extends X509ExtendedTrustManager {
         ofServers.check(chain);
     }
 
-    /** None are named to clients: some TLS stacks name for ever those of their start, and clients then hold back newer certificates. */
+    /**
+     * Advertises no issuers. Some TLS stacks keep advertising the issuers they saw at start-up, and clients then
+     * withhold certificates from a newer CA.
+     */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];

@@ -2,7 +2,7 @@ package dev.vt.control.crypto.ca;
 
 import org.jspecify.annotations.Nullable;
 
-/** Somebody sent a certificate request that cannot be signed. */
+/** Thrown when a certificate request cannot be signed because it is invalid. */
 public final class InvalidRequestException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

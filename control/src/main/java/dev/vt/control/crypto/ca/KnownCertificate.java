@@ -6,18 +6,19 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates by which a member is known now: revocation is this row, not a list (SC-8).
+ * The certificates that currently identify a node or edge. There is no revocation list: a certificate is revoked when
+ * this row no longer names it.
  *
- * @param fingerprint of the one in force
- * @param notAfter when that ends; null if it was never renewed
- * @param previous of the one before, or null
+ * @param fingerprint the fingerprint of the current certificate
+ * @param notAfter when the current certificate expires; null if it was never renewed
+ * @param previous the fingerprint of the previous certificate, or null
  */
 public record KnownCertificate(
         String fingerprint,
         @Nullable Instant notAfter,
         @Nullable String previous,
         @Nullable Instant previousUntil) {
-    /** Of the columns {@code cert_…}. */
+    /** Reads the {@code cert_…} columns. */
     public static KnownCertificate of(ResultSet row) throws SQLException {
         return new KnownCertificate(
                 row.getString("cert_fingerprint"),
@@ -30,7 +31,7 @@ public record KnownCertificate(
         return text == null ? null : Instant.parse(text);
     }
 
-    /** Whether a caller with this certificate is the member. */
+    /** Returns whether a certificate with this fingerprint identifies the member. */
     public boolean accepts(String presented, Instant now) {
         return presented.equals(fingerprint)
                 || presented.equals(previous) && previousUntil != null && now.isBefore(previousUntil);

@@ -8,14 +8,14 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /**
- * Who a verified client certificate names.
+ * The identity in a verified client certificate.
  *
  * @param kind {@code node}, {@code edge} or {@code server}
  */
 public record MemberIdentity(String kind, String id) {
     private static final Map<String, String> PREFIXES = Map.of("node", "node_", "edge", "edge_", "server", "srv_");
 
-    /** Empty if the subject is not one that {@link CertificateAuthority#signMember} writes. */
+    /** Returns empty if the subject is not of the form that {@link CertificateAuthority#signMember} writes. */
     public static Optional<MemberIdentity> of(X509Certificate certificate) {
         String kind = "";
         String id = "";

@@ -11,7 +11,7 @@ import javax.crypto.spec.PBEParameterSpec;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 
-/** One key and its certificates, as TLS wants them. */
+/** Builds a TLS key manager from one private key and its certificate chain. */
 final class OwnKey {
     private static final char[] NO_PASSWORD = new char[0];
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -19,7 +19,7 @@ final class OwnKey {
     private OwnKey() {}
 
     static X509ExtendedKeyManager manager(PrivateKey key, List<X509Certificate> chain) throws GeneralSecurityException {
-        // This store never leaves the memory. By default it would hash its empty password 10,000 times, twice.
+        // This store exists only in memory. By default it would hash its empty password 10,000 times, twice.
         byte[] salt = new byte[20];
         RANDOM.nextBytes(salt);
         KeyStore.ProtectionParameter unhashed = new KeyStore.PasswordProtection(
@@ -32,7 +32,7 @@ final class OwnKey {
             keys.init(store, NO_PASSWORD);
             return (X509ExtendedKeyManager) keys.getKeyManagers()[0];
         } catch (IOException e) {
-            throw new GeneralSecurityException("cannot make a store of keys", e);
+            throw new GeneralSecurityException("cannot create a key store", e);
         }
     }
 }

@@ -11,10 +11,14 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Mutual TLS between servers (SC-5): both sides must show a certificate of the cluster's authority that names a server; a node's
- * or an edge's is refused, because Raft's port lets whoever gets in change the cluster. The first server has its identity only
- * after its log is open, and the log wants this before: until {@link #install} nobody is trusted. Who was removed may not come
- * in any more; towards it we still connect, so that it hears that it is out. Installing again renews, without a restart. Thread-safe.
+ * Mutual TLS between servers. Both sides must present a server certificate signed by the cluster's CA. Node and edge
+ * certificates are refused, because any peer on the Raft port can change the cluster.
+ *
+ * <p>The log needs this object before it opens, but the first server gets its identity only afterwards, so no peer is
+ * trusted until {@link #install}. Installing again renews the certificate without a restart.
+ *
+ * <p>Inbound connections from removed servers are refused. Outbound connections to them are allowed, so that they learn
+ * of their removal. Thread-safe.
  */
 public final class RaftTls {
     private record Managers(ServerIdentity identity, X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {}
@@ -22,7 +26,7 @@ public final class RaftTls {
     private volatile @Nullable Managers managers;
     private volatile Predicate<String> gone = id -> false;
 
-    /** From now on this server is who the identity says, and knows its peers. */
+    /** Uses this identity and its trusted CAs from the next handshake on. */
     public void install(ServerIdentity identity) {
         try {
             managers = new Managers(
@@ -34,12 +38,12 @@ public final class RaftTls {
         }
     }
 
-    /** Who this server is now; empty before {@link #install}. */
+    /** Returns this server's current identity, or empty before {@link #install}. */
     public Optional<ServerIdentity> identity() {
         return Optional.ofNullable(managers).map(Managers::identity);
     }
 
-    /** From now on these servers are refused; asked at every handshake, so it must not wait. */
+    /** Refuses connections from the matching servers. The predicate runs at every handshake and must not block. */
     public void refuse(Predicate<String> serverIds) {
         gone = serverIds;
     }

@@ -8,15 +8,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log holds of a renewal (SC-6).
+ * The event payload of a certificate renewal.
  *
- * @param fingerprint of the certificate that is in force from now on
- * @param notAfter when it ends
- * @param previous fingerprint of the one before
- * @param previousUntil until when that is taken, too
+ * @param fingerprint the fingerprint of the new certificate
+ * @param notAfter when the new certificate expires
+ * @param previous the fingerprint of the previous certificate
+ * @param previousUntil until when the previous certificate is still accepted
  */
 public record RenewedCertificate(String fingerprint, Instant notAfter, String previous, Instant previousUntil) {
-    /** Of a view of members, beside {@code cert_fingerprint}. */
+    /** The columns that a view of nodes or edges needs in addition to {@code cert_fingerprint}. */
     public static final List<String> COLUMNS = List.of(
             "cert_not_after text COLLATE \"C\"",
             "cert_previous text COLLATE \"C\"",
@@ -37,7 +37,7 @@ public record RenewedCertificate(String fingerprint, Instant notAfter, String pr
                 .put("previous_until", previousUntil.toString());
     }
 
-    /** Into the row of the member's view. */
+    /** Sets the certificate columns in the member's view row. */
     public void write(Map<String, @Nullable Object> row) {
         row.put("cert_fingerprint", fingerprint);
         row.put("cert_not_after", notAfter.toString());

@@ -15,18 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews what this server shows to others when two thirds of its life are over, with a new key and without a restart (SC-6). A
- * server has the authority, so it asks nobody. Peers take whatever the authority signed: the old certificate holds until it
- * ends. One virtual thread looks once an hour.
+ * Renews this server's certificates after two thirds of their lifetime, with a new key and without a restart. A server
+ * holds the CA key, so it signs them itself. Peers accept any certificate that the CA signed, so the old one stays
+ * valid until it expires. One virtual thread checks once an hour.
  */
 public final class ServerCertificates implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ServerCertificates.class);
     private static final Duration PERIOD = Duration.ofHours(1);
 
     /**
-     * By what it is known to other servers, in Raft mode.
+     * This server's identity among the other servers, in Raft mode.
      *
-     * @param hosts names and addresses by which the others reach it
+     * @param hosts the names and addresses at which other servers reach it
      */
     public record Member(Path dataDir, String serverId, String clusterId, List<String> hosts, RaftTls raft) {
         public Member {
@@ -48,7 +48,7 @@ public final class ServerCertificates implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Two thirds of the life are over. */
+    /** Returns whether two thirds of the certificate's lifetime have passed. */
     static boolean isDue(X509Certificate certificate, Instant now) {
         Instant from = certificate.getNotBefore().toInstant();
         Duration life = Duration.between(from, certificate.getNotAfter().toInstant());
@@ -56,8 +56,8 @@ public final class ServerCertificates implements AutoCloseable {
     }
 
     /**
-     * Makes what is missing, renews what is due or was signed by an authority that does not issue any more, and has it used from the
-     * next handshake on; at the start, by our thread, and when the authorities change (SC-7).
+     * Creates missing certificates, renews those that are due or were signed by a CA that no longer issues, and
+     * installs them for the next handshake. Called at start-up, by the hourly thread, and at each CA rotation step.
      */
     public synchronized void renew() {
         Instant now = clock.instant();
@@ -66,7 +66,7 @@ public final class ServerCertificates implements AutoCloseable {
         if (isDue(tls.certificate(), now) || !current.issuer().signed(tls.certificate())) {
             tls.renew(current.issuer());
             log.info(
-                    "renewed the certificate of the API and gRPC until={}",
+                    "renewed the API and gRPC certificate until={}",
                     tls.certificate().getNotAfter());
         }
         if (member != null) {
@@ -93,7 +93,7 @@ public final class ServerCertificates implements AutoCloseable {
         return next;
     }
 
-    /** Once, after the first {@link #renew}. */
+    /** Starts the hourly check. Call it once, after the first {@link #renew}. */
     public void start() {
         thread.start();
     }

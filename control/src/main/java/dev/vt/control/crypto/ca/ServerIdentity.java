@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * By what a server is known to the others of its cluster, and whom it takes for one: key, certificate and authorities, as three files
- * of the data directory. The certificate is removed first and written last: with it all are there, and belong together.
+ * A server's key, certificate and trusted CAs for mutual TLS with other servers, stored as three files in the data
+ * directory. The certificate is deleted first and written last, so if it exists, all three files exist and match.
  *
- * @param authorities the one that signed the certificate first
+ * @param authorities the trusted CAs, starting with the one that signed the certificate
  */
 public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X509Certificate> authorities) {
     private static final String KEY_FILE = "server.key";
@@ -33,7 +33,7 @@ public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X
         authorities = List.copyOf(authorities);
     }
 
-    /** Who signed the certificate. */
+    /** Returns the CA that signed the certificate. */
     public X509Certificate authority() {
         return authorities.getFirst();
     }
@@ -42,7 +42,7 @@ public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X
         return new ServerIdentity(key, certificate, others);
     }
 
-    /** Empty before the first start has made one, or a join has got one. */
+    /** Returns empty until the first start or a join has created an identity. */
     public static Optional<ServerIdentity> load(Path dataDir) {
         Path certificate = dataDir.resolve(CERTIFICATE_FILE);
         if (!Files.exists(certificate)) {
@@ -57,7 +57,7 @@ public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X
                     read(certificate).getFirst(),
                     read(dataDir.resolve(AUTHORITY_FILE))));
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new CertificateAuthorityException("this server's identity in " + dataDir + " is damaged", e);
+            throw new CertificateAuthorityException("this server's identity in " + dataDir + " is corrupt", e);
         }
     }
 
@@ -84,7 +84,7 @@ public record ServerIdentity(PrivateKey key, X509Certificate certificate, List<X
                     "rw-r--r--");
             write(dataDir.resolve(CERTIFICATE_FILE), CertificateAuthority.pem(certificate), "rw-r--r--");
         } catch (IOException e) {
-            throw new CertificateAuthorityException("cannot keep this server's identity in " + dataDir, e);
+            throw new CertificateAuthorityException("cannot save this server's identity in " + dataDir, e);
         }
     }
 

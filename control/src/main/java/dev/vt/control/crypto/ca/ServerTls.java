@@ -21,7 +21,10 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** How a server of this cluster speaks TLS; the key is made at start and kept in memory only. Thread-safe. */
+/**
+ * The TLS configuration of a server's HTTP API and gRPC port. The key is generated at start-up and never stored.
+ * Thread-safe.
+ */
 public final class ServerTls {
     private record Shown(X509Certificate certificate, X509ExtendedKeyManager keys) {}
 
@@ -38,10 +41,10 @@ public final class ServerTls {
     }
 
     /**
-     * Issues a certificate for {@code localhost}, the given hosts, and the addresses that the server listens on; of a wildcard
-     * address, all addresses of this host.
+     * Issues a certificate for {@code localhost}, the given hosts and the listen addresses. A wildcard address stands
+     * for all addresses of this host.
      *
-     * @param hosts other names and addresses by which it is reached
+     * @param hosts additional names and addresses at which the server is reached
      */
     public static ServerTls issue(
             CertificateAuthority authority, Collection<InetSocketAddress> listen, Collection<String> hosts) {
@@ -65,17 +68,17 @@ public final class ServerTls {
         return new ServerTls(authority, names, addresses);
     }
 
-    /** What the next handshake shows. */
+    /** Returns the certificate that the next handshake presents. */
     public X509Certificate certificate() {
         return shown.certificate();
     }
 
-    /** Another key and certificate for the same names, shown from the next handshake on (SC-6). */
+    /** Issues a new key and certificate for the same names, used from the next handshake on. */
     void renew(CertificateAuthority authority) {
         shown = show(authority.serverIdentity(names, addresses));
     }
 
-    /** From the next handshake on, these authorities' certificates are taken (SC-7). */
+    /** Trusts these CAs from the next handshake on. */
     void trust(Collection<X509Certificate> authorities) {
         trusted = CurrentTrust.in(authorities);
     }
@@ -108,14 +111,14 @@ public final class ServerTls {
         }
     }
 
-    /** Without a zone. */
+    /** Formats the address without its IPv6 zone. */
     private static String plain(InetAddress ip) {
         String text = ip.getHostAddress();
         int zone = text.indexOf('%');
         return zone < 0 ? text : text.substring(0, zone);
     }
 
-    /** For gRPC: TLS 1.3; a client certificate is verified if there is one (SC-5). */
+    /** Returns the context for gRPC: TLS 1.3, with an optional client certificate that is verified if presented. */
     public SslContext grpc() {
         try {
             return GrpcSslContexts.configure(SslContextBuilder.forServer(keys()))
@@ -128,18 +131,18 @@ public final class ServerTls {
         }
     }
 
-    /** Towards the HTTP API of other servers of this cluster. */
+    /** Returns the client context for calls to the HTTP API of other servers. */
     public SSLContext towardsServers() {
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");
             context.init(null, new TrustManager[] {trust()}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new CertificateAuthorityException("cannot set up TLS towards other servers", e);
+            throw new CertificateAuthorityException("cannot set up TLS for connections to other servers", e);
         }
     }
 
-    /** For the HTTP API; clients have no certificate there. */
+    /** Returns the context for the HTTP API, which uses no client certificates. */
     public SSLContext https() {
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");

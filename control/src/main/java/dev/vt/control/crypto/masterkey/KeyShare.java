@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One part of a keyset that was split, as it is kept on a stick or on paper: {@code vt-share:} and groups of four characters of Crockford's
- * base 32, which takes O for 0 and I and L for 1.
+ * One share of a split keyset, in a text form for removable media or paper: {@code vt-share:} followed by groups of
+ * four characters in Crockford's base 32, which reads O as 0, and I and L as 1.
  *
  * <pre>
- * format u8 | set u32 | threshold u8 | number u8 | value | first 4 bytes of the SHA-256 of all before
+ * format u8 | set u32 | threshold u8 | number u8 | value | first 4 bytes of the SHA-256 of the preceding bytes
  * </pre>
  *
- * @param set the same in all shares of one splitting, and in no others
- * @param threshold how many of the set it takes
- * @param number of this one, from 1
+ * @param set a random id common to all shares of one split
+ * @param threshold the number of shares needed to restore the keyset
+ * @param number the number of this share, from 1
  */
 record KeyShare(int set, int threshold, int number, byte[] value) {
     private static final String PREFIX = "vt-share:";
@@ -30,7 +30,7 @@ record KeyShare(int set, int threshold, int number, byte[] value) {
     private static final int GROUP = 4;
     private static final int GROUPS_PER_LINE = 8;
 
-    /** Lines of at most 40 characters. */
+    /** Formats the share in lines of at most 40 characters. */
     String text() {
         byte[] body = ByteBuffer.allocate(HEADER + value.length)
                 .put(FORMAT)
@@ -52,22 +52,22 @@ record KeyShare(int set, int threshold, int number, byte[] value) {
     }
 
     /**
-     * All shares in a text, one after another; lines that begin with {@code #} say nothing.
+     * Parses all shares in a text. Lines that start with {@code #} are comments.
      *
-     * @param where it is from, for the exception
-     * @throws IllegalArgumentException if there is none, or one is damaged; quotes nothing of it
+     * @param where the source of the text, for error messages
+     * @throws IllegalArgumentException if there is no share or one is corrupt; the message never quotes the text
      */
     static List<KeyShare> parse(String text, String where) {
         String symbols =
                 text.replaceAll("(?m)^\\s*#.*$", "").replaceAll("[\\s-]", "").toUpperCase(Locale.ROOT);
-        // Without its dash, as all are now.
+        // All dashes were removed above, including the one in the prefix.
         String[] parts = symbols.split("VTSHARE:", -1);
         if (parts.length < 2 || !parts[0].isEmpty()) {
-            throw new IllegalArgumentException("there is no share in " + where);
+            throw new IllegalArgumentException("no share found in " + where);
         }
         List<KeyShare> out = new ArrayList<>();
         for (int i = 1; i < parts.length; i++) {
-            out.add(decode(parts[i], parts.length == 2 ? where : where + ", number " + i + " there,"));
+            out.add(decode(parts[i], parts.length == 2 ? where : where + " (number " + i + " in that input)"));
         }
         return out;
     }
@@ -104,13 +104,13 @@ record KeyShare(int set, int threshold, int number, byte[] value) {
         }
         ByteBuffer body = ByteBuffer.wrap(all, 0, length);
         if (body.get() != FORMAT) {
-            throw new IllegalArgumentException("the share in " + where + " is of a newer version of vt");
+            throw new IllegalArgumentException("the share in " + where + " was created by a newer version of vt");
         }
         int set = body.getInt();
         int threshold = body.get() & 0xff;
         int number = body.get() & 0xff;
         if (threshold < 2 || number == 0) {
-            // The value at 0 is the secret itself: whoever made such a share would choose what is restored.
+            // The value at 0 is the secret itself, so the author of such a share could choose the restored keyset.
             throw damaged(where);
         }
         byte[] value = new byte[body.remaining()];
@@ -119,7 +119,7 @@ record KeyShare(int set, int threshold, int number, byte[] value) {
     }
 
     private static IllegalArgumentException damaged(String where) {
-        return new IllegalArgumentException("the share in " + where + " is not whole: compare it with the original");
+        return new IllegalArgumentException("the share in " + where + " is incomplete or corrupt: compare it with the original");
     }
 
     private static String encode(byte[] bytes) {

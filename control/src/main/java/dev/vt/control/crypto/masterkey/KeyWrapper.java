@@ -1,28 +1,28 @@
 package dev.vt.control.crypto.masterkey;
 
-/** Encrypts keys with a key that never leaves its holder. Thread-safe. */
+/** Wraps (encrypts) keys with a master key that it never exposes. Thread-safe. */
 public interface KeyWrapper {
-    /** The master key that {@link #wrap} uses now; written beside what it wrapped. */
+    /** Returns the id of the master key that {@link #wrap} uses. Store it with the wrapped key. */
     String primaryKeyId();
 
-    /** @param context authenticated with the key; {@link #unwrap} needs the same */
+    /** @param context associated data; {@link #unwrap} needs the same value */
     byte[] wrap(byte[] key, byte[] context);
 
     /**
-     * @param masterKeyId what {@link #primaryKeyId} was when it was wrapped
-     * @return the key; the caller wipes it
-     * @throws MasterKeyUnavailableException if this master key is not there
-     * @throws SealBrokenException if it was wrapped by another key, for another context, or changed
+     * @param masterKeyId the value of {@link #primaryKeyId} when the key was wrapped
+     * @return the key, which the caller must wipe
+     * @throws MasterKeyUnavailableException if this master key is missing
+     * @throws SealBrokenException if the key was wrapped by another master key or for another context, or was modified
      */
     byte[] unwrap(String masterKeyId, byte[] wrapped, byte[] context);
 
     /**
-     * A key that follows from the master key and nothing else, so that every server that has the one has the other.
+     * Derives a key from a master key, so that every server with that master key derives the same one.
      *
-     * @param masterKeyId {@link #primaryKeyId} of now or of before
-     * @param context another one gives a key that says nothing about this
-     * @return 32 bytes; the caller wipes them
-     * @throws MasterKeyUnavailableException if this master key is not there
+     * @param masterKeyId the current or an earlier {@link #primaryKeyId}
+     * @param context different contexts give independent keys
+     * @return 32 bytes, which the caller must wipe
+     * @throws MasterKeyUnavailableException if this master key is missing
      */
     byte[] derive(String masterKeyId, byte[] context);
 }

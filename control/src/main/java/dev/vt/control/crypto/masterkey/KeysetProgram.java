@@ -13,13 +13,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program that prints the keyset, so that the keys themselves are on no disk: {@code systemd-creds cat}, {@code age -d}, a KMS's client (ADR 110).
- * It is run without a shell, may ask at the terminal, and is named in {@code master.key}, which only its owner can write.
+ * An external program that prints the keyset, so that the keys are not stored on disk: {@code systemd-creds cat},
+ * {@code age -d} or a KMS client (ADR 110). It runs without a shell and may prompt on the terminal. It is named in
+ * {@code master.key}, which only its owner can write.
  *
  * @param command an absolute path and its arguments
  */
 record KeysetProgram(List<String> command) {
-    /** Somebody may have to find the paper with the passphrase. */
+    /** Long enough for an operator to find and type a passphrase. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     private static final int MAX_BYTES = 64 << 10;
@@ -28,11 +29,11 @@ record KeysetProgram(List<String> command) {
     KeysetProgram {
         command = List.copyOf(command);
         if (command.isEmpty() || !command.getFirst().startsWith("/")) {
-            throw new IllegalArgumentException("a program is named by its absolute path");
+            throw new IllegalArgumentException("the program must be given as an absolute path");
         }
     }
 
-    /** Empty if the file holds keys. */
+    /** Returns empty if the file holds the keys themselves. */
     static Optional<KeysetProgram> of(JsonNode file) {
         if (!file.has(MEMBER)) {
             return Optional.empty();
@@ -49,7 +50,7 @@ record KeysetProgram(List<String> command) {
     }
 
     /**
-     * What it printed; the caller wipes it.
+     * Runs the program and returns its output, which the caller must wipe.
      *
      * @throws MasterKeyUnavailableException if it cannot be run, fails, or prints nothing
      */
@@ -66,7 +67,7 @@ record KeysetProgram(List<String> command) {
             if (exit != 0 || keyset.length == 0) {
                 Arrays.fill(keyset, (byte) 0);
                 throw new MasterKeyUnavailableException(
-                        exit == 0 ? name() + " printed no master keys" : name() + " ended with exit code " + exit);
+                        exit == 0 ? name() + " printed no master keys" : name() + " exited with code " + exit);
             }
             return keyset;
         } catch (IOException e) {
@@ -100,15 +101,15 @@ record KeysetProgram(List<String> command) {
         }
     }
 
-    /** With its children: one that holds the pipe would hold the reader. */
+    /** Also kills its descendants: one that keeps the pipe open would block the reader. */
     private static void kill(Process process) {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
     }
 
-    /** Without the arguments: they are an operator's and may say much. */
+    /** Omits the arguments, which may be sensitive. */
     private String name() {
-        return "the program " + command.getFirst() + " of the master key file";
+        return "the program " + command.getFirst() + " named in the master key file";
     }
 
     @Override

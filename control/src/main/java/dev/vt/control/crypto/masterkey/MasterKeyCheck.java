@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this server has the master key that the cluster's material is sealed with (SE8): a value that the first server wrapped
- * must open. Asked once, at start; without the key all but secrets is served.
+ * Checks at start-up that this server has the cluster's master key, by unwrapping a value that the first server
+ * wrapped. Without the key, the server still serves everything except secrets.
  */
 public final class MasterKeyCheck {
     private static final Logger log = LoggerFactory.getLogger(MasterKeyCheck.class);
@@ -29,7 +29,7 @@ public final class MasterKeyCheck {
 
     private MasterKeyCheck() {}
 
-    /** True if the check value opens, or was made just now because the cluster had none. */
+    /** Returns true if the check value can be unwrapped, or if the cluster had none and it was just created. */
     public static boolean passes(StateReader state, SystemMutations system, KeyWrapper keys) {
         Optional<SideRecord> record = state.side(KIND, KEY);
         if (record.isEmpty()) {
@@ -42,7 +42,7 @@ public final class MasterKeyCheck {
             return true;
         } catch (MasterKeyUnavailableException | SealBrokenException e) {
             log.error(
-                    "this server has not the master key of its cluster; secrets stay sealed wanted_key={} own_key={}",
+                    "this server does not have the cluster's master key; secrets are unavailable wanted_key={} own_key={}",
                     check.masterKeyId(),
                     keys.primaryKeyId(),
                     e);
@@ -50,13 +50,13 @@ public final class MasterKeyCheck {
         }
     }
 
-    /** By which master key the check value is wrapped; empty if there is none. */
+    /** Returns the id of the master key that wraps the check value, or empty if there is no check value. */
     static Optional<String> keyId(StateReader state) {
         return state.side(KIND, KEY)
                 .map(record -> Json.read(record.content(), Check.class).masterKeyId());
     }
 
-    /** The value itself says nothing. A standby makes none: the leader does, or has. */
+    /** The value itself is not secret. On a standby the append is refused; the leader creates the value. */
     private static void make(SystemMutations system, KeyWrapper keys) {
         Check check = new Check(keys.primaryKeyId(), keys.wrap(new byte[Sealing.KEY_BYTES], CONTEXT));
         system.asSystem(

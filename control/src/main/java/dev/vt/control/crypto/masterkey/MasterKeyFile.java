@@ -36,8 +36,9 @@ import javax.crypto.KDF;
 import javax.crypto.spec.HKDFParameterSpec;
 
 /**
- * A keyset in a file that only its owner can read: {@code {"primary": "mk_…", "keys": {"mk_…": "<base64>"}}}, or {@code {"command": […]}}, the
- * program that prints it. Several keys are there while old material is rewrapped. Immutable once opened; thread-safe.
+ * A keyset stored in a file that only its owner can read. The file holds either {@code {"primary": "mk_…", "keys":
+ * {"mk_…": "<base64>"}}} or {@code {"command": […]}}, which names a program that prints the keyset. It has several keys
+ * during a rotation. Immutable and thread-safe.
  */
 public final class MasterKeyFile implements KeyWrapper {
     private static final Set<PosixFilePermission> OWNER_READ = PosixFilePermissions.fromString("r--------");
@@ -53,7 +54,7 @@ public final class MasterKeyFile implements KeyWrapper {
         this.keys = keys;
     }
 
-    /** Makes the file with one new key; leaves one that is there as it is. Durable when it returns. */
+    /** Opens the file, first creating it durably with one new key if it does not exist. */
     public static MasterKeyFile createIfAbsent(Path file, IdSource ids, SecureRandom random) {
         if (!Files.exists(file)) {
             create(file, ids, random);
@@ -72,45 +73,45 @@ public final class MasterKeyFile implements KeyWrapper {
         return key;
     }
 
-    /** Of all keys, oldest first. */
+    /** Returns the ids of all keys, oldest first. */
     SortedSet<String> ids() {
         return new TreeSet<>(keys.keySet());
     }
 
-    /** With one more key, which wraps nothing yet. */
+    /** Returns a copy with one new key. The primary key is unchanged. */
     MasterKeyFile withNew(String id, SecureRandom random) {
         return with(new MasterKeyFile(id, Map.of(id, newKey(random))));
     }
 
-    /** With the keys of another file, too; wraps as before. */
+    /** Returns a copy that also has the other file's keys. The primary key is unchanged. */
     MasterKeyFile with(MasterKeyFile other) {
         Map<String, byte[]> all = new HashMap<>(other.keys);
         all.putAll(keys);
         return new MasterKeyFile(primary, all);
     }
 
-    /** Wraps by another of its keys. */
+    /** Returns a copy with the given key as the primary key. */
     MasterKeyFile using(String id) {
         key(id);
         return new MasterKeyFile(id, keys);
     }
 
-    /** One of its keys alone. */
+    /** Returns a keyset with only the given key. */
     MasterKeyFile only(String id) {
         return new MasterKeyFile(id, Map.of(id, key(id)));
     }
 
-    /** All but one, which is not the primary key. */
+    /** Returns a copy without the given key, which must not be the primary key. */
     MasterKeyFile without(String id) {
         if (id.equals(primary)) {
-            throw new IllegalArgumentException(id + " is in use: first use another one");
+            throw new IllegalArgumentException(id + " is the primary key: switch to another key first");
         }
         Map<String, byte[]> rest = new HashMap<>(keys);
         rest.remove(id);
         return new MasterKeyFile(primary, rest);
     }
 
-    /** Takes the place of what is there. Durable when it returns. */
+    /** Replaces the file atomically and durably. */
     void save(Path file) {
         ObjectNode keyset = Json.object().put("primary", primary);
         ObjectNode content = keyset.putObject("keys");
@@ -119,14 +120,15 @@ public final class MasterKeyFile implements KeyWrapper {
     }
 
     /**
-     * Lets the file name a program instead of holding the keys, once that has printed these very keys.
+     * Replaces the keys in the file with a reference to a program, after checking that the program prints the same
+     * keys.
      *
-     * @throws MasterKeyUnavailableException if it prints others, or none
+     * @throws MasterKeyUnavailableException if it prints different keys, or none
      */
     void leaveTo(KeysetProgram program, Path file) {
         MasterKeyFile printed = printed(file, program);
         if (!holdsTheSameAs(printed)) {
-            throw new MasterKeyUnavailableException(program + " prints other master keys than " + file + " holds");
+            throw new MasterKeyUnavailableException(program + " prints master keys that differ from those in " + file);
         }
         replace(file, program.json());
     }
@@ -153,13 +155,16 @@ public final class MasterKeyFile implements KeyWrapper {
         }
     }
 
-    /** @throws MasterKeyUnavailableException if it is absent, malformed, or anyone but its owner and this process can read it */
+    /**
+     * @throws MasterKeyUnavailableException if the file is missing, malformed, owned by another user or accessible to
+     *     others
+     */
     public static MasterKeyFile open(Path file) {
         try {
             PosixFileAttributes attributes = Files.readAttributes(file, PosixFileAttributes.class);
             if (!OWNER_ONLY.containsAll(attributes.permissions())) {
                 throw new MasterKeyUnavailableException(
-                        "the master key file " + file + " is open to others; it must have mode 0400");
+                        "the master key file " + file + " is accessible to other users; it must have mode 0400");
             }
             if (!attributes.owner().getName().equals(System.getProperty("user.name"))) {
                 throw new MasterKeyUnavailableException("the master key file " + file + " belongs to another user");
@@ -170,12 +175,12 @@ public final class MasterKeyFile implements KeyWrapper {
         } catch (IOException e) {
             throw new MasterKeyUnavailableException("cannot read the master key file " + file, e);
         } catch (IllegalArgumentException e) {
-            // Without the cause: a parser quotes its input.
+            // Drop the cause: a parser error quotes its input.
             throw new MasterKeyUnavailableException("the master key file " + file + " is not a keyset");
         }
     }
 
-    /** Whether it names a program; the keys are not asked for. */
+    /** Returns whether the file names a program, without running the program. */
     static boolean namesProgram(Path file) {
         try {
             return KeysetProgram.of(Json.parse(Files.readAllBytes(file))).isPresent();
@@ -191,7 +196,7 @@ public final class MasterKeyFile implements KeyWrapper {
         try {
             return parse(file, Json.parse(keyset));
         } catch (IllegalArgumentException e) {
-            // Without the cause, as above.
+            // Drop the cause: a parser error quotes its input.
             throw new MasterKeyUnavailableException(program + " does not print a keyset");
         } finally {
             Arrays.fill(keyset, (byte) 0);
@@ -213,8 +218,8 @@ public final class MasterKeyFile implements KeyWrapper {
     }
 
     /**
-     * The whole keyset in few bytes, for shares; the caller wipes them. The primary key comes first:
-     * {@code first 8 bytes of the SHA-256 of the rest | (length u8 | id | key)…}.
+     * Encodes the keyset compactly for splitting into shares, the primary key first: {@code first 8 bytes of the
+     * SHA-256 of the rest | (length u8 | id | key)…}. The caller must wipe the result.
      */
     byte[] packed() {
         List<String> order = new ArrayList<>(ids());
@@ -234,7 +239,10 @@ public final class MasterKeyFile implements KeyWrapper {
         return out.put(0, digest, 0, PACKED_DIGEST).array();
     }
 
-    /** @throws IllegalArgumentException if it is no keyset: shares of different ones, or too few, give noise */
+    /**
+     * @throws IllegalArgumentException if the bytes are not a keyset, as when too few or mismatched shares were
+     *     combined
+     */
     static MasterKeyFile unpack(byte[] packed) {
         if (packed.length > PACKED_DIGEST) {
             byte[] content = Arrays.copyOfRange(packed, PACKED_DIGEST, packed.length);
@@ -243,7 +251,7 @@ public final class MasterKeyFile implements KeyWrapper {
                 return unpack(ByteBuffer.wrap(content));
             }
         }
-        throw new IllegalArgumentException("these shares do not give a keyset");
+        throw new IllegalArgumentException("these shares do not combine into a keyset");
     }
 
     private static MasterKeyFile unpack(ByteBuffer content) {
@@ -257,7 +265,7 @@ public final class MasterKeyFile implements KeyWrapper {
         return new MasterKeyFile(keys.keySet().iterator().next(), keys);
     }
 
-    /** Whether both have the same keys and wrap by the same. */
+    /** Returns whether both have the same keys and the same primary key. */
     boolean holdsTheSameAs(MasterKeyFile other) {
         return other.primary.equals(primary)
                 && other.keys.keySet().equals(keys.keySet())
@@ -280,7 +288,7 @@ public final class MasterKeyFile implements KeyWrapper {
         return Sealing.open(key(masterKeyId), wrapped, context, "a key wrapped by " + masterKeyId);
     }
 
-    /** HKDF-SHA-256 (RFC 5869); the master key is uniform, so it needs no salt. */
+    /** Uses HKDF-SHA-256 (RFC 5869). The master key is uniformly random, so no salt is needed. */
     @Override
     public byte[] derive(String masterKeyId, byte[] context) {
         try {

@@ -4,10 +4,10 @@ import dev.vt.kernel.Digests;
 import java.security.MessageDigest;
 
 /**
- * That a server which joins holds the cluster's master key (SC-11): a key derived from it for the server's own certificate request, so that
- * it proves nothing for another.
+ * Proof that a joining server holds the cluster's master key. The value is derived from the master key and the server's
+ * certificate request, so it cannot be replayed with another request.
  *
- * @param keyId of the master key
+ * @param keyId the id of the master key
  */
 public record MasterKeyProof(String keyId, byte[] value) {
     public static MasterKeyProof of(KeyWrapper keys, byte[] certificateRequest) {
@@ -15,7 +15,7 @@ public record MasterKeyProof(String keyId, byte[] value) {
         return new MasterKeyProof(keyId, derive(keys, keyId, certificateRequest));
     }
 
-    /** Whether it was made with a key that is here, too, and for this request. */
+    /** Returns whether the proof was created for this request with a master key that this server also has. */
     public boolean isValid(KeyWrapper keys, byte[] certificateRequest) {
         try {
             return MessageDigest.isEqual(value, derive(keys, keyId, certificateRequest));

@@ -1,6 +1,6 @@
 package dev.vt.control.crypto.masterkey;
 
-/** The master key that something was wrapped with cannot be used here. */
+/** Thrown when a required master key is missing or cannot be loaded on this server. */
 public final class MasterKeyUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -25,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * After another master key became the primary: wraps what the old ones wrap with it (secrets.md §4), in batches, each record proven
- * by opening it. A record tells by which key it is wrapped, so a run that is killed is resumed by the next one. Workloads notice
- * nothing.
+ * Rewraps stored keys with the primary master key after a rotation. It works in batches and verifies each record by
+ * unwrapping it. Each record names the key that wraps it, so the next run resumes an interrupted one. Workloads are not
+ * affected.
  *
- * <p>The check value goes last: once it is wrapped by the primary key, nothing needs an older one.
+ * <p>The check value is rewrapped last: once the primary key wraps it, nothing needs an older key.
  */
 public final class Rewrapping implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(Rewrapping.class);
@@ -44,23 +44,23 @@ public final class Rewrapping implements Reconciler {
     private final StateReader state;
     private final SystemMutations system;
     private final KeyWrapper keys;
-    private final List<SealedRecords> nouns;
+    private final List<SealedRecords> kinds;
     private final IntConsumer remaining;
 
     /**
-     * @param nouns whose records there are, the check value left out
-     * @param remaining is told how many records an older key still wraps
+     * @param kinds the kinds of records to rewrap, excluding the check value
+     * @param remaining receives the number of records that an older key still wraps
      */
     public Rewrapping(
             StateReader state,
             SystemMutations system,
             KeyWrapper keys,
-            List<SealedRecords> nouns,
+            List<SealedRecords> kinds,
             IntConsumer remaining) {
         this.state = state;
         this.system = system;
         this.keys = keys;
-        this.nouns = List.copyOf(nouns);
+        this.kinds = List.copyOf(kinds);
         this.remaining = remaining;
     }
 
@@ -83,34 +83,34 @@ public final class Rewrapping implements Reconciler {
         List<String> problems = new ArrayList<>();
         int examined = 0;
         int changed = 0;
-        for (SealedRecords noun : nouns) {
+        for (SealedRecords records : kinds) {
             String after = "";
             while (true) {
-                List<Row> page = page(noun, after);
+                List<Row> page = page(records, after);
                 if (page.isEmpty()) {
                     break;
                 }
                 examined += page.size();
-                changed += rewrap(noun, page, problems);
+                changed += rewrap(records, page, problems);
                 after = page.getLast().key();
             }
         }
         remaining.accept(problems.size());
         if (problems.isEmpty()) {
             changed += rewrap(MasterKeyCheck.RECORDS, page(MasterKeyCheck.RECORDS, ""), problems);
-            log.info("everything is wrapped by the primary master key key={} records={}", keys.primaryKeyId(), changed);
+            log.info("all records are wrapped by the primary master key key={} records={}", keys.primaryKeyId(), changed);
         }
         return new ReconcileReport(examined, changed, problems);
     }
 
-    private List<Row> page(SealedRecords noun, String after) {
+    private List<Row> page(SealedRecords records, String after) {
         return state.read(handle -> handle.createQuery("""
                         SELECT key, version, content, expires_at FROM log.side_records
                         WHERE kind = :kind AND key > :after AND starts_with(key, :prefix)
                         ORDER BY key LIMIT :limit""")
-                .bind("kind", noun.kind())
+                .bind("kind", records.kind())
                 .bind("after", after)
-                .bind("prefix", noun.prefix())
+                .bind("prefix", records.prefix())
                 .bind("limit", BATCH)
                 .map((row, context) -> {
                     OffsetDateTime expires = row.getObject("expires_at", OffsetDateTime.class);
@@ -123,18 +123,21 @@ public final class Rewrapping implements Reconciler {
                 .list());
     }
 
-    /** How many were wrapped anew; what could not be is a problem, and keeps its key needed. */
-    private int rewrap(SealedRecords noun, List<Row> page, List<String> problems) {
+    /**
+     * Returns the number of records rewrapped. A record that fails is added to {@code problems}, and still needs its
+     * old key.
+     */
+    private int rewrap(SealedRecords records, List<Row> page, List<String> problems) {
         List<SideOperation.Put> puts = new ArrayList<>();
         List<Precondition> unchanged = new ArrayList<>();
         for (Row row : page) {
             try {
-                rewrapped(noun, row).ifPresent(content -> {
-                    puts.add(new SideOperation.Put(noun.kind(), row.key(), content, row.expiresAt()));
-                    unchanged.add(new Precondition.Side(noun.kind(), row.key(), row.version()));
+                rewrapped(records, row).ifPresent(content -> {
+                    puts.add(new SideOperation.Put(records.kind(), row.key(), content, row.expiresAt()));
+                    unchanged.add(new Precondition.Side(records.kind(), row.key(), row.version()));
                 });
             } catch (MasterKeyUnavailableException | SealBrokenException e) {
-                problems.add(noun.kind() + " " + row.key() + ": " + e.getMessage());
+                problems.add(records.kind() + " " + row.key() + ": " + e.getMessage());
             }
         }
         if (puts.isEmpty()) {
@@ -145,36 +148,36 @@ public final class Rewrapping implements Reconciler {
             puts.forEach(draft::side);
         });
         if (outcome instanceof SystemMutations.Outcome.Refused(Problem problem)) {
-            // One of them was written meanwhile, by the primary key: the next run finds the others.
-            problems.add(noun.kind() + ": " + problem.code().code());
+            // One record was written concurrently, with the primary key. The next run rewraps the others.
+            problems.add(records.kind() + ": " + problem.code().code());
             return 0;
         }
         return puts.size();
     }
 
-    /** Empty if the primary key wraps it already, or it belongs to nothing. */
-    private Optional<byte[]> rewrapped(SealedRecords noun, Row row) {
+    /** Returns empty if the primary key already wraps the record, or if the record is orphaned. */
+    private Optional<byte[]> rewrapped(SealedRecords records, Row row) {
         JsonNode parsed = Json.parse(row.content());
         String wrappedBy = parsed.path("master_key_id").asText();
         String primary = keys.primaryKeyId();
         if (!(parsed instanceof ObjectNode sealed) || wrappedBy.isEmpty() || wrappedBy.equals(primary)) {
             return Optional.empty();
         }
-        Optional<byte[]> context = noun.context().apply(row.key(), sealed);
+        Optional<byte[]> context = records.context().apply(row.key(), sealed);
         if (context.isEmpty()) {
             return Optional.empty();
         }
         byte[] key = keys.unwrap(
-                wrappedBy, Base64.getDecoder().decode(sealed.path(noun.member()).asText()), context.get());
+                wrappedBy, Base64.getDecoder().decode(sealed.path(records.member()).asText()), context.get());
         byte[] proof = new byte[0];
         try {
             byte[] wrapped = keys.wrap(key, context.get());
             proof = keys.unwrap(primary, wrapped, context.get());
             if (!Arrays.equals(key, proof)) {
-                throw new IllegalStateException("what was wrapped does not open as it was: " + row.key());
+                throw new IllegalStateException("the rewrapped key does not unwrap to the original: " + row.key());
             }
             sealed.put("master_key_id", primary)
-                    .put(noun.member(), Base64.getEncoder().encodeToString(wrapped));
+                    .put(records.member(), Base64.getEncoder().encodeToString(wrapped));
             return Optional.of(Json.bytes(sealed));
         } finally {
             Arrays.fill(key, (byte) 0);

@@ -1,10 +1,10 @@
 package dev.vt.control.crypto.masterkey;
 
-/** Ciphertext that does not open: another key, another context, or changed bytes. */
+/** Thrown when ciphertext cannot be decrypted because the key or context is wrong or the bytes were modified. */
 public final class SealBrokenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     public SealBrokenException(String what, Throwable cause) {
-        super(what + " does not open", cause);
+        super(what + " cannot be decrypted", cause);
     }
 }

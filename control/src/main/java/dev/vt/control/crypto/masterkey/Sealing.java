@@ -7,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 
-/** AES-256-GCM as Tink does it: it draws the nonce and puts it before the ciphertext. */
+/**
+ * Authenticated encryption with AES-256-GCM, using Tink, which generates the nonce and prepends it to the ciphertext.
+ */
 public final class Sealing {
     public static final String CIPHER = "aes256-gcm";
     public static final int KEY_BYTES = 32;
@@ -24,8 +26,8 @@ public final class Sealing {
     }
 
     /**
-     * @param what names it in the exception
-     * @throws SealBrokenException if key, ciphertext and associated data do not belong together
+     * @param what describes the ciphertext in the exception message
+     * @throws SealBrokenException if the key, ciphertext and associated data do not match
      */
     public static byte[] open(byte[] key, byte[] ciphertext, byte[] associatedData, String what) {
         try {
@@ -37,12 +39,14 @@ public final class Sealing {
 
     private static Aead aead(byte[] key) throws GeneralSecurityException {
         if (key.length != KEY_BYTES) {
-            throw new IllegalArgumentException("a key of " + key.length + " bytes");
+            throw new IllegalArgumentException("the key has the wrong length: " + key.length + " bytes");
         }
         return new AesGcmJce(key);
     }
 
-    /** Fields behind their lengths, so that no two lists of fields look alike (SE6). */
+    /**
+     * Encodes fields as associated data. Each is prefixed with its length, so that different lists never encode alike.
+     */
     public static byte[] context(String... fields) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (String field : fields) {

@@ -5,19 +5,23 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Shamir's scheme over GF(2⁸), byte by byte: each byte of the secret is a polynomial's value at 0, each share its value at the share's number.
- * Fewer shares than the threshold say nothing but the length. Pure.
+ * Shamir's secret sharing over GF(2⁸). Each byte of the secret is a polynomial's value at 0, and each share holds its
+ * value at the share's number. Fewer shares than the threshold reveal only the length. Pure.
  */
 final class SecretSharing {
     /** x⁸ + x⁴ + x³ + x + 1, the field of AES. */
     private static final int REDUCTION = 0x1b;
 
-    /** @param number from 1, where the polynomials were evaluated */
+    /**
+     * One share.
+     *
+     * @param number the point at which the polynomials were evaluated, from 1
+     */
     record Point(int number, byte[] value) {}
 
     private SecretSharing() {}
 
-    /** By number from 1; the caller wipes them. */
+    /** Returns the shares in order, starting with number 1. The caller must wipe them. */
     static byte[][] split(byte[] secret, int threshold, int shares, SecureRandom random) {
         if (threshold < 1 || threshold > shares || shares > 255) {
             throw new IllegalArgumentException(threshold + " of " + shares + " shares");
@@ -39,7 +43,7 @@ final class SecretSharing {
         return out;
     }
 
-    /** Any threshold of them give the secret, fewer or others give noise; the caller wipes it. */
+    /** Returns the secret, which the caller must wipe. Too few or mismatched shares give random bytes. */
     static byte[] combine(List<Point> points) {
         byte[] secret = new byte[points.getFirst().value().length];
         for (Point point : points) {
@@ -56,7 +60,7 @@ final class SecretSharing {
         return secret;
     }
 
-    /** Without tables and branches: what it takes does not depend on the values. */
+    /** Multiplies in constant time, without tables or branches. */
     static int times(int a, int b) {
         int product = 0;
         int left = a;

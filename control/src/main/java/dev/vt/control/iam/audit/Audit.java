@@ -8,15 +8,17 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import java.util.Set;
 
-/** Adds {@code audit.recorded} to a draft. */
+/** Appends {@code audit.recorded} events to a draft. */
 public final class Audit {
     public static final String RECORDED = "audit.recorded";
 
     private Audit() {}
 
     /**
-     * @param action {@code <noun>.<verb>}
-     * @param resource id of what it was done to
+     * Records an allowed API call.
+     *
+     * @param action {@code <resource type>.<verb>}
+     * @param resource the id of the affected resource
      */
     public static void allowed(Draft draft, Call call, String action, String resource) {
         Set<String> scopes = call.endpoint().access() instanceof Access.Anonymous
@@ -40,9 +42,9 @@ public final class Audit {
         draft.append(new NewEvent(new AggregateKey("audit", draft.newId("aud")), RECORDED, owner, entry.payload()));
     }
 
-    /** Something a node or an edge asked for; the draft's actor is the member. */
+    /** Records a request by a node or an edge, which must be the draft's actor. */
     public static void byMember(Draft draft, Owner owner, String action, String resource, boolean allowed) {
-        // Members are known by their certificates; the address says nothing more.
+        // Members are identified by their certificates, so the address adds nothing.
         allowed(
                 draft,
                 owner,

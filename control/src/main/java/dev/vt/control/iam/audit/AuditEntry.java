@@ -10,11 +10,11 @@ import java.util.TreeSet;
 /**
  * The payload of {@code audit.recorded}.
  *
- * @param action {@code <noun>.<verb>}
- * @param resource id of what it was about; cut to what an event holds
- * @param result {@code applied}, {@code read}, {@code refused} or the code of the refusal
- * @param address the client's, kept as its network only
- * @param suppressedCount how many more there were; 0 for an entry of its own
+ * @param action {@code <resource type>.<verb>}
+ * @param resource the id of the affected resource, truncated to fit the event
+ * @param result {@code applied}, {@code read}, {@code refused}, or the error code of the refusal
+ * @param address the client's address; only its network is stored
+ * @param suppressedCount the number of similar denials that this entry summarizes; 0 for an ordinary entry
  */
 public record AuditEntry(
         String action,

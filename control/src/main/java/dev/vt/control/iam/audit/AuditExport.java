@@ -10,12 +10,12 @@ import dev.vt.kernel.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The audit trail with its proof (A1, OB5): every record as its event, and the hash of the event before it, so that whoever has the
- * line can compute {@code SHA-256(previous_hash ‖ RFC 8785 form of the event without chain_hash)} and compare. Last comes the
- * {@code head}: the hash to which all of it leads, which a server's {@code verify} and the backups know, too. Without it the export
- * is not whole. One thread.
+ * Streams the audit log in a verifiable form. Each record carries its event and the hash of the preceding event, so
+ * that a reader can compute {@code SHA-256(previous_hash ‖ RFC 8785 form of the event without chain_hash)} and compare.
+ * The last message is {@code head}, the final hash of the chain, which can be compared with a server's {@code verify}
+ * output and with backups. An export without it is incomplete. Runs on one thread.
  *
- * <p>All events are read, not only those of the trail: the hash before a record is that of any event.
+ * <p>It reads all events, not only audit events, because the event before a record can be of any type.
  */
 final class AuditExport {
     private static final String GENESIS = "0".repeat(64);
@@ -26,9 +26,9 @@ final class AuditExport {
     private final long until;
 
     /**
-     * @param orgId of whom; null: everybody's
-     * @param after the first event is the one after it
-     * @param until the last event, from {@code after} to the log's head
+     * @param orgId the org to export, or null for all
+     * @param after the export starts after this event id
+     * @param until the last event id, between {@code after} and the head of the log
      */
     AuditExport(EventReader events, @Nullable String orgId, long after, long until) {
         this.events = events;
@@ -45,7 +45,7 @@ final class AuditExport {
         while (!whole) {
             EventReader.Page page = events.read(cursor, EventReader.MAX_LIMIT, EventFilter.ALL);
             for (StoredEvent event : page.events()) {
-                // Ids may jump (B4), so the last one asked for need not be there.
+                // Event ids may have gaps, so the last requested id may not exist.
                 whole = event.eventId() > until;
                 if (whole || sink.ended()) {
                     break;
@@ -57,7 +57,7 @@ final class AuditExport {
                 reached = event.eventId();
             }
             whole |= reached == until;
-            // The log has no end before its head: an empty page would be one that was cut off.
+            // An empty page before the head means that the read was cut short.
             if (sink.ended() || page.events().isEmpty()) {
                 break;
             }

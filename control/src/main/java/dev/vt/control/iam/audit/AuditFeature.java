@@ -24,11 +24,11 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** The audit trail as a list, and as an export with its proof. */
+/** The endpoints that list the audit log and export it in a verifiable form. */
 public final class AuditFeature implements Feature {
     private static final Set<String> FILTERS = Set.of("action", "actor_id", "decision", "resource");
     private static final Set<String> RANGE = Set.of("after_event_id", "until_event_id");
-    /** At this server at once: each reads the whole log. */
+    /** The limit on concurrent exports per server, because each reads the whole log. */
     private static final int MAX_EXPORTS = 4;
 
     private final StateReader state;
@@ -94,13 +94,13 @@ public final class AuditFeature implements Feature {
         return page(call, ListQuery.of("audit"));
     }
 
-    /** Recorded before it starts, so that it holds the record of itself (OB5). */
+    /** The export is audited before it starts, so that it contains its own record. */
     private Reply export(Call call, @Nullable String orgId) {
         long after = call.number("after_event_id", 0, 0, Long.MAX_VALUE);
         long last = call.number("until_event_id", Long.MAX_VALUE, 0, Long.MAX_VALUE);
         if (!exports.tryAcquire()) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "there are " + MAX_EXPORTS + " exports under way already")
+                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "this server is already running " + MAX_EXPORTS + " audit exports")
                             .withDetails(Map.of("limit", MAX_EXPORTS)));
         }
         try {
@@ -113,7 +113,7 @@ public final class AuditFeature implements Feature {
         if (after > until) {
             exports.release();
             throw new ProblemException(
-                    Problem.of(ErrorCode.INVALID_ARGUMENT, "after_event_id is beyond the last event asked for"));
+                    Problem.of(ErrorCode.INVALID_ARGUMENT, "after_event_id is beyond the end of the requested range"));
         }
         AuditExport export = new AuditExport(events, orgId, after, until);
         return new Reply.Stream(export::run, exports::release);

@@ -8,7 +8,7 @@ import dev.vt.kernel.CanonicalJson;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
-/** {@code audit.recorded} → the derived view {@code audit}, one row per event. */
+/** Projects {@code audit.recorded} into the derived view {@code audit}, one row per event. */
 final class AuditProjection implements Projection {
     @Override
     public String name() {

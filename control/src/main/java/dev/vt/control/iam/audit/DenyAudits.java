@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records what was denied: at most ten per minute, actor and action, then one that counts the rest (S21). As a reconciler it
- * writes that one when its minute is over. The counters are in this server's memory (S4), at most ten thousand. Thread-safe.
+ * Records denied requests in the audit log: at most ten per minute for each actor and action, then one entry that
+ * counts the rest. As a reconciler, it writes that summary when the minute ends. The counters, at most 10,000, are in
+ * this server's memory. Thread-safe.
  */
 public final class DenyAudits implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(DenyAudits.class);
@@ -55,7 +56,7 @@ public final class DenyAudits implements Reconciler {
         this.clock = clock;
     }
 
-    /** A caller was refused what the gate guards. */
+    /** Records that the gate denied an authenticated caller. */
     public void record(Gate.Knock knock, Caller caller, String action, ErrorCode code) {
         String org = knock.path().getOrDefault("org_id", "");
         Owner owner = caller.belongsTo(org) ? Owner.org(org) : Owner.NONE;
@@ -71,7 +72,7 @@ public final class DenyAudits implements Reconciler {
                         knock.header("user-agent").orElse("")));
     }
 
-    /** What a request that never became a call was refused, for example a sign-in. */
+    /** Records a denial without an authenticated caller, for example a failed sign-in. */
     public void record(Actor actor, Owner owner, AuditEntry entry) {
         Denial denial = new Denial(actor, owner, entry);
         if (counted(denial)) {
@@ -79,7 +80,7 @@ public final class DenyAudits implements Reconciler {
         }
     }
 
-    /** The last id of the path, as far as it is text that an event may hold. */
+    /** Returns the last path parameter, or the path template if it has none. */
     private static String resource(Gate.Knock knock) {
         List<String> segments = knock.endpoint().path().segments();
         Optional<String> last = segments.reversed().stream()
@@ -89,7 +90,7 @@ public final class DenyAudits implements Reconciler {
         return last.orElse(knock.endpoint().path().text());
     }
 
-    /** Whether it is written now; else it is only counted. */
+    /** Counts the denial and returns whether it gets its own entry. */
     private boolean counted(Denial denial) {
         Instant now = clock.instant();
         String key = denial.actor().type() + "/" + denial.actor().id() + " "
@@ -99,7 +100,7 @@ public final class DenyAudits implements Reconciler {
         synchronized (windows) {
             Window window = windows.get(key);
             if (window != null && !now.isBefore(window.end)) {
-                // Nobody flushes at a server that does not lead.
+                // The reconciler that flushes windows runs only on the leader.
                 ended = windows.remove(key);
                 window = null;
             }
@@ -135,7 +136,7 @@ public final class DenyAudits implements Reconciler {
         return flush(clock.instant());
     }
 
-    /** Writes the counts of windows that have ended by now. */
+    /** Writes the summaries of the windows that have ended. */
     ReconcileReport flush(Instant now) {
         List<Window> ended = new ArrayList<>();
         synchronized (windows) {
@@ -145,7 +146,7 @@ public final class DenyAudits implements Reconciler {
                 ended.size(), (int) ended.stream().filter(this::writeCount).count());
     }
 
-    /** False if nothing was suppressed. */
+    /** Returns false if nothing was suppressed. */
     private boolean writeCount(Window window) {
         if (window.suppressed == 0) {
             return false;
@@ -163,16 +164,16 @@ public final class DenyAudits implements Reconciler {
                         denial.owner(),
                         entry.payload())));
         if (outcome instanceof SystemMutations.Outcome.Refused refused) {
-            // What was asked for is refused in any case.
+            // The request is denied regardless.
             log.error(
-                    "a denial is not in the audit trail actor={} action={} code={}",
+                    "cannot record a denial in the audit log actor={} action={} code={}",
                     denial.actor().id(),
                     entry.action(),
                     refused.problem().code().code());
         }
     }
 
-    /** Actions whose window is open, for tests. */
+    /** Returns the keys of the open windows, for tests. */
     Set<String> open() {
         synchronized (windows) {
             return Set.copyOf(windows.keySet());

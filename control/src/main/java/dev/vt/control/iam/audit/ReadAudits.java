@@ -5,7 +5,7 @@ import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 
-/** Records reads that matter before they are answered: if it cannot be recorded, it is not read (api.md §7). Thread-safe. */
+/** Audits sensitive reads before they are served. A read that cannot be audited is refused. Thread-safe. */
 public final class ReadAudits {
     private final SystemMutations mutations;
 
@@ -13,7 +13,7 @@ public final class ReadAudits {
         this.mutations = mutations;
     }
 
-    /** @throws ProblemException if the log does not take the record */
+    /** @throws ProblemException if the record cannot be appended */
     public void record(Call call, String action, String resource) {
         SystemMutations.Outcome outcome =
                 mutations.run(call.caller().actor(), draft -> Audit.allowed(draft, call, action, resource));

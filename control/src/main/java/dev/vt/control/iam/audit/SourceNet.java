@@ -3,7 +3,7 @@ package dev.vt.control.iam.audit;
 import java.net.InetAddress;
 import java.util.Arrays;
 
-/** An address as the network it is in: /24 or /48, so that the log holds no person's address. */
+/** Reduces an IP address to its /24 or /48 network, so that the log holds no personal addresses. */
 public final class SourceNet {
     private SourceNet() {}
 

@@ -1,6 +1,6 @@
 /**
- * The audit trail: who did what that matters, in the batch of what was done. If it cannot be appended, neither is the action
- * (api.md §7).
+ * The audit log: a record of security-relevant actions. Each record is appended in the same batch as its action, so an
+ * action that cannot be audited does not happen.
  */
 @NullMarked
 package dev.vt.control.iam.audit;

@@ -13,25 +13,25 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Counts the changes of what {@link TokenAuthenticator} reads: its views, which the projections say they make of an event, and the
- * records of credentials. Raised after the commit and before anybody is told of it, so that who was told that a token is revoked
- * finds it revoked. Thread-safe.
+ * Counts changes to the data that {@link TokenAuthenticator} reads: credential records, and events handled by the
+ * projections of its tables. The counter is incremented after the commit and before any client gets the result, so a
+ * token reported as revoked is already refused. Thread-safe.
  */
 public final class CredentialChanges implements ChangeListener {
-    /** Tables of views that say who a caller is and what they may do. */
+    /** The view tables that determine a caller's identity and permissions. */
     static final Set<String> TABLES = Set.of("tokens", "users", "orgs", "org_members", "service_principals");
 
     private final Supplier<List<Projection>> core;
     private final AtomicLong revision = new AtomicLong();
-    /** As many as there are types of events. */
+    /** Bounded by the number of event types. */
     private final Map<String, Boolean> types = new ConcurrentHashMap<>();
 
-    /** @param core projections of this server */
+    /** @param core this server's core projections */
     public CredentialChanges(Supplier<List<Projection>> core) {
         this.core = core;
     }
 
-    /** Equal to what it was before: nothing has changed since. */
+    /** Returns a counter that differs from an earlier value if anything has changed since. */
     long revision() {
         return revision.get();
     }

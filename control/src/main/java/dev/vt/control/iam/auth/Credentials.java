@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The side records {@code credential} (state.md §5): under the SHA-256 of a token, which token of which kind it is.
+ * The {@code credential} side records, which map the SHA-256 of a secret to the token that it belongs to.
  *
  * <pre>
- * kind     key                what it is
- * token    hash               personal token                        token_id
- * access   hash               access token of a sign-in             token_id, expires_at
- * session  hash               console session                       token_id, authenticated_at, idle_until
- * principal hash              access token of a service principal   principal_id, token_id, scopes, expires_at
+ * kind       credential                           fields
+ * token      personal token                       token_id
+ * access     access token of a sign-in            token_id, expires_at
+ * session    console session                      token_id, authenticated_at, idle_until
+ * principal  access token of a service principal  principal_id, token_id, scopes, expires_at
  * </pre>
  *
- * Other features keep theirs here too: passwords under {@code password:<user>}, authenticators under {@code totp:<user>}, and so
- * on.
+ * <p>Other features use the same record kind with their own keys, such as {@code password:<user>} for passwords and
+ * {@code totp:<user>} for authenticators.
  */
 public final class Credentials {
     /** The kind of side record. */
@@ -32,12 +32,16 @@ public final class Credentials {
     public static final String SESSION = "session";
     public static final String PRINCIPAL = "principal";
 
-    /** State.md §5. */
     private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(30);
 
     private Credentials() {}
 
-    /** @param end when the credential ends; the record stays a while longer, so that its use can be told from nonsense */
+    /**
+     * Returns the operation that stores a credential.
+     *
+     * @param end when it expires; the record is retained longer, so that an expired credential can be distinguished
+     *     from an unknown one
+     */
     public static SideOperation keep(String secret, ObjectNode content, Instant end) {
         return new SideOperation.Put(KIND, TokenSecrets.hash(secret), Json.bytes(content), end.plus(KEPT_AFTER_EXPIRY));
     }

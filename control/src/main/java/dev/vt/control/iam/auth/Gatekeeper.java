@@ -23,11 +23,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gate of the HTTP API, in this order: credential, cross-site checks of a cookie (A21), rate (api.md §8), rights, recent
- * password, {@code If-Match}. A refusal of an audited operation is recorded. Thread-safe.
+ * Authenticates and authorizes every HTTP API request. It checks, in order: the credential, CSRF protection for
+ * cookies, the rate limit, permissions, step-up authentication and {@code If-Match}. Denials of audited operations are
+ * recorded. Thread-safe.
  */
 public final class Gatekeeper implements Gate {
-    /** Is told of each use of a session, which keeps it from being idle. */
+    /** Receives each use of a session, to extend its idle timeout. */
     @FunctionalInterface
     public interface SessionUse {
         void used(Caller caller, Caller.SignIn session);
@@ -35,11 +36,11 @@ public final class Gatekeeper implements Gate {
 
     public static final String COOKIE = "__Host-vt_session";
 
-    /** Public operations that take something a stranger could guess, or make a record for one. */
+    /** Anonymous operations with a lower rate limit, because they accept a guessable secret or create a record. */
     private static final Set<String> GUESSABLE =
             Set.of("bootstrap.run", "auth.login", "auth.device.start", "auth.invitations.accept");
 
-    /** Of the password or code that a session was opened or stepped up with. */
+    /** How long after a sign-in or step-up a session may call endpoints that require step-up authentication. */
     private static final Duration PASSWORD_AGE = Duration.ofMinutes(10);
 
     private final Authenticator authenticator;
@@ -51,7 +52,7 @@ public final class Gatekeeper implements Gate {
     private final Clock clock;
     private final boolean tls;
 
-    /** @param tls whether clients see {@code https}, which is part of their origin */
+    /** @param tls whether clients use {@code https}, which is part of their origin */
     public Gatekeeper(
             Authenticator authenticator,
             Owners owners,
@@ -86,8 +87,8 @@ public final class Gatekeeper implements Gate {
             throw new ProblemException(refusal.get());
         }
         if (knock.endpoint().safeguards().ifMatch() && knock.header("if-match").isEmpty()) {
-            throw new ProblemException(Problem.of(ErrorCode.IF_MATCH_REQUIRED, "an If-Match header is needed")
-                    .withHint("send the resource_version you read, in double quotes"));
+            throw new ProblemException(Problem.of(ErrorCode.IF_MATCH_REQUIRED, "this request requires an If-Match header")
+                    .withHint("send the resource_version that you last read, in double quotes"));
         }
         return caller;
     }
@@ -134,7 +135,7 @@ public final class Gatekeeper implements Gate {
         return knock.cookie(COOKIE)
                 .map(authenticator::session)
                 .orElseThrow(
-                        () -> new ProblemException(Problem.of(ErrorCode.UNAUTHORIZED, "a bearer token is needed")));
+                        () -> new ProblemException(Problem.of(ErrorCode.UNAUTHORIZED, "a bearer token is required")));
     }
 
     private void checkSameSite(Knock knock, Caller.SignIn session) {
@@ -150,7 +151,10 @@ public final class Gatekeeper implements Gate {
         }
     }
 
-    /** Scheme, host and port of the page that sends are those of this server as the browser addresses it. */
+    /**
+     * Returns whether the origin has the same scheme, host and port as the URL at which the browser reached this
+     * server.
+     */
     public static boolean sameOrigin(String origin, String host, boolean tls) {
         return !host.isEmpty() && origin.equals((tls ? "https://" : "http://") + host);
     }
@@ -179,7 +183,7 @@ public final class Gatekeeper implements Gate {
         answerHeaders.put("RateLimit-Reset", Long.toString(count.resetSeconds()));
         if (!count.allowed()) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.RATE_LIMITED, "more than " + count.limit() + " calls in a minute")
+                    Problem.of(ErrorCode.RATE_LIMITED, "rate limit exceeded: more than " + count.limit() + " requests per minute")
                             .withDetails(Map.of("limit", count.limit(), "retry_after_seconds", count.resetSeconds())));
         }
     }
@@ -189,14 +193,17 @@ public final class Gatekeeper implements Gate {
         return session == null || !knock.endpoint().safeguards().stepUp()
                 ? Optional.empty()
                 : stepUp(session, clock.instant())
-                        .map(problem -> problem.withHint("give it again: POST /v1/auth/step-up"));
+                        .map(problem -> problem.withHint("authenticate again: POST /v1/auth/step-up"));
     }
 
-    /** A21, for pages that decide without an endpoint: the refusal if the password is too old. */
+    /**
+     * Returns a refusal if the session needs step-up authentication. For pages that do not go through an endpoint's
+     * rules.
+     */
     public static Optional<Problem> stepUp(Caller.SignIn session, Instant now) {
         return session.authenticatedAt().plus(PASSWORD_AGE).isAfter(now)
                 ? Optional.empty()
                 : Optional.of(Problem.of(
-                        ErrorCode.STEP_UP_REQUIRED, "the password or code was given more than 10 minutes ago"));
+                        ErrorCode.STEP_UP_REQUIRED, "the password or code was last entered more than 10 minutes ago"));
     }
 }

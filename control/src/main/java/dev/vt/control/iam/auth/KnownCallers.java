@@ -11,20 +11,22 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Remembers callers by the hash of their credential, so that a read does not look the same one up again and again. What is
- * remembered is worth nothing once {@link CredentialChanges} counted a change, once it is older than two seconds, or once the
- * credential ends; refusals are never remembered. Thread-safe. docs/adr/0053.
+ * Caches callers by the hash of their credential, to avoid a database lookup on every request (ADR 53). An entry is
+ * invalid once {@link CredentialChanges} counts a change, once it is two seconds old, or once the credential expires.
+ * Refusals are never cached. Thread-safe.
  *
- * <p>The two seconds are for a server on whose database another one writes (direct mode on a shared PostgreSQL): it hears of no
- * change, and a revoked token must be dead everywhere within five (S17).
+ * <p>The two-second limit covers direct mode on a shared PostgreSQL database, where a server is not notified of another
+ * server's writes. A revoked token must be refused everywhere within five seconds.
  */
 public final class KnownCallers implements Authenticator {
     private static final Duration LONGEST = Duration.ofSeconds(2);
     private static final int MOST = 10_000;
 
     /**
-     * @param revision before it was looked up
-     * @param at {@link System#nanoTime}
+     * A cached caller.
+     *
+     * @param revision the change counter before the lookup
+     * @param at the {@link System#nanoTime} of the lookup
      */
     private record Known(Caller caller, long revision, long at) {}
 
@@ -33,7 +35,7 @@ public final class KnownCallers implements Authenticator {
     private final Clock clock;
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
-    /** @param records what is asked about who is not known */
+    /** @param records the authenticator to use on a cache miss */
     public KnownCallers(Authenticator records, CredentialChanges changes, Clock clock) {
         this.records = records;
         this.revision = changes::revision;
@@ -51,7 +53,7 @@ public final class KnownCallers implements Authenticator {
     }
 
     private Caller caller(String kind, String secret, Function<String, Caller> lookUp) {
-        // Before the rows are read: a change in between makes what they said worthless.
+        // Read the revision before the rows, so that a concurrent change invalidates the entry.
         long now = revision.getAsLong();
         String key = kind + TokenSecrets.hash(secret);
         Known found = known.get(key);

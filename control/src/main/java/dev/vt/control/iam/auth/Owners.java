@@ -5,7 +5,7 @@ import dev.vt.eventlog.Owner;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** To whom a thing belongs, by its id alone: every aggregate's head says so. Thread-safe. */
+/** Looks up the owner of any resource by id, in the log's table of aggregates. Thread-safe. */
 public final class Owners {
     private final StateReader state;
 
@@ -13,13 +13,13 @@ public final class Owners {
         this.state = state;
     }
 
-    /** Also of what was deleted. */
+    /** Also finds the owner of a deleted resource. */
     public Optional<Owner> find(String id) {
         return state.read(handle -> find(handle, id));
     }
 
     static Optional<Owner> find(Handle handle, String id) {
-        // An org has its quota under the same id; both belong to it.
+        // An org and its quota share an id, and have the same owner.
         return handle.createQuery("""
                         SELECT org_id, project_id, app_id, env_id FROM log.aggregates
                         WHERE aggregate_id = :id ORDER BY aggregate_type LIMIT 1""")

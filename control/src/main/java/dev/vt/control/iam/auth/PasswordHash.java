@@ -9,10 +9,13 @@ import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
-/** Argon2id hashes of passwords in PHC form (RFC 9106). Each carries its cost, so a hash made at another cost still matches. */
+/**
+ * Argon2id password hashes (RFC 9106) in PHC string format. Each hash includes its cost, so the cost can change without
+ * invalidating stored hashes.
+ */
 public final class PasswordHash {
     /**
-     * What guessing a password takes.
+     * The Argon2 cost parameters.
      *
      * @param memoryKib at least 8 per lane
      */
@@ -38,12 +41,12 @@ public final class PasswordHash {
         return phc(cost, salt, argon2(password, cost, salt));
     }
 
-    /** The form of a hash that no known password has: comparing with it takes as long as with any other. */
+    /** Returns a dummy hash that matches no password but takes as long to check as a real one. */
     public static String ofNothing(Cost cost, SecureRandom random) {
         return phc(cost, randomBytes(SALT_BYTES, random), randomBytes(HASH_BYTES, random));
     }
 
-    /** @throws IllegalArgumentException if {@code phc} was not made here */
+    /** @throws IllegalArgumentException if {@code phc} is not in the format that this class writes */
     public static boolean matches(String password, String phc) {
         Matcher parts = PHC.matcher(phc);
         if (!parts.matches()) {

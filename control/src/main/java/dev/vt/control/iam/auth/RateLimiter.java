@@ -7,14 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Counts calls per key in windows of a minute, in this server's memory (S4). Bounded: with too many keys the one that was
- * counted first is forgotten. Thread-safe.
+ * Counts requests per key in one-minute windows, in this server's memory. When there are too many keys, the oldest
+ * window is evicted. Thread-safe.
  */
 public final class RateLimiter {
     /**
-     * @param limit per window
-     * @param remaining in this window
-     * @param reset until the window ends
+     * The result of counting one request.
+     *
+     * @param limit the requests allowed per window
+     * @param remaining the requests left in this window
+     * @param reset the time until the window ends
      */
     public record Count(boolean allowed, int limit, int remaining, Duration reset) {
         public long resetSeconds() {
@@ -22,9 +24,9 @@ public final class RateLimiter {
         }
     }
 
-    /** What is allowed (api.md §8). */
+    /** The rate limits, in requests per minute. */
     public record Limits(int reads, int writes, int authPerAddress, int mintsPerPrincipal) {
-        /** For one person's machine, where scripts are fast and nobody else waits. */
+        /** Generous limits for a single developer's machine. */
         public static final Limits DEVELOPMENT = new Limits(100_000, 100_000, 1000, 1000);
     }
 
@@ -41,7 +43,7 @@ public final class RateLimiter {
             this.end = begin.plus(WINDOW);
         }
 
-        /** A clock that was set back must not make the window longer. */
+        /** Checks both ends, so that setting the clock back does not extend the window. */
         boolean holds(Instant now) {
             return !now.isBefore(begin) && now.isBefore(end);
         }
@@ -61,7 +63,7 @@ public final class RateLimiter {
         this.clock = clock;
     }
 
-    /** Counts one call, also one that is refused. */
+    /** Counts one request, and reports whether it is within the limit. */
     public Count take(String key, int limit) {
         Instant now = clock.instant();
         synchronized (windows) {

@@ -14,13 +14,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The one decision about who may call what (api.md §7): role ∩ token scopes ∩ token {@code resource}; whatever no rule allows is
- * refused. Pure. What a protected environment asks for beyond this is {@code env.Protection}, which needs the environment.
+ * Decides whether a caller may call an endpoint. The permissions are the intersection of the role, the token's scopes
+ * and the token's {@code resource}; anything not allowed is denied. Pure. The additional rules of protected
+ * environments are in {@code apps.env.Protection}.
  */
 public final class Rights {
     /**
-     * What a caller bound to a part of an org may read above that part: the way down to it. Their lists show no more
-     * ({@code ListQuery.in}).
+     * The read operations that a token bound to part of an org may call on the parents of its resource. The lists are
+     * filtered to those parents ({@code ListQuery.in}).
      */
     private static final Set<String> WAY_DOWN = Set.of(
             "orgs.get",
@@ -36,9 +37,9 @@ public final class Rights {
     private Rights() {}
 
     /**
-     * @param path parameters of the request
-     * @param owners to whom the thing with an id belongs, if there ever was one
-     * @return why not; empty if the call is allowed
+     * @param path the request's path parameters
+     * @param owners looks up the owner of an id, including deleted resources
+     * @return the reason for denial, or empty if the call is allowed
      */
     public static Optional<Problem> refusal(
             Endpoint endpoint, Caller caller, Map<String, String> path, Function<String, Optional<Owner>> owners) {
@@ -49,7 +50,7 @@ public final class Rights {
             case Access.Session() ->
                 caller.session() != null
                         ? Optional.empty()
-                        : Optional.of(Problem.of(ErrorCode.FORBIDDEN, "this needs a console session, not a token"));
+                        : Optional.of(Problem.of(ErrorCode.FORBIDDEN, "this operation requires a console session, not a token"));
             case Access.Operator(String scope) -> {
                 if (!caller.operator()) {
                     yield Optional.of(Problem.of(ErrorCode.FORBIDDEN, "only operators may do this"));
@@ -76,8 +77,8 @@ public final class Rights {
                 continue;
             }
             Optional<Owner> owner = owners.apply(parameter.getValue());
-            // Every id below an org names an aggregate of it; unknown and foreign are one answer, before all others
-            // (A3).
+            // Every id below an org must belong to that org. Unknown and foreign ids get the same response, before any
+            // other check, so that a caller cannot probe for other orgs' ids.
             if (owner.isEmpty() || !orgId.equals(owner.get().orgId())) {
                 return notFound();
             }
@@ -95,7 +96,7 @@ public final class Rights {
         if (!inside && !WAY_DOWN.contains(endpoint.operation())) {
             return Optional.of(Problem.of(
                     ErrorCode.INSUFFICIENT_SCOPE,
-                    "the token is bound to " + caller.tokenResource() + " and this is not in it"));
+                    "the token is bound to " + caller.tokenResource() + ", which does not include this resource"));
         }
         if (!caller.mayInOrg(orgId, scope)) {
             return insufficient(scope);
@@ -121,7 +122,7 @@ public final class Rights {
     }
 
     private static Optional<Problem> insufficient(String scope) {
-        return Optional.of(Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "the scope " + scope + " is needed")
+        return Optional.of(Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "the scope " + scope + " is required")
                 .withDetails(Map.of("scope", scope)));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a member is in an org, as scopes (api.md §7). */
+/** A member's role in an org, defined as a set of scopes. */
 public enum Role {
     OWNER(Scopes.owner()),
     ADMIN(Scopes.union(Scopes.READ, Scopes.WRITE, Scopes.RISKY, Scopes.ADMIN)),
@@ -18,17 +18,17 @@ public enum Role {
         this.scopes = Set.copyOf(scopes);
     }
 
-    /** @param developersMayExec what the org allows its developers beyond the table */
+    /** @param developersMayExec whether the org grants developers the exec and site login scopes */
     public Set<String> scopes(boolean developersMayExec) {
         return this == DEVELOPER && developersMayExec ? Scopes.union(scopes, Scopes.RISKY) : scopes;
     }
 
-    /** What everybody in this role may do. */
+    /** Returns the scopes that the role has in every org. */
     public Set<String> scopes() {
         return scopes;
     }
 
-    /** As in events and answers. */
+    /** Returns the name used in events and API responses. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -3,8 +3,8 @@ package dev.vt.control.iam.auth;
 import dev.vt.control.framework.resource.Draft;
 
 /**
- * Is told, in the batch that does it, whose role changes (SC-15): their console sessions end with it, so that no cookie from
- * before carries what they may do now; they sign in again and get another. Tokens of programs are no sessions: they stay. See ADR 23.
+ * A listener that is called within the batch that changes a user's role. It ends the user's console sessions, so that
+ * an old cookie never carries the new permissions. API tokens are not affected. See ADR 23.
  */
 @FunctionalInterface
 public interface RoleChanges {

@@ -3,9 +3,9 @@ package dev.vt.control.iam.auth;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The scopes of api.md §7. A new one is added here and to the roles that have it. */
+/** The permission scopes, grouped by the roles that have them. Add a new scope to its group here. */
 public final class Scopes {
-    /** What a readonly member may do. */
+    /** The scopes of read-only members. */
     static final Set<String> READ = Set.of(
             "orgs:read",
             "projects:read",
@@ -19,7 +19,7 @@ public final class Scopes {
             "sites:read",
             "secrets:read-metadata");
 
-    /** What a developer may do beyond that. */
+    /** The additional scopes of developers. */
     static final Set<String> WRITE = Set.of(
             "apps:write",
             "envs:write",
@@ -31,13 +31,13 @@ public final class Scopes {
             "secrets:write",
             "sites:write");
 
-    /** What developers may do too if the org says so. */
+    /** The scopes that developers have only if the org allows it. */
     static final Set<String> RISKY = Set.of("exec:write", "sites:login");
 
-    /** What an admin may do beyond that. */
+    /** The additional scopes of admins. */
     static final Set<String> ADMIN = Set.of("projects:write", "ipv4:write", "audit:read", "sites:admin", "orgs:admin");
 
-    /** What needs the operator flag. */
+    /** The scopes that require the operator flag. */
     static final Set<String> OPERATOR = Set.of("cluster:read", "cluster:admin", "nodes:admin", "vms:read", "vms:write");
 
     private static final Set<String> BILLING = Set.of("billing:read", "billing:write");
@@ -48,12 +48,12 @@ public final class Scopes {
         return union(READ, WRITE, RISKY, ADMIN, BILLING);
     }
 
-    /** Every scope there is. */
+    /** Returns all scopes. */
     public static Set<String> all() {
         return union(READ, WRITE, RISKY, ADMIN, BILLING, OPERATOR);
     }
 
-    /** What only operators have, and what they make. */
+    /** Returns the scopes that only operators, and credentials that they create, can have. */
     public static Set<String> ofOperators() {
         return OPERATOR;
     }

@@ -26,7 +26,10 @@ import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** Looks a credential up in the replicated records. Thread-safe, no cache. */
+/**
+ * Resolves a token or session cookie to a caller, from the credential records and the views. Thread-safe; does not
+ * cache.
+ */
 public final class TokenAuthenticator implements Authenticator {
     private record Row(
             String userId,
@@ -80,7 +83,7 @@ public final class TokenAuthenticator implements Authenticator {
         }
         Instant idleUntil = Instant.parse(content.path("idle_until").asText());
         if (!clock.instant().isBefore(idleUntil)) {
-            throw refusal(ErrorCode.TOKEN_EXPIRED, "the session was idle for too long");
+            throw refusal(ErrorCode.TOKEN_EXPIRED, "the session has expired due to inactivity");
         }
         return ofUser(
                 content,
@@ -93,10 +96,10 @@ public final class TokenAuthenticator implements Authenticator {
     }
 
     /**
-     * Who was let in with a token, as of now: for what outlives the request.
+     * Returns the current permissions of a previously authenticated caller, for work that outlives its request.
      *
-     * @param scopes of the token then
-     * @throws ProblemException if the token was revoked, or its holder is gone
+     * @param scopes the token's scopes at the time of the request
+     * @throws ProblemException if the token was revoked, or its holder was disabled or deleted
      */
     public Caller holder(Actor actor, String tokenId, Set<String> scopes) {
         ObjectNode content = Json.object().put("token_id", tokenId);
@@ -110,7 +113,7 @@ public final class TokenAuthenticator implements Authenticator {
         return ofPrincipal(content, Instant.MAX);
     }
 
-    /** Whether the resource with this id is within what the caller's token is bound to. */
+    /** Returns whether the resource with this id is within the resource that the caller's token is bound to. */
     public boolean reaches(Caller caller, String id) {
         Reach reach = caller.reach();
         return reach == null
@@ -121,7 +124,7 @@ public final class TokenAuthenticator implements Authenticator {
 
     private SideRecord record(String secret, String unknown) {
         if (!TokenSecrets.isWellFormed(secret)) {
-            throw refusal(ErrorCode.UNAUTHORIZED, "this is not a token");
+            throw refusal(ErrorCode.UNAUTHORIZED, "the token is malformed");
         }
         return state.side(Credentials.KIND, TokenSecrets.hash(secret))
                 .orElseThrow(() -> refusal(ErrorCode.UNAUTHORIZED, unknown));
@@ -162,7 +165,7 @@ public final class TokenAuthenticator implements Authenticator {
         });
     }
 
-    /** What it was given then, cut to what the principal has now. */
+    /** The scopes are those granted to the token, limited to those that the principal still has. */
     private Caller ofPrincipal(JsonNode content, Instant end) {
         String principalId = content.path("principal_id").asText();
         return state.read(handle -> {
@@ -207,7 +210,7 @@ public final class TokenAuthenticator implements Authenticator {
         return Owners.find(handle, resource)
                 .filter(owner -> owner.orgId() != null)
                 .map(owner -> new Reach(resource, owner))
-                .orElseThrow(() -> refusal(ErrorCode.UNAUTHORIZED, "what the token is bound to is unknown"));
+                .orElseThrow(() -> refusal(ErrorCode.UNAUTHORIZED, "the resource that the token is bound to is unknown"));
     }
 
     private static Optional<Row> find(Handle handle, String tokenId) {
@@ -223,8 +226,8 @@ public final class TokenAuthenticator implements Authenticator {
     }
 
     /**
-     * Also of deleted orgs: their members may learn that they are deleted. Who was added before they were a user is known by
-     * the address.
+     * Includes deleted orgs, so that their members can see that they were deleted. A member who was added before having
+     * an account is matched by email address.
      */
     private static Memberships memberships(Handle handle, String userId, String email) {
         List<String[]> rows = handle.createQuery("""

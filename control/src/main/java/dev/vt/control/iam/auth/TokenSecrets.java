@@ -6,7 +6,10 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.regex.Pattern;
 
-/** Opaque tokens: a prefix and 256 random bits as 43 base64url characters (A17). Only their SHA-256 is ever kept. */
+/**
+ * Generates and hashes opaque tokens: a prefix followed by 256 random bits as 43 base64url characters. Only the SHA-256
+ * of a token is stored.
+ */
 public final class TokenSecrets {
     public static final String PERSONAL = "vt_pat_";
     public static final String BOOTSTRAP = "vt_boot_";
@@ -21,14 +24,14 @@ public final class TokenSecrets {
 
     private TokenSecrets() {}
 
-    /** A new token; show it once and forget it. */
+    /** Returns a new token, which must be shown once and never stored. */
     public static String next(String prefix, SecureRandom random) {
         byte[] bits = new byte[32];
         random.nextBytes(bits);
         return of(prefix, bits);
     }
 
-    /** @param bits 32 bytes that nobody can guess */
+    /** @param bits 32 unpredictable bytes */
     public static String of(String prefix, byte[] bits) {
         if (bits.length != 32) {
             throw new IllegalArgumentException("a token has 256 bits");
@@ -36,19 +39,21 @@ public final class TokenSecrets {
         return prefix + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
     }
 
-    /** Whether it could be a token at all; anything else is not even looked up. */
+    /** Returns whether the text has the form of a token. Anything else is rejected without a lookup. */
     public static boolean isWellFormed(String token) {
         return FORM.matcher(token).matches();
     }
 
-    /** What requests of a console session must repeat in {@code X-CSRF-Token}: follows from its cookie and from nothing else. */
+    /**
+     * Returns the value that a console session must send in {@code X-CSRF-Token}. It is derived from the cookie alone.
+     */
     public static String csrf(String cookie) {
         return Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString(Hmac.sha256(cookie.getBytes(StandardCharsets.US_ASCII), "vt-csrf-v1"));
     }
 
-    /** The key of its {@code credential} record. */
+    /** Returns the key of the token's {@code credential} record. */
     public static String hash(String token) {
         return Digests.sha256Hex(token.getBytes(StandardCharsets.US_ASCII));
     }

@@ -9,28 +9,32 @@ import java.util.OptionalLong;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Codes of authenticators (RFC 6238) with what all of them know: HMAC-SHA-1, 30 seconds, six digits. Pure. */
+/**
+ * Time-based one-time passwords (RFC 6238), with the parameters that all authenticator apps support: HMAC-SHA-1, 30
+ * seconds and six digits. Pure.
+ */
 public final class Totp {
     public static final int SECRET_BYTES = 20;
 
     private static final int STEP_SECONDS = 30;
     private static final int DIGITS = 6;
-    /** Clocks of telephones are a little off, and people type slowly. */
+    /** The steps accepted on either side of the current one, to allow for clock drift and typing time. */
     private static final int WINDOW = 1;
 
     private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
     private Totp() {}
 
-    /** The code of this moment. */
+    /** Returns the code for the given time. */
     public static String code(byte[] secret, Instant at) {
         return code(secret, step(at), DIGITS, "HmacSHA1");
     }
 
     /**
-     * The step whose code this is, if it is later than the last one used: a code is good once.
+     * Returns the time step of a valid code. The step must be later than the last one used, so that each code works
+     * once.
      *
-     * @param lastStep of the last code that was taken
+     * @param lastStep the step of the last accepted code
      */
     public static OptionalLong accept(byte[] secret, String code, Instant now, long lastStep) {
         long current = step(now);
@@ -63,7 +67,7 @@ public final class Totp {
         }
     }
 
-    /** As authenticators take it (RFC 4648), without padding: 20 bytes need none. */
+    /** Encodes the secret in base 32 (RFC 4648) for authenticator apps. A 20-byte secret needs no padding. */
     public static String base32(byte[] secret) {
         StringBuilder out = new StringBuilder();
         int buffer = 0;

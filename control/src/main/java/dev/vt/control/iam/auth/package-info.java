@@ -1,5 +1,6 @@
 /**
- * Who may do what: credentials to callers, roles to scopes, and the one gate of the HTTP API.
+ * Authentication and authorization: resolves credentials to callers, maps roles to scopes, and guards every request to
+ * the HTTP API.
  *
  * <pre>
  * Authorization: Bearer vt_… ─┐                                     ┌─ Rights: role ∩ token scopes ∩ resource
@@ -8,12 +9,13 @@
  *                                           org_members, principals └─ RateLimiter: per org and subject, per address
  * </pre>
  *
- * <p>Callers are remembered for two seconds at most, and not beyond the commit of a batch that touched what they were made of
- * ({@link dev.vt.control.iam.auth.KnownCallers}, docs/adr/0053): a revoked token is dead with the commit of its revocation (A17). Default
- * is refusal; an id below an org is looked up before anything else, and unknown and foreign are one
- * answer (A3). Endpoints say who may call them ({@code http.Access}); their {@code http.Safeguards} add audit and
- * step-up rules, and an audited mutation that does not record itself is not committed. Rates are in
- * memory (S4).
+ * <p>Callers are cached for at most two seconds, and never past a commit that changes their data
+ * ({@link dev.vt.control.iam.auth.KnownCallers}, ADR 53), so a revocation takes effect when it commits. Access is
+ * denied by default. Ids below an org are checked first, and unknown and foreign ids get the same response.
+ *
+ * <p>Each endpoint declares who may call it ({@code http.Access}) and its audit and step-up rules
+ * ({@code http.Safeguards}). An audited mutation that appends no audit record is not committed. Rate limits are counted
+ * in each server's memory.
  */
 @NullMarked
 package dev.vt.control.iam.auth;

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one-time code: its hash in memory, itself only in a file that nobody but the data's owner reads. Thread-safe; used by
- * connection threads.
+ * The one-time code that creates the first operator. Its hash is held in memory, and the code itself only in a file
+ * that the owner of the data directory can read. Thread-safe; used by connection threads.
  */
 public final class BootstrapCode {
     private static final Logger log = LoggerFactory.getLogger(BootstrapCode.class);
@@ -32,20 +32,20 @@ public final class BootstrapCode {
     private final Path file;
     private final Clock clock;
     private final SecureRandom random;
-    /** Null: no code is good. */
+    /** Null while no code is valid. */
     private byte @Nullable [] hash;
 
     private Instant expiresAt = Instant.EPOCH;
     private int wrong;
 
-    /** No code is good until {@link #write}. */
+    /** No code is valid until {@link #write} is called. */
     public BootstrapCode(Path dataDir, Clock clock, SecureRandom random) {
         this.file = dataDir.resolve(FILE);
         this.clock = clock;
         this.random = random;
     }
 
-    /** Makes a new code and writes its file; the log names only the path. */
+    /** Generates a code and writes it to the file. Only the path is logged. */
     public synchronized void write() {
         String code = TokenSecrets.next(TokenSecrets.BOOTSTRAP, random);
         try {
@@ -60,10 +60,10 @@ public final class BootstrapCode {
         hash = hash(code);
         expiresAt = clock.instant().plus(LIFE);
         wrong = 0;
-        log.info("cluster awaits its first operator code_file={}", file);
+        log.info("waiting for the first operator to bootstrap the cluster code_file={}", file);
     }
 
-    /** Whether the code is right and still good; a wrong one counts. */
+    /** Returns whether the code is correct and has not expired. Counts failed attempts. */
     synchronized boolean accepts(String code) {
         byte[] wanted = hash;
         if (wanted == null || wrong >= MAX_WRONG || !clock.instant().isBefore(expiresAt)) {
@@ -74,12 +74,12 @@ public final class BootstrapCode {
         }
         wrong++;
         if (wrong == MAX_WRONG) {
-            log.warn("bootstrap code voided after wrong tries; restart the server for a new one tries={}", wrong);
+            log.warn("bootstrap code invalidated after too many failed attempts; restart the server for a new one tries={}", wrong);
         }
         return false;
     }
 
-    /** The cluster has its operator: the code is dead and its file goes. */
+    /** Invalidates the code and deletes its file, once the cluster has an operator. */
     public synchronized void consume() {
         hash = null;
         try {

@@ -28,9 +28,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@code POST /v1/bootstrap}: user, org, owner and a first operator token, once per cluster. */
+/**
+ * Serves {@code POST /v1/bootstrap}, which creates the first operator, an org that they own and their first token, once
+ * per cluster.
+ */
 public final class BootstrapFeature implements Feature {
-    /** @param password for the console; without one the operator has only the token */
+    /**
+     * The request body.
+     *
+     * @param password the console password; without one, the operator has only the token
+     */
     record Body(
             @Nullable String code,
             @Nullable String email,
@@ -44,7 +51,7 @@ public final class BootstrapFeature implements Feature {
 
     static final Duration TOKEN_LIFE = Duration.ofDays(90);
 
-    /** What it works with. */
+    /** The dependencies of the feature. */
     public record Wiring(
             Mutations mutations,
             Users users,
@@ -101,12 +108,12 @@ public final class BootstrapFeature implements Feature {
         }
         if (!code.accepts(Objects.requireNonNullElse(body.code(), ""))) {
             throw new ProblemException(Problem.of(ErrorCode.TOKEN_INVALID, "the bootstrap code is not valid")
-                    .withHint("read it from the file that the server named at its start"));
+                    .withHint("read it from the file that the server logged at start-up"));
         }
         String email = Emails.normal(body.email());
         String password = body.password();
         new Checks()
-                .that(Emails.valid(email), "/email", "must be an address")
+                .that(Emails.valid(email), "/email", "must be an email address")
                 .that(password == null || Passwords.acceptable(password), "/password", Passwords.RULE)
                 .name("/org_name", body.orgName())
                 .done();
@@ -133,7 +140,7 @@ public final class BootstrapFeature implements Feature {
     }
 
     private static Problem alreadyDone() {
-        return Problem.of(ErrorCode.ALREADY_BOOTSTRAPPED, "this cluster has its first operator")
+        return Problem.of(ErrorCode.ALREADY_BOOTSTRAPPED, "this cluster is already bootstrapped")
                 .withHint("sign in as the operator, or ask them for an account");
     }
 }

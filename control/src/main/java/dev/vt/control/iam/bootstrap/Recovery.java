@@ -34,11 +34,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Lets an operator in again by a {@link RecoveryCode}. Thread-safe. */
+/** Restores an operator's access with a {@link RecoveryCode}. Thread-safe. */
 public final class Recovery {
     static final String ACTION = "bootstrap.recover";
 
-    /** Longer than any code is good. */
+    /** How long a used code is remembered; longer than any code is valid. */
     private static final Duration REMEMBERED = Duration.ofDays(1);
 
     private final Mutations mutations;
@@ -71,7 +71,7 @@ public final class Recovery {
         this.ids = ids;
     }
 
-    /** What records codes that nobody has used yet. */
+    /** Returns the reconciler that audits newly created codes. */
     Reconciler watch() {
         return audit;
     }
@@ -96,12 +96,12 @@ public final class Recovery {
                             call.header("user-agent").orElse("")));
             throw new ProblemException(invalid());
         }
-        // Another may have been made since; this is the one that counts.
+        // The file may have been replaced since the call above, so audit the code that was actually used.
         audit.record(given);
         String email = Emails.normal(body.email());
         String password = body.password();
         new Checks()
-                .that(Emails.valid(email), "/email", "must be an address")
+                .that(Emails.valid(email), "/email", "must be an email address")
                 .that(password == null || Passwords.acceptable(password), "/password", Passwords.RULE)
                 .done();
         String userId = users.byEmail(email).map(User::id).orElseGet(() -> ids.next("usr"));
@@ -131,7 +131,10 @@ public final class Recovery {
                 .change(Change.update("user", userId, email, "recovered"));
     }
 
-    /** Two who send it at the same time: the log lets one through. The file goes only after that. */
+    /**
+     * Marks the code as used in the log, so that only one of two concurrent requests succeeds. The file is deleted
+     * afterwards.
+     */
     private static void spend(Draft draft, String given) {
         String key = "recovery:" + TokenSecrets.hash(given);
         draft.require(new Precondition.Side(Credentials.KIND, key, 0), invalid())
@@ -144,6 +147,6 @@ public final class Recovery {
 
     private static Problem invalid() {
         return Problem.of(ErrorCode.TOKEN_INVALID, "the recovery code is not valid")
-                .withHint("make another: vt server recover-operator");
+                .withHint("create a new one: vt server recover-operator");
     }
 }

@@ -22,14 +22,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Puts the making of a {@link RecoveryCode} into the audit trail, once for each code. The command has no log to append to, so
- * the server does it: as a reconciler within seconds, and in any case before it takes a code; what cannot be recorded lets
- * nobody in (api.md §7). Thread-safe.
+ * Records the creation of each {@link RecoveryCode} in the audit log, once. The command that creates the code cannot
+ * append to the log, so the server does: within seconds as a reconciler, and always before it accepts a code. A code
+ * that cannot be audited is refused. Thread-safe.
  */
 public final class RecoveryAudit implements Reconciler {
     static final String ACTION = "bootstrap.recovery_code";
 
-    /** Longer than the file of any code is there. */
+    /** How long an audited code is remembered; longer than its file exists. */
     private static final Duration REMEMBERED = Duration.ofDays(30);
 
     private static final String MADE_BY = "vt server recover-operator";
@@ -39,7 +39,7 @@ public final class RecoveryAudit implements Reconciler {
     private final RecoveryCode code;
     private final String serverId;
 
-    /** @param serverId on whose data directory codes are made */
+    /** @param serverId the server that owns the data directory */
     public RecoveryAudit(StateReader state, SystemMutations mutations, Path dataDir, Clock clock, String serverId) {
         this.state = state;
         this.mutations = mutations;
@@ -47,23 +47,24 @@ public final class RecoveryAudit implements Reconciler {
         this.serverId = serverId;
     }
 
-    /** What it watches. */
     RecoveryCode code() {
         return code;
     }
 
     /**
-     * Of the code that is there, if there is one.
+     * Audits the code in the file, if there is one.
      *
-     * @throws ProblemException if the log does not take the record
+     * @throws ProblemException if the record cannot be appended
      */
     void record() {
         code.fingerprint().ifPresent(this::require);
     }
 
     /**
-     * @param made a code that was there
-     * @throws ProblemException if the log does not take the record
+     * Audits the given code.
+     *
+     * @param made a code that was read from the file
+     * @throws ProblemException if the record cannot be appended
      */
     void record(String made) {
         require(TokenSecrets.hash(made));

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The code by which the data's owner lets an operator in again. The command writes it while the server runs, so the file is all
- * they share: whoever can write it owns the data anyway. It is good for an hour after it was written. Thread-safe; used by
- * connection threads.
+ * The one-time code with which the owner of the data directory restores an operator's access. The command writes it
+ * while the server runs, and the file is their only channel: a user who can write it already controls the data. It is
+ * valid for one hour. Thread-safe; used by connection threads.
  */
 final class RecoveryCode {
     private static final Logger log = LoggerFactory.getLogger(RecoveryCode.class);
@@ -45,9 +45,9 @@ final class RecoveryCode {
     }
 
     /**
-     * Makes a code; an older one is good no more.
+     * Writes a new code, replacing any earlier one.
      *
-     * @return its file
+     * @return the path of the file
      */
     static Path write(Path dataDir, Clock clock, SecureRandom random) throws IOException {
         Path file = dataDir.resolve(FILE);
@@ -60,17 +60,17 @@ final class RecoveryCode {
                 StandardCharsets.US_ASCII,
                 StandardOpenOption.WRITE);
         Files.setLastModifiedTime(next, FileTime.from(clock.instant()));
-        // Root may do this, and the server must still be able to read it.
+        // The command may run as root, and the server must still be able to read the file.
         Files.setOwner(next, Files.getOwner(dataDir));
         return Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Whether there is a code that is still good. */
+    /** Returns whether an unexpired code exists. */
     synchronized boolean waits() {
         return current().isPresent();
     }
 
-    /** Whether this is the code; the fifth wrong one voids it. */
+    /** Returns whether the code is correct. The fifth failed attempt invalidates it. */
     synchronized boolean accepts(String code) {
         Optional<String> wanted = current();
         if (wanted.isEmpty()) {
@@ -81,13 +81,13 @@ final class RecoveryCode {
         }
         wrong++;
         if (wrong >= MAX_WRONG) {
-            log.warn("recovery code voided after wrong tries tries={}", wrong);
+            log.warn("recovery code invalidated after too many failed attempts tries={}", wrong);
             consume();
         }
         return false;
     }
 
-    /** It was used, or tried too often. */
+    /** Deletes the code after its use or too many failed attempts. */
     synchronized void consume() {
         wrong = 0;
         try {
@@ -97,12 +97,12 @@ final class RecoveryCode {
         }
     }
 
-    /** Tells the code that is there from others without being it; also of one that is too old. */
+    /** Returns the hash of the code in the file, even if it has expired. */
     synchronized Optional<String> fingerprint() {
         return found().map(found -> TokenSecrets.hash(found.code()));
     }
 
-    /** Deletes a code that is too old. */
+    /** Deletes the code if it has expired. */
     synchronized void tidy() {
         if (found().isPresent() && current().isEmpty()) {
             consume();

@@ -1,17 +1,18 @@
 /**
- * The first run of a cluster (A22): whoever can read the data directory makes the first operator.
+ * Creates the first operator of a cluster, and restores an operator's access. Both require access to a server's data
+ * directory.
  *
  * <pre>
  * server start, no user yet ──► code file 0600 ──► POST /v1/bootstrap {code, email, org_name} ──► user, org, owner, token
  *                                                                                                in one batch
  * </pre>
  *
- * <p>An operator who lost access gets in by the same door: {@code vt server recover-operator} on the leader's data directory
- * writes another code, and while it is good the endpoint takes it for a user that there is. Its
- * making is audited by the server that finds it, its use is, allowed or not.
+ * <p>The batch claims {@code cluster/bootstrap}, so concurrent requests cannot bootstrap twice. The code is valid for
+ * an hour, and is invalidated by a restart, five failed attempts, or its use.
  *
- * <p>The batch claims {@code cluster/bootstrap}, so it happens once whatever races. The code lives for an hour and dies with
- * the server, with five wrong tries, or with success.
+ * <p>Recovery uses the same endpoint. {@code vt server recover-operator}, run on the leader's data directory, writes a
+ * recovery code, which the endpoint accepts even though users exist. The server audits the creation of the code and
+ * every attempt to use it.
  */
 @NullMarked
 package dev.vt.control.iam.bootstrap;

@@ -3,7 +3,7 @@ package dev.vt.control.iam.devicelogin;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The pages as text: plain HTML, no script; whatever somebody else wrote is escaped (SC-17). */
+/** Renders the device approval pages as plain HTML without scripts. All untrusted text is escaped. */
 final class ApprovalHtml {
     static final String STYLE = """
             body { font: 16px/1.5 system-ui, sans-serif; max-width: 32rem; margin: 3rem auto; padding: 0 1rem; }
@@ -19,39 +19,39 @@ final class ApprovalHtml {
 
     static String signIn(String code, String problem) {
         return page("Sign in", problem(problem) + """
-                <p>Sign in to decide about the program that shows this code.</p>
+                <p>Sign in to review the request from the application that shows this code.</p>
                 <form method="post" action="/device/sign-in">
                 <input type="hidden" name="code" value="%s">
-                <label>Address <input name="email" type="email" autocomplete="username" required></label>
+                <label>Email address <input name="email" type="email" autocomplete="username" required></label>
                 <label>Password <input name="password" type="password" autocomplete="current-password" required></label>
-                <label>Code of your authenticator, if you have one <input name="totp" inputmode="numeric" autocomplete="one-time-code"></label>
+                <label>Authenticator code, if you use one <input name="totp" inputmode="numeric" autocomplete="one-time-code"></label>
                 <button>Sign in</button>
                 </form>""".formatted(escape(code)));
     }
 
     static String askCode(String who, String problem) {
-        return page("Which program?", problem(problem) + """
+        return page("Enter the device code", problem(problem) + """
                 <p>Signed in as %s.</p>
                 <form method="get" action="/device">
-                <label>The code that the program shows <input name="code" class="code" autocomplete="off" required></label>
+                <label>Code shown by the application <input name="code" class="code" autocomplete="off" required></label>
                 <button>Continue</button>
                 </form>""".formatted(escape(who)));
     }
 
     static String confirm(DeviceGrant grant, String who, String csrf) {
-        return page("Let this program in?", """
-                <p>Signed in as %s. Compare the code with the one that the program shows.</p>
+        return page("Authorize this device?", """
+                <p>Signed in as %s. Check that this code matches the one shown by the application.</p>
                 <p class="code">%s</p>
                 <dl>
-                <dt>Program</dt><dd>%s</dd>
-                <dt>Address</dt><dd>%s</dd>
-                <dt>May use your rights to</dt><dd>%s</dd>
+                <dt>Application</dt><dd>%s</dd>
+                <dt>IP address</dt><dd>%s</dd>
+                <dt>Requested permissions</dt><dd>%s</dd>
                 </dl>
                 <form method="post" action="/device/decide">
                 <input type="hidden" name="code" value="%s">
                 <input type="hidden" name="csrf_token" value="%s">
-                <button name="decision" value="approve">Let it in</button>
-                <button name="decision" value="deny">Refuse</button>
+                <button name="decision" value="approve">Authorize</button>
+                <button name="decision" value="deny">Deny</button>
                 </form>""".formatted(
                         escape(who),
                         escape(grant.userCode()),
@@ -64,17 +64,17 @@ final class ApprovalHtml {
 
     static String done(boolean approved) {
         return page(
-                approved ? "The program is in" : "The program was refused",
-                "<p>You may close this page and go back to the program.</p>");
+                approved ? "Device authorized" : "Request denied",
+                "<p>You can close this page and return to the application.</p>");
     }
 
     static String refused(String problem) {
-        return page("That did not work", problem(problem) + "<p><a href=\"/device\">Try again</a></p>");
+        return page("Request failed", problem(problem) + "<p><a href=\"/device\">Try again</a></p>");
     }
 
     private static String scopes(List<String> scopes) {
         return scopes.equals(DeviceFlow.allScopes())
-                ? "everything you may do"
+                ? "all of your permissions"
                 : scopes.stream().map(ApprovalHtml::escape).collect(Collectors.joining(", "));
     }
 
@@ -96,7 +96,7 @@ final class ApprovalHtml {
                 """.formatted(title, title, body);
     }
 
-    /** Fit for text and for attribute values in double quotes. */
+    /** Escapes text for use in HTML content and in double-quoted attribute values. */
     static String escape(String text) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code /device}: the pages on which a person signs in and decides, without a console and without script (SC-13, SC-14). Runs
- * on connections' threads.
+ * Serves {@code /device}, where a user signs in and approves or denies a device login. It needs neither the console nor
+ * JavaScript. Runs on connection threads.
  */
 final class ApprovalPage implements HttpService {
     static final String PATH = "/device";
@@ -113,7 +113,7 @@ final class ApprovalPage implements HttpService {
                         ApprovalHtml.refused(e.problem().detail()));
             } catch (RuntimeException e) {
                 log.error("the approval page failed path={}", request.path().path(), e);
-                send(response, 500, ApprovalHtml.refused("something went wrong in the server"));
+                send(response, 500, ApprovalHtml.refused("an internal server error occurred"));
             }
         };
     }
@@ -142,7 +142,7 @@ final class ApprovalPage implements HttpService {
                 response,
                 grant.isPresent() ? 200 : 404,
                 grant.map(found -> ApprovalHtml.confirm(found, who, session.csrfToken()))
-                        .orElseGet(() -> ApprovalHtml.askCode(who, "no program waits under this code")));
+                        .orElseGet(() -> ApprovalHtml.askCode(who, "no pending request has this code")));
     }
 
     private void signIn(ServerRequest request, ServerResponse response) {
@@ -177,7 +177,7 @@ final class ApprovalPage implements HttpService {
         String wanted = session.csrfToken();
         byte[] given = form.getOrDefault("csrf_token", "").getBytes(StandardCharsets.UTF_8);
         if (!MessageDigest.isEqual(given, wanted.getBytes(StandardCharsets.UTF_8))) {
-            throw new ProblemException(Problem.of(ErrorCode.CSRF_FAILED, "the page is too old; open it again"));
+            throw new ProblemException(Problem.of(ErrorCode.CSRF_FAILED, "this page has expired; open it again"));
         }
         Optional<Problem> old = Gatekeeper.stepUp(session, clock.instant());
         if (old.isPresent()) {
@@ -199,7 +199,7 @@ final class ApprovalPage implements HttpService {
                 try {
                     return Optional.of(authenticator.session(pair.strip().substring(prefix.length())));
                 } catch (ProblemException e) {
-                    // An old session is no session: sign in again.
+                    // An expired or invalid session leads to the sign-in form.
                     return Optional.empty();
                 }
             }
@@ -207,12 +207,15 @@ final class ApprovalPage implements HttpService {
         return Optional.empty();
     }
 
-    /** With no referrer browsers send the origin of a form as {@code null}; then they say themselves where it came from. */
+    /**
+     * Under {@code Referrer-Policy: no-referrer}, browsers send a form's {@code Origin} as {@code null}, so
+     * {@code Sec-Fetch-Site} is accepted too.
+     */
     private void checkSameSite(ServerRequest request) {
         boolean same = Gatekeeper.sameOrigin(header(request, "Origin"), header(request, "Host"), tls)
                 || header(request, "Sec-Fetch-Site").equals("same-origin");
         if (!same) {
-            throw new ProblemException(Problem.of(ErrorCode.CSRF_FAILED, "the form was not sent by this page"));
+            throw new ProblemException(Problem.of(ErrorCode.CSRF_FAILED, "the form was not submitted from this page"));
         }
     }
 
@@ -221,7 +224,7 @@ final class ApprovalPage implements HttpService {
                 "a " + operation + " " + request.remotePeer().host(),
                 limits.get().authPerAddress());
         if (!count.allowed()) {
-            throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "too often; wait a minute"));
+            throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "too many attempts; try again in a minute"));
         }
     }
 

@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Registers the flow and its pages; it has no events of its own. */
+/** Registers the endpoints and pages of device login. It has no events of its own. */
 public final class DeviceFeature implements Feature {
     private final DeviceHandlers handlers;
     private final ApprovalPage page;
 
-    /** What the flow needs of the server. */
+    /** The dependencies of the feature. */
     public record Wiring(
             StateReader state,
             KeyWrapper keys,

@@ -22,9 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The device flow (A18): start, look, decide, poll. Thread-safe. */
+/** The steps of the device authorization flow: start, look up, approve or deny, and poll. Thread-safe. */
 final class DeviceFlow {
-    /** What a program shows and keeps. */
+    /** The codes of a new grant: the client keeps the device code secret and displays the user code. */
     record Started(String deviceCode, String userCode) {
         @Override
         public String toString() {
@@ -71,7 +71,7 @@ final class DeviceFlow {
         return Objects.requireNonNull(started.get());
     }
 
-    /** What is asked for under a code, while it can be decided. */
+    /** Returns the grant with this user code, if it is pending and has not expired. */
     Optional<DeviceGrant> pending(String userCode) {
         return pendingKept(userCode).map(DeviceGrants.Kept::grant);
     }
@@ -82,12 +82,16 @@ final class DeviceFlow {
                 .filter(kept -> !kept.grant().expired(clock.instant()));
     }
 
-    /** @throws ProblemException {@code not_found} if nothing waits under this code */
+    /**
+     * Approves or denies a grant.
+     *
+     * @throws ProblemException {@code not_found} if no pending grant has this code
+     */
     void decide(String userCode, boolean approve, String userId, Client client) {
         writes.run(new Actor("user", userId), draft -> {
             DeviceGrants.Kept kept = pendingKept(userCode)
                     .orElseThrow(() -> new ProblemException(
-                            Problem.of(ErrorCode.NOT_FOUND, "nothing waits for an approval under this code")));
+                            Problem.of(ErrorCode.NOT_FOUND, "no pending request has this code")));
             DeviceGrant.Status decision = approve ? DeviceGrant.Status.APPROVED : DeviceGrant.Status.DENIED;
             DeviceGrants.replace(draft, kept, kept.grant().decided(decision, userId));
             Set<String> scopes = Set.copyOf(kept.grant().scopes());
@@ -101,7 +105,7 @@ final class DeviceFlow {
     }
 
     /**
-     * One poll of the program.
+     * Handles one poll, and issues tokens if the grant is approved.
      *
      * @throws ProblemException {@code authorization_pending}, {@code slow_down}, {@code access_denied},
      *     {@code expired_token} or {@code user_disabled}
@@ -110,8 +114,8 @@ final class DeviceFlow {
         DeviceGrants.Kept kept = grants.byDeviceCode(deviceCode)
                 .filter(found -> !found.grant().expired(clock.instant()))
                 .orElseThrow(() -> new ProblemException(
-                        Problem.of(ErrorCode.EXPIRED_TOKEN, "the device code is unknown, used or too old")
-                                .withHint("start again")));
+                        Problem.of(ErrorCode.EXPIRED_TOKEN, "the device code is unknown, already used or expired")
+                                .withHint("start the sign-in again")));
         long wait = pace.poll(kept.key());
         if (wait > 0) {
             throw new ProblemException(Problem.of(ErrorCode.SLOW_DOWN, "poll every " + wait + " seconds")
@@ -119,13 +123,13 @@ final class DeviceFlow {
         }
         return switch (kept.grant().status()) {
             case PENDING ->
-                throw new ProblemException(Problem.of(ErrorCode.AUTHORIZATION_PENDING, "nobody has decided yet")
+                throw new ProblemException(Problem.of(ErrorCode.AUTHORIZATION_PENDING, "the request has not been approved or denied yet")
                         .withDetails(Map.of("retry_after_seconds", pace.interval(kept.key()))));
             case DENIED -> {
                 writes.run(
                         Actor.system("auth"),
                         draft -> grants.byDeviceCode(deviceCode).ifPresent(found -> DeviceGrants.remove(draft, found)));
-                throw new ProblemException(Problem.of(ErrorCode.ACCESS_DENIED, "the person said no"));
+                throw new ProblemException(Problem.of(ErrorCode.ACCESS_DENIED, "the user denied the request"));
             }
             case APPROVED -> issue(deviceCode, kept.grant(), client);
         };
@@ -140,7 +144,7 @@ final class DeviceFlow {
         writes.run(new Actor("user", userId), draft -> {
             DeviceGrants.Kept kept = grants.byDeviceCode(deviceCode)
                     .orElseThrow(() -> new ProblemException(
-                            Problem.of(ErrorCode.EXPIRED_TOKEN, "the device code was used meanwhile")));
+                            Problem.of(ErrorCode.EXPIRED_TOKEN, "the device code was already used")));
             DeviceGrants.remove(draft, kept);
             Set<String> scopes = Set.copyOf(grant.scopes());
             String nonce = draft.newId("non");
@@ -153,7 +157,7 @@ final class DeviceFlow {
         return Objects.requireNonNull(issued.get());
     }
 
-    /** What a program gets if it asks for nothing in particular. */
+    /** Returns the scopes of a client that requests no specific ones. */
     static List<String> allScopes() {
         return Scopes.all().stream().sorted().toList();
     }

@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a program asks for, until somebody decides.
+ * A client's request to act for a user.
  *
  * @param userCode {@code XXXX-XXXX}
- * @param clientName as the program calls itself; printable text
- * @param address of the program
- * @param userId who approved it, or null
+ * @param clientName the name that the client reports; printable text
+ * @param address the client's IP address
+ * @param userId the user who approved or denied it, or null
  * @param expiresAt RFC 3339
  */
 @JsonNaming(SnakeCaseStrategy.class)

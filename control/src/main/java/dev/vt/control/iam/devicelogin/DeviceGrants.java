@@ -15,14 +15,17 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The side records {@code device_grant}: a grant under the hash of its device code, found by the hash of its user code. */
+/**
+ * Stores grants in {@code device_grant} side records, keyed by the hash of the device code and indexed by the hash of
+ * the user code.
+ */
 final class DeviceGrants {
     static final Duration LIFE = Duration.ofMinutes(10);
     private static final String KIND = "device_grant";
-    /** Without vowels, so that no words appear, and without what looks like a digit. */
+    /** Omits vowels, so that codes spell no words, and letters that look like digits. */
     private static final String ALPHABET = "BCDFGHJKLMNPQRSTVWXZ";
 
-    /** A grant and where it is kept. */
+    /** A grant with the key and version of its record. */
     record Kept(String key, int version, DeviceGrant grant) {}
 
     private final StateReader state;
@@ -41,7 +44,7 @@ final class DeviceGrants {
         return out.toString();
     }
 
-    /** As people type it: any case, with or without the dash. */
+    /** Normalizes a user code typed in any case, with or without the dash. */
     static String normal(String userCode) {
         String letters = userCode.toUpperCase(Locale.ROOT).replaceAll("[^A-Z]", "");
         return letters.length() == 8 ? letters.substring(0, 4) + "-" + letters.substring(4) : letters;
@@ -80,7 +83,7 @@ final class DeviceGrants {
                 .side(new SideOperation.Put(KIND, kept.key(), Json.bytes(grant), Instant.parse(grant.expiresAt())));
     }
 
-    /** Used up: it gives tokens once. */
+    /** Deletes a grant, so that it issues tokens only once. */
     static void remove(Draft draft, Kept kept) {
         draft.require(new Precondition.Side(KIND, kept.key(), kept.version()))
                 .side(new SideOperation.Delete(KIND, kept.key()))

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: the program's side of the flow, and the console's decision. */
+/** The HTTP endpoints of device login: those that the client calls, and the console's approval. */
 final class DeviceHandlers {
     /** Body of {@code device/start}. */
     record Start(@Nullable String clientName, @Nullable List<String> scopes) {}

@@ -32,13 +32,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Families of tokens: begun, renewed, ended (A19). Thread-safe. */
+/**
+ * Creates, refreshes and revokes token families. A family is one device login with all the access and refresh tokens
+ * issued for it. Thread-safe.
+ */
 final class Families {
     private static final Duration ACCESS_LIFE = Duration.ofMinutes(15);
     private static final Duration REFRESH_LIFE = Duration.ofDays(30);
     private static final Duration FAMILY_LIFE = Duration.ofDays(90);
 
-    /** A pair with what a program must know of it. */
+    /** A token pair with its expiry times and scopes. */
     record Issued(FamilyKey.Pair pair, Instant accessEnd, Instant refreshEnd, Set<String> scopes) {
         Issued {
             scopes = Set.copyOf(scopes);
@@ -61,7 +64,7 @@ final class Families {
         this.clock = clock;
     }
 
-    /** A new family of the draft's actor. */
+    /** Creates a family for the draft's actor and returns its first pair. */
     Issued begin(Draft draft, String name, Set<String> scopes, String nonce) {
         Instant familyEnd = draft.now().plus(FAMILY_LIFE);
         String family = Tokens.begin(draft, "cli", name, scopes, familyEnd);
@@ -87,15 +90,17 @@ final class Families {
         return new Issued(pair, accessEnd, refreshEnd, scopes);
     }
 
-    /** Kept as long as its reuse tells of a theft. */
+    /** The record outlives its token, so that reuse of a stolen token is detected. */
     private static SideOperation put(String hash, RefreshRecord record, Instant familyEnd) {
         return new SideOperation.Put(Credentials.KIND, hash, Json.bytes(record), familyEnd.plus(Duration.ofDays(30)));
     }
 
     /**
-     * @param nonce chosen by the program; the same again asks for the same answer
-     * @throws ProblemException {@code unauthorized}, {@code token_expired}, {@code token_revoked}, {@code user_disabled} or
-     *     {@code refresh_race}
+     * Exchanges a refresh token for the next pair.
+     *
+     * @param nonce chosen by the client; a retry with the same nonce gets the same pair
+     * @throws ProblemException {@code unauthorized}, {@code token_expired}, {@code token_revoked},
+     *     {@code user_disabled} or {@code refresh_race}
      */
     Issued refresh(String refreshToken, String nonce, Client client) {
         if (!TokenSecrets.isWellFormed(refreshToken)) {
@@ -153,7 +158,7 @@ final class Families {
             }
             case REPEAT -> issued.set(repeat(draft, record, nonce, scopes));
             case RACE ->
-                refusal.set(Problem.of(ErrorCode.REFRESH_RACE, "another process has just renewed this sign-in")
+                refusal.set(Problem.of(ErrorCode.REFRESH_RACE, "another process has just refreshed this sign-in")
                         .withHint("read the credential store again"));
             case REUSE -> {
                 tokens.end(draft, record.subject(), record.family(), "refresh token reused");
@@ -167,13 +172,13 @@ final class Families {
                                 Set.of(),
                                 client.address(),
                                 client.userAgent()));
-                refusal.set(Problem.of(ErrorCode.TOKEN_REVOKED, "the token was used before; the sign-in is revoked"));
+                refusal.set(Problem.of(ErrorCode.TOKEN_REVOKED, "the refresh token was already used, so the sign-in has been revoked"));
             }
             case EXPIRED -> refusal.set(Problem.of(ErrorCode.TOKEN_EXPIRED, "the refresh token has expired"));
         }
     }
 
-    /** The pair that was made before, with the times that were told before. */
+    /** Returns the previously issued pair with its original expiry times. */
     private Issued repeat(Draft draft, RefreshRecord record, String nonce, Set<String> scopes) {
         FamilyKey.Pair pair = key.pair(draft, record.family(), record.generation() + 1, nonce);
         JsonNode access = state.side(Credentials.KIND, TokenSecrets.hash(pair.accessToken()))
@@ -191,7 +196,7 @@ final class Families {
             throw new ProblemException(Problem.of(ErrorCode.TOKEN_REVOKED, "the sign-in was revoked"));
         }
         if (!clock.instant().isBefore(family.expiresAt())) {
-            throw new ProblemException(Problem.of(ErrorCode.TOKEN_EXPIRED, "the sign-in has ended"));
+            throw new ProblemException(Problem.of(ErrorCode.TOKEN_EXPIRED, "the sign-in has expired"));
         }
         if (users.find(record.subject()).map(User::disabled).orElse(true)) {
             throw new ProblemException(Problem.of(ErrorCode.USER_DISABLED, "the user is disabled"));
@@ -199,7 +204,10 @@ final class Families {
         return family;
     }
 
-    /** Ends whatever this token belongs to; an unknown one is no error, so that nothing is learnt from it. */
+    /**
+     * Revokes the token and the sign-in that it belongs to. An unknown token is not an error, so that the response
+     * reveals nothing.
+     */
     void revoke(String token, Client client) {
         if (!TokenSecrets.isWellFormed(token)) {
             return;

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cluster's key from which pairs of tokens follow (A19), wrapped in a side record and made with the first sign-in.
- * Thread-safe.
+ * The cluster's HMAC key from which token pairs are derived. It is created by the first device login and stored,
+ * wrapped, in a side record. Thread-safe.
  */
 final class FamilyKey {
     private static final Logger log = LoggerFactory.getLogger(FamilyKey.class);
@@ -38,7 +38,7 @@ final class FamilyKey {
     @JsonNaming(SnakeCaseStrategy.class)
     private record Wrapped(String masterKeyId, byte[] wrapped) {}
 
-    /** What a program holds. */
+    /** An access token and its refresh token. */
     record Pair(String accessToken, String refreshToken) {
         @Override
         public String toString() {
@@ -56,7 +56,7 @@ final class FamilyKey {
         this.random = random;
     }
 
-    /** The pair of a generation; the first use adds the key to the draft. */
+    /** Derives the pair of one generation. The first call also adds the new key to the draft. */
     Pair pair(Draft draft, String family, int generation, String nonce) {
         byte[] key = find().orElseGet(() -> make(draft));
         try {
@@ -80,9 +80,9 @@ final class FamilyKey {
             try {
                 return wrapper.unwrap(wrapped.masterKeyId(), wrapped.wrapped(), CONTEXT);
             } catch (MasterKeyUnavailableException e) {
-                log.warn("tokens cannot be renewed reason=master_key_unavailable", e);
+                log.warn("cannot refresh tokens reason=master_key_unavailable", e);
                 throw new ProblemException(
-                        Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "this server has not the key that makes tokens"));
+                        Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "this server cannot issue tokens because it lacks the master key"));
             }
         });
     }

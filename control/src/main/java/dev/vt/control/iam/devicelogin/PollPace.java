@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** How often each program may poll: every five seconds, five more after each poll that was too early. Thread-safe. */
+/** Limits how often each client may poll: every five seconds, plus five more after each early poll. Thread-safe. */
 final class PollPace {
     static final long INTERVAL_SECONDS = 5;
     private static final int MAX_GRANTS = 10_000;
-    /** A poll that the network hurried is not too early. */
+    /** Allows for network jitter. */
     private static final Duration TOLERANCE = Duration.ofMillis(500);
 
     private record Pace(long seconds, Instant last) {}
@@ -29,7 +29,7 @@ final class PollPace {
         this.clock = clock;
     }
 
-    /** Zero if the poll is in time; else the new interval in seconds. */
+    /** Records a poll. Returns zero if it is on time, or else the new interval in seconds. */
     long poll(String grant) {
         Instant now = clock.instant();
         synchronized (paces) {

@@ -7,15 +7,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refresh token as it is kept, under its hash.
+ * The stored form of a refresh token, keyed by its hash.
  *
  * @param kind {@code refresh}
- * @param family id of the token of kind {@code cli}
- * @param subject the user
- * @param generation from 1
+ * @param family the id of the token of kind {@code cli}
+ * @param subject the user's id
+ * @param generation starts at 1
  * @param expiresAt RFC 3339
- * @param spentAt when the next pair was made, or null
- * @param nonceHash of the nonce that made it
+ * @param spentAt when it was exchanged for the next pair, or null
+ * @param nonceHash the hash of the nonce of that exchange
  */
 @JsonNaming(SnakeCaseStrategy.class)
 record RefreshRecord(
@@ -31,7 +31,7 @@ record RefreshRecord(
     private static final Duration RETRY = Duration.ofSeconds(60);
     private static final Duration RACE = Duration.ofSeconds(10);
 
-    /** What presenting it means (A19). */
+    /** The outcome of presenting a refresh token. */
     enum Use {
         ROTATE,
         REPEAT,
@@ -48,7 +48,10 @@ record RefreshRecord(
         return new RefreshRecord(kind, family, subject, generation, expiresAt, at.toString(), hashOfNonce);
     }
 
-    /** Pure; a retry of the program that won is told from another program, and both from a thief who comes later. */
+    /**
+     * Distinguishes a retry by the same client, a concurrent refresh by another process, and later reuse of a stolen
+     * token. Pure.
+     */
     Use use(Instant now, String hashOfNonce) {
         if (spentAt == null) {
             return now.isBefore(Instant.parse(expiresAt)) ? Use.ROTATE : Use.EXPIRED;

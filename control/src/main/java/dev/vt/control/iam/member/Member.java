@@ -8,7 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** A member as the view shows it. */
+/** A row of the {@code org_members} view. */
 record Member(AggregateRow row, @Nullable String userId, String email, Role role) {
     static Member of(ResultSet row) throws SQLException {
         return new Member(

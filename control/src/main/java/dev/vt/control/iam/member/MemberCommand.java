@@ -3,9 +3,13 @@ package dev.vt.control.iam.member;
 import dev.vt.control.iam.auth.Role;
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of a member; the address is already checked for its form. */
+/** The commands on an org member. The email address has already been validated. */
 sealed interface MemberCommand {
-    /** @param userId null if nobody has this address yet */
+    /**
+     * Adds a member.
+     *
+     * @param userId null if no user has this email address yet
+     */
     record Add(@Nullable String userId, String email, Role role) implements MemberCommand {}
 
     record ChangeRole(Role role) implements MemberCommand {}

@@ -5,10 +5,12 @@ import dev.vt.control.iam.auth.Role;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 
-/** Pure: only owners touch owners, and one always remains. */
+/** Decides member commands: only owners may add, change or remove owners, and the last owner must remain. Pure. */
 final class MemberDecider {
     /**
-     * @param byOwner whether who asks is an owner of the org
+     * The inputs to a decision besides the member's state.
+     *
+     * @param byOwner whether the caller is an owner of the org
      * @param otherOwner whether the org has an owner besides this member
      */
     record Facts(boolean byOwner, boolean otherOwner) {}
@@ -37,7 +39,7 @@ final class MemberDecider {
 
     private static Decision<MemberEvent> add(MemberState state, MemberCommand.Add add, Facts facts) {
         if (!(state instanceof MemberState.Absent)) {
-            return Decision.refuse(ErrorCode.INVALID_STATE, "the member exists");
+            return Decision.refuse(ErrorCode.INVALID_STATE, "the member already exists");
         }
         return add.role() == Role.OWNER && !facts.byOwner()
                 ? ownersOnly()
@@ -64,11 +66,11 @@ final class MemberDecider {
     }
 
     private static Decision<MemberEvent> ownersOnly() {
-        return Decision.refuse(ErrorCode.FORBIDDEN, "only an owner makes, changes or removes owners");
+        return Decision.refuse(ErrorCode.FORBIDDEN, "only an owner may add, change or remove owners");
     }
 
     private static Decision<MemberEvent> lastOwner() {
-        return Decision.refuse(ErrorCode.LAST_OWNER, "an org keeps at least one owner");
+        return Decision.refuse(ErrorCode.LAST_OWNER, "an org must have at least one owner");
     }
 
     static MemberState evolve(MemberEvent event) {

@@ -3,7 +3,7 @@ package dev.vt.control.iam.member;
 import dev.vt.control.iam.auth.Role;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a member (state.md §3). */
+/** The events of an org member. */
 sealed interface MemberEvent {
     record Added(@Nullable String userId, String email, Role role) implements MemberEvent {}
 

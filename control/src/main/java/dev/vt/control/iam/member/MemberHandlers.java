@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of org members. */
 final class MemberHandlers {
-    /** Body of an addition. */
+    /** The request body that adds a member. */
     record Add(@Nullable String email, @Nullable String role) {}
 
     private static final String PATH = "/v1/orgs/{org_id}/members";
@@ -90,7 +90,7 @@ final class MemberHandlers {
         Add body = call.body(Add.class);
         String email = Emails.normal(body.email());
         new Checks()
-                .that(Emails.valid(email), "/email", "must be an address")
+                .that(Emails.valid(email), "/email", "must be an email address")
                 .oneOf("/role", body.role(), ROLES)
                 .done();
         Role role = Role.of(String.valueOf(body.role())).orElseThrow();
@@ -144,7 +144,7 @@ final class MemberHandlers {
             return;
         }
         if (member.role() == Role.OWNER) {
-            // Whoever is counted on to stay must not go at the same time.
+            // Fail if the remaining owner is concurrently removed or demoted.
             other.ifPresent(owner -> draft.expect(owner.key(), owner.row().resourceVersion()));
         }
         boolean removal = command instanceof MemberCommand.Remove;
@@ -158,7 +158,7 @@ final class MemberHandlers {
         Audit.allowed(draft, call, removal ? "member.remove" : "member.update", member.id());
     }
 
-    /** Who was added before they were a user is known by the address. */
+    /** A member who was added before having an account is matched by email address. */
     private void roleChanges(Draft draft, @Nullable String userId, String email) {
         Optional.ofNullable(userId)
                 .or(() -> users.byEmail(email).map(User::id))

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code org_member.*} → the core view {@code org_members}. */
+/** Projects {@code org_member.*} events into the core view {@code org_members}. */
 final class MemberProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "org_members",

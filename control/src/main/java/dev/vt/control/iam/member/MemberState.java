@@ -2,7 +2,7 @@ package dev.vt.control.iam.member;
 
 import dev.vt.control.iam.auth.Role;
 
-/** What a member is, by its events. */
+/** The state of an org member. */
 sealed interface MemberState {
     record Absent() implements MemberState {}
 

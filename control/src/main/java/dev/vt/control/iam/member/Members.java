@@ -12,7 +12,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import java.util.Optional;
 
-/** What other nouns may know of members, and how an org gets its first. Thread-safe. */
+/** The facade for org members: looks them up and adds an org's first owner. Thread-safe. */
 public final class Members {
     private final StateReader state;
 
@@ -20,7 +20,7 @@ public final class Members {
         this.state = state;
     }
 
-    /** Also one that was removed. */
+    /** Also finds a removed member. */
     Optional<Member> find(OrgScope org, String id) {
         return state.read(handle -> handle.createQuery("SELECT * FROM org_members WHERE org_id = :org AND id = :id")
                 .bind("org", org.orgId())
@@ -29,7 +29,7 @@ public final class Members {
                 .findOne());
     }
 
-    /** Any owner of the org but this one. */
+    /** Returns any owner of the org other than this member. */
     Optional<Member> otherOwner(OrgScope org, String memberId) {
         return state.read(handle -> handle.createQuery("""
                         SELECT * FROM org_members
@@ -41,7 +41,7 @@ public final class Members {
                 .findOne());
     }
 
-    /** Puts the first owner of a new org into the org's batch. */
+    /** Adds the first owner to the batch that creates an org. */
     public void addFirstOwner(Draft draft, String orgId, String userId, String email) {
         add(draft, orgId, new MemberCommand.Add(userId, email, Role.OWNER), new MemberDecider.Facts(true, false));
     }
@@ -54,7 +54,7 @@ public final class Members {
                 .require(
                         new Precondition.Claim("org_member_email:" + orgId, command.email(), member),
                         ErrorCode.NAME_TAKEN,
-                        "the org has a member with this address");
+                        "the org already has a member with this email address");
         draft.decided(
                 MemberDecider.decide(new MemberState.Absent(), command, facts), event -> encode(orgId, id, event));
         draft.change(Change.create("member", id, command.email()));

@@ -1,13 +1,13 @@
 /**
- * A member: a person in an org, with a role ({@link dev.vt.control.iam.auth.Role}).
+ * Org members. A member is a user with a role ({@link dev.vt.control.iam.auth.Role}) in an org.
  *
  * <pre>
  * Absent ──Add──► Member(role) ──ChangeRole──► Member(role) ──Remove──► Gone
  * </pre>
  *
- * <p>Invariants: an address is in an org once; an org keeps one owner, also when two owners remove each other at the same time
- * (each batch expects another owner to be as it was read); only owners make, change or remove owners. Somebody may be added
- * before they are a user: the membership counts once a user has this address.
+ * <p>Invariants: an email address appears once per org. Only owners add, change or remove owners. An org always has an
+ * owner, even if two owners remove each other concurrently, because each batch requires another owner to be unchanged.
+ * A member can be added before having an account; the membership takes effect once a user has that email address.
  */
 @NullMarked
 package dev.vt.control.iam.member;

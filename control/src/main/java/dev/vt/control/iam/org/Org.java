@@ -6,7 +6,7 @@ import dev.vt.eventlog.AggregateKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** An org as the view shows it. */
+/** A row of the {@code orgs} view. */
 public record Org(AggregateRow row, String name, String billingEmail, boolean developersMayExec) {
     static Org of(ResultSet row) throws SQLException {
         return new Org(

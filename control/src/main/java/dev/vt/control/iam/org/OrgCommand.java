@@ -2,11 +2,11 @@ package dev.vt.control.iam.org;
 
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of an org; names are already checked for their form. */
+/** The commands on an org. Names have already been validated. */
 sealed interface OrgCommand {
     record Create(String name) implements OrgCommand {}
 
-    /** Null leaves a field as it is. */
+    /** Updates an org. A null field is left unchanged. */
     record Update(
             @Nullable String name,
             @Nullable String billingEmail,

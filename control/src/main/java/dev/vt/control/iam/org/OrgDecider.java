@@ -6,7 +6,7 @@ import dev.vt.kernel.ErrorCode;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: state and command in, events or a refusal out. */
+/** Decides org commands. Pure. */
 final class OrgDecider {
     private OrgDecider() {}
 
@@ -15,7 +15,7 @@ final class OrgDecider {
             case OrgCommand.Create(String name) ->
                 switch (state) {
                     case OrgState.Absent() -> Decision.accept(new OrgEvent.Created(name));
-                    case OrgState.Live live -> Decision.refuse(ErrorCode.INVALID_STATE, "the org exists");
+                    case OrgState.Live live -> Decision.refuse(ErrorCode.INVALID_STATE, "the org already exists");
                     case OrgState.Gone() -> Decision.refuse(Refusals.deletedProblem());
                 };
             case OrgCommand.Update update ->

@@ -2,11 +2,11 @@ package dev.vt.control.iam.org;
 
 import org.jspecify.annotations.Nullable;
 
-/** What happened to an org (state.md §3). */
+/** The events of an org. */
 sealed interface OrgEvent {
     record Created(String name) implements OrgEvent {}
 
-    /** Null means unchanged; at least one is not. */
+    /** The org was updated. Null fields are unchanged; at least one field is set. */
     record Updated(
             @Nullable String name,
             @Nullable String billingEmail,

@@ -9,7 +9,7 @@ import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
 
-/** Registers the noun. */
+/** Registers the endpoints, events and view of orgs. */
 public final class OrgFeature implements Feature {
     private final OrgHandlers handlers;
 

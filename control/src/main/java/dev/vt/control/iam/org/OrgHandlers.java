@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of orgs. */
 final class OrgHandlers {
-    /** Body of a creation. */
+    /** The request body that creates an org. */
     record Create(@Nullable String name) {}
 
     private static final String PATH = "/v1/orgs";
@@ -57,7 +57,7 @@ final class OrgHandlers {
                         .ownersOnly());
     }
 
-    /** Only the caller's own: an operator is no member of the tenants' orgs. */
+    /** Lists only the caller's own orgs. Being an operator does not make a user a member of other orgs. */
     private Reply list(Call call) {
         Caller caller = call.caller();
         Set<String> mine =

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
-/** {@code org.*} → the core view {@code orgs}. */
+/** Projects {@code org.*} events into the core view {@code orgs}. */
 final class OrgProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
             "orgs",

@@ -1,6 +1,6 @@
 package dev.vt.control.iam.org;
 
-/** What an org is, by its events. */
+/** The state of an org. */
 sealed interface OrgState {
     record Absent() implements OrgState {}
 

@@ -14,9 +14,9 @@ import dev.vt.kernel.ErrorCode;
 import java.util.List;
 import java.util.Optional;
 
-/** What other nouns may know of orgs, and how the bootstrap makes the first one. Thread-safe. */
+/** The facade for orgs: looks them up and creates them. Thread-safe. */
 public final class Orgs {
-    /** One org a user belongs to. */
+    /** A user's membership in one org. */
     public record Membership(String orgId, String orgName, String role) {}
 
     private final StateReader state;
@@ -27,7 +27,7 @@ public final class Orgs {
         this.members = members;
     }
 
-    /** Also one that was deleted. The caller was found to belong to it. */
+    /** Also finds a deleted org. Does not check that the caller belongs to it. */
     Optional<Org> find(String id) {
         return state.read(handle -> handle.createQuery("SELECT * FROM orgs WHERE id = :id")
                 .bind("id", id)
@@ -39,7 +39,7 @@ public final class Orgs {
         return find(id).map(Org::json);
     }
 
-    /** The caller's orgs that are not deleted, as far as the token reaches, by id. */
+    /** Returns the caller's orgs in id order, excluding deleted orgs and those outside the token's resource. */
     public List<Membership> memberships(Caller caller) {
         return caller.orgScopes().keySet().stream()
                 .sorted()
@@ -49,7 +49,7 @@ public final class Orgs {
                 .toList();
     }
 
-    /** Adds a new org with its first owner to a draft; the name must be well-formed. */
+    /** Adds a new org and its first owner to a draft, and returns the org's id. The name must be valid. */
     public String create(Draft draft, String name, String userId, String email) {
         String id = draft.newId("org");
         AggregateKey org = Org.key(id);
@@ -66,7 +66,7 @@ public final class Orgs {
         draft.require(
                 new Precondition.Claim("org_name", name, org),
                 ErrorCode.NAME_TAKEN,
-                "there is another org named " + name);
+                "there is already an org named " + name);
     }
 
     static NewEvent encode(AggregateKey org, OrgEvent event) {

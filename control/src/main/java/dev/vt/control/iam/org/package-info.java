@@ -1,12 +1,13 @@
 /**
- * An org: the tenant. Everything a customer owns is below one, and everybody's rights come from being its member.
+ * Orgs. An org is a tenant: it contains everything that a customer owns, and users get their permissions by being its
+ * members ({@code iam.member}).
  *
  * <pre>
  * Absent ──Create──► Live ──Update──► Live ──Delete──► Gone
  * </pre>
  *
- * <p>Invariants: the name is unique in the cluster; the creator is its first owner, in the same batch; it is deleted only when
- * no project is left. Who belongs to it is {@code control.member}.
+ * <p>Invariants: the name is unique in the cluster; the creator becomes the first owner in the same batch; an org can
+ * be deleted only when it has no projects.
  */
 @NullMarked
 package dev.vt.control.iam.org;

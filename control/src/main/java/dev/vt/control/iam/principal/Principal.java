@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A service principal as the view shows it. */
+/** A row of the {@code service_principals} view. */
 record Principal(
         AggregateRow row,
         String name,

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of a service principal; names are already checked for their form. */
+/** The commands on a service principal. Names have already been validated. */
 sealed interface PrincipalCommand {
     record Create(
             String name,
@@ -22,7 +22,11 @@ sealed interface PrincipalCommand {
         }
     }
 
-    /** @param overlap how long the secret before goes on working */
+    /**
+     * Replaces the client secret.
+     *
+     * @param overlap how long the previous secret remains valid
+     */
     record Rotate(String rotationId, String credentialId, Duration overlap) implements PrincipalCommand {}
 
     record Delete() implements PrincipalCommand {}

@@ -13,14 +13,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: a principal reaches no further than who made it. */
+/** Decides service principal commands: a caller cannot grant more access than they have. Pure. */
 final class PrincipalDecider {
     static final Duration MAX_OVERLAP = Duration.ofHours(24);
 
     /**
+     * The inputs to a decision besides the principal's state.
+     *
      * @param now the proposer's clock
-     * @param grantable scopes the caller has in the org, and of the cluster if they are an operator
-     * @param resourceVisible whether the wanted resource is in the org and in what the caller's token reaches
+     * @param grantable the caller's scopes in the org, plus the cluster scopes if the caller is an operator
+     * @param resourceVisible whether the requested resource is in the org and within the resource of the caller's token
      */
     record Facts(Instant now, Set<String> grantable, boolean resourceVisible) {
         Facts {
@@ -55,7 +57,7 @@ final class PrincipalDecider {
     private static Decision<PrincipalEvent> live(PrincipalState.Live live, PrincipalCommand command, Facts facts) {
         return switch (command) {
             case PrincipalCommand.Create create ->
-                Decision.refuse(ErrorCode.INVALID_STATE, "the service principal exists");
+                Decision.refuse(ErrorCode.INVALID_STATE, "the service principal already exists");
             case PrincipalCommand.SetScopes(var scopes, var resource) -> {
                 if (scopes.equals(live.scopes()) && Objects.equals(resource, live.resource())) {
                     yield Decision.unchanged();
@@ -66,7 +68,7 @@ final class PrincipalDecider {
                         : Decision.accept(new PrincipalEvent.ScopesUpdated(List.copyOf(scopes), resource));
             }
             case PrincipalCommand.Rotate(var rotationId, var credentialId, var overlap) -> {
-                // Whoever rotates learns the secret, so they may not gain by it.
+                // Rotating reveals the new secret, so the caller must already have all of the principal's scopes.
                 Problem refusal = refusal(live.scopes(), facts);
                 yield refusal != null
                         ? Decision.refuse(refusal)
@@ -85,7 +87,7 @@ final class PrincipalDecider {
         Set<String> missing = new TreeSet<>(scopes);
         missing.removeAll(facts.grantable());
         if (!missing.isEmpty()) {
-            return Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "you cannot give what you do not have: " + missing)
+            return Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "you cannot grant scopes that you do not have: " + missing)
                     .withDetails(Map.of("scopes", List.copyOf(missing)));
         }
         return facts.resourceVisible() ? null : Refusals.notFound().problem();

@@ -3,7 +3,7 @@ package dev.vt.control.iam.principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a service principal (state.md §3). */
+/** The events of a service principal. */
 sealed interface PrincipalEvent {
     record Created(
             String name,
@@ -21,7 +21,11 @@ sealed interface PrincipalEvent {
         }
     }
 
-    /** @param overlapUntil RFC 3339, or null if the secret before is dead at once */
+    /**
+     * The client secret was replaced.
+     *
+     * @param overlapUntil when the previous secret expires (RFC 3339), or null if immediately
+     */
     record SecretRotated(
             String rotationId,
             String credentialId,

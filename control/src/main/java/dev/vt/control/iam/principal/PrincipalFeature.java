@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Registers the noun and the minting of its tokens. */
+/** Registers the endpoints, events and view of service principals, and the endpoint that issues their tokens. */
 public final class PrincipalFeature implements Feature {
     private final PrincipalHandlers handlers;
     private final TokenMint mint;

@@ -34,15 +34,15 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of service principals. */
 final class PrincipalHandlers {
-    /** Body of a creation. */
+    /** The request body that creates a service principal. */
     record Create(
             @Nullable String name,
             @Nullable List<String> scopes,
             @Nullable String resource) {}
 
-    /** Body of a rotation. */
+    /** The request body that rotates the secret. */
     record Rotate(@Nullable Integer overlapSeconds) {}
 
     private static final String PATH = "/v1/orgs/{org_id}/service-principals";
@@ -121,7 +121,7 @@ final class PrincipalHandlers {
                             .require(
                                     new Precondition.Claim("service_principal_name:" + orgId, name, key),
                                     ErrorCode.NAME_TAKEN,
-                                    "the org has another service principal named " + name);
+                                    "the org already has a service principal named " + name);
                     draft.decided(
                             PrincipalDecider.decide(
                                     new PrincipalState.Absent(),

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code service_principal.*} → the core view {@code service_principals}. */
+/** Projects {@code service_principal.*} events into the core view {@code service_principals}. */
 final class PrincipalProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "service_principals",

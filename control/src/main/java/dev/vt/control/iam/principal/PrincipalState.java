@@ -3,7 +3,7 @@ package dev.vt.control.iam.principal;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a service principal is, by its events. */
+/** The state of a service principal. */
 sealed interface PrincipalState {
     record Absent() implements PrincipalState {}
 

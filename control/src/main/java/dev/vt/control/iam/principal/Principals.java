@@ -19,9 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads principals and keeps the hashes of their secrets. Thread-safe. */
+/** Looks up service principals and stores the hashes of their secrets. Thread-safe. */
 public final class Principals {
-    /** @param until RFC 3339; null while it is the current one */
+    /**
+     * The hash of one client secret.
+     *
+     * @param until when it expires (RFC 3339); null for the current secret
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     record Secret(
             String credentialId, String hash, @Nullable String until) {}
@@ -35,7 +39,7 @@ public final class Principals {
         this.state = state;
     }
 
-    /** Also one that was deleted. */
+    /** Also finds a deleted principal. */
     Optional<Principal> find(OrgScope org, String id) {
         return state.read(
                 handle -> handle.createQuery("SELECT * FROM service_principals WHERE org_id = :org AND id = :id")
@@ -53,7 +57,7 @@ public final class Principals {
                 .findOne());
     }
 
-    /** Whether one of the client's secrets that work now is this one; unknown clients take the same time. */
+    /** Returns whether the secret is currently valid for the client. An unknown client takes the same time. */
     boolean authenticate(Passwords passwords, String clientId, String secret, Instant now) {
         List<Secret> working = client(clientId).stream()
                 .flatMap(found -> found.secrets().stream())
@@ -69,7 +73,11 @@ public final class Principals {
         return state.side(Credentials.KIND, record(clientId)).map(found -> Json.read(found.content(), Client.class));
     }
 
-    /** @param overlapUntil when the secret before stops working, or null for at once */
+    /**
+     * Stores a new secret.
+     *
+     * @param overlapUntil when the previous secret expires, or null for immediately
+     */
     void keepSecret(
             Draft draft,
             String principalId,

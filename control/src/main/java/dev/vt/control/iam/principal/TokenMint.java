@@ -35,12 +35,15 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** {@code POST /v1/auth/token}: client id and secret to an access token (A20), at most so many per minute. Thread-safe. */
+/**
+ * Serves {@code POST /v1/auth/token}, which exchanges a client id and secret for an access token. Rate-limited per
+ * client. Thread-safe.
+ */
 final class TokenMint {
     static final Duration LIFE = Duration.ofMinutes(15);
     private static final String ACTION = "auth.token";
 
-    /** Body; the form of OAuth 2.0 client credentials as JSON. */
+    /** The request body: an OAuth 2.0 client credentials grant, as JSON. */
     record Body(
             @Nullable String grantType,
             @Nullable String clientId,
@@ -100,7 +103,7 @@ final class TokenMint {
                 || known.isEmpty()) {
             deny(known, client, ErrorCode.INVALID_CREDENTIALS);
             throw new ProblemException(
-                    Problem.of(ErrorCode.INVALID_CREDENTIALS, "the client id and the secret do not belong together"));
+                    Problem.of(ErrorCode.INVALID_CREDENTIALS, "the client id or secret is incorrect"));
         }
         Principal principal = known.get();
         Set<String> scopes =
@@ -108,7 +111,7 @@ final class TokenMint {
         if (scopes.isEmpty() || !principal.scopes().containsAll(scopes)) {
             deny(known, client, ErrorCode.INSUFFICIENT_SCOPE);
             throw new ProblemException(
-                    Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "the principal has not all of these scopes"));
+                    Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "the service principal does not have all of the requested scopes"));
         }
         return issue(principal, scopes, client);
     }
@@ -116,7 +119,7 @@ final class TokenMint {
     private void limit(String clientId) {
         RateLimiter.Count count = limiter.take("m " + clientId, limits.get().mintsPerPrincipal());
         if (!count.allowed()) {
-            throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "more than " + count.limit() + " in a minute")
+            throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "rate limit exceeded: more than " + count.limit() + " token requests per minute")
                     .withDetails(Map.of("limit", count.limit(), "retry_after_seconds", count.resetSeconds())));
         }
     }

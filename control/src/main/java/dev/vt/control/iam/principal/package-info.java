@@ -1,5 +1,6 @@
 /**
- * A service principal: a program's identity in an org, with scopes of its own and no person behind it (A20).
+ * Service principals. A service principal is the identity of a program in an org. It has its own scopes and is not tied
+ * to a user.
  *
  * <pre>
  * Absent ──Create──► Live ──SetScopes, Rotate──► Live ──Delete──► Gone
@@ -7,10 +8,10 @@
  * POST /v1/auth/token {client_id, client_secret} ── Argon2id ─► access token, 15 min, no refresh
  * </pre>
  *
- * <p>Invariants: its scopes are among those of whoever made it; only an operator gives it scopes of the cluster. Its
- * {@code resource} binds it to a part of the org. After a rotation the old secret works on for at most a day. Every token it
- * gets is cut to the scopes it has at that moment, so a change counts at once. Hashes of secrets are in the side record
- * {@code credential} under {@code client:<client id>}.
+ * <p>Invariants: its scopes are a subset of its creator's, and only an operator can grant cluster scopes. Its
+ * {@code resource} binds it to part of the org. After a rotation, the old secret remains valid for at most a day. Its
+ * tokens are always limited to its current scopes, so a change takes effect immediately. The hashes of its secrets are
+ * in the {@code credential} side record {@code client:<client id>}.
  */
 @NullMarked
 package dev.vt.control.iam.principal;

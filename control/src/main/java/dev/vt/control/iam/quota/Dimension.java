@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What is counted per org (scheduler.md §8); the lower-case name is what clients and events say. */
+/** A quantity that is limited per org. The API and events use the lower-case name. */
 public enum Dimension {
     MAX_APPS,
     MAX_ENVS,
@@ -21,7 +21,7 @@ public enum Dimension {
     MAX_SNAPSHOTS_PER_VOLUME,
     MAX_BACKUP_BYTES,
     MAX_RESTORE_JOBS,
-    /** Content of images that were pushed to the built-in registry; what several have in common counts once. */
+    /** The size of the images pushed to the built-in registry. Shared layers count once. */
     MAX_IMAGE_BYTES,
     MAX_LOG_STREAMS,
     MAX_EXEC_SESSIONS,

@@ -6,10 +6,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code quota.set}: what holds from now on, all of it.
+ * The {@code quota.set} event, which replaces the org's whole quota.
  *
- * @param limits the org's own, in place of the tier's
- * @param note for people
+ * @param limits the org's own limits, which override the tier's
+ * @param note a free-text comment
  */
 record QuotaEvent(
         Tier tier, Map<Dimension, Long> limits, @Nullable String note) {

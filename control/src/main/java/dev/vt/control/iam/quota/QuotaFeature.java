@@ -9,7 +9,7 @@ import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
 
-/** Registers the noun. */
+/** Registers the endpoints, events and views of quotas. */
 public final class QuotaFeature implements Feature {
     private final QuotaHandlers handlers;
 

@@ -27,9 +27,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: members read what holds, operators set it. */
+/** The HTTP endpoints of quotas: members read them and operators set them. */
 final class QuotaHandlers {
-    /** Body of a {@code PUT}: everything that shall hold. */
+    /** The body of a {@code PUT}: the complete quota. */
     record Set(
             @Nullable String tier,
             @Nullable Map<String, Long> limits,
@@ -82,7 +82,7 @@ final class QuotaHandlers {
                             .require(
                                     new Precondition.Alive(new AggregateKey("org", orgId)),
                                     ErrorCode.NOT_FOUND,
-                                    "the org is gone")
+                                    "the org was deleted")
                             .resource(orgId);
                     boolean changed = draft.decided(
                             QuotaDecider.decide(now.map(Setting::event), new QuotaEvent(tier, limits, body.note())),
@@ -104,7 +104,7 @@ final class QuotaHandlers {
         Map<Dimension, Long> limits = new EnumMap<>(Dimension.class);
         Objects.requireNonNullElse(body.limits(), Map.<String, Long>of()).forEach((name, limit) -> {
             Optional<Dimension> dimension = Dimension.of(name);
-            checks.that(dimension.isPresent(), "/limits/" + name, "is not a dimension")
+            checks.that(dimension.isPresent(), "/limits/" + name, "is not a quota dimension")
                     .between("/limits/" + name, limit, 0, Long.MAX_VALUE / 4);
             dimension.ifPresent(known -> limits.put(known, Objects.requireNonNullElse(limit, 0L)));
         });
@@ -126,7 +126,7 @@ final class QuotaHandlers {
                 .findOne());
     }
 
-    /** With version 0 as long as none was set, so that {@code If-Match} can be sent for the first. */
+    /** Reports version 0 until a quota is set, so that the first update can send {@code If-Match}. */
     private ObjectNode json(String orgId) {
         Optional<Setting> set = find(orgId);
         QuotaEvent event = set.map(Setting::event).orElse(new QuotaEvent(Tier.UNLIMITED, Map.of(), null));

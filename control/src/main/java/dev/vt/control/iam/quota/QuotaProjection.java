@@ -13,8 +13,8 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code quota.set} → the core views {@code quotas}, which the quota precondition asks (a dimension without a row has no limit),
- * and {@code quota_settings}, which says what was set.
+ * Projects {@code quota.set} into two core views: {@code quotas}, the effective limits that the quota precondition
+ * reads (a dimension without a row is unlimited), and {@code quota_settings}, the values as they were set.
  */
 final class QuotaProjection implements Projection {
     private static final AggregateTable SETTINGS = AggregateTable.of(

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
-/** How other nouns ask for more, and how the scheduler sees what is left. */
+/**
+ * The facade for quotas: builds quota preconditions for other resources, and reports limits and usage to the scheduler.
+ */
 public final class Quotas {
-    /** Limits and usage of an org by dimension; a dimension without limit is absent from the limits. */
+    /** An org's limits and usage by dimension. An unlimited dimension is absent from {@code limits}. */
     public record Standing(Map<String, Long> limits, Map<String, Long> usage) {
         public Standing {
             limits = Map.copyOf(limits);
@@ -19,12 +21,15 @@ public final class Quotas {
 
     private Quotas() {}
 
-    /** Holds if the org may have one more of it. */
+    /** Returns a precondition that the org has quota for one more unit. */
     public static Precondition one(String orgId, Dimension dimension) {
         return more(orgId, Map.of(dimension, 1L));
     }
 
-    /** Holds if the org may have so much more; a delta that is not positive asks for nothing. */
+    /**
+     * Returns a precondition that the org has quota for these additional amounts. Zero and negative amounts always
+     * pass.
+     */
     public static Precondition more(String orgId, Map<Dimension, Long> deltas) {
         Map<String, Long> out = new HashMap<>();
         deltas.forEach((dimension, delta) -> out.put(dimension.text(), delta));
@@ -32,9 +37,9 @@ public final class Quotas {
     }
 
     /**
-     * How much of it would be new to an org that shares what is the same.
+     * Returns the total size of the parts that the org is not yet charged for.
      *
-     * @param parts amounts by what they are shared by
+     * @param parts amounts by sharing key, such as layer sizes by digest
      */
     public static long unheld(Handle handle, String orgId, Dimension dimension, Map<String, Long> parts) {
         if (parts.isEmpty()) {
@@ -53,7 +58,7 @@ public final class Quotas {
                 .sum();
     }
 
-    /** Of every org that has a limit. */
+    /** Returns the limits and usage of every org that has a limit. */
     public static Map<String, Standing> limited(Handle handle) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
         handle.createQuery("SELECT org_id, dimension, limit_value FROM quotas")

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Limits by the dozen. A tier never gets smaller: that would be a change of what was promised. */
+/** A predefined set of limits. A tier's limits must never be lowered, because orgs rely on them. */
 enum Tier {
     UNLIMITED(Map.of()),
     SMALL(Map.of(
@@ -36,7 +36,7 @@ enum Tier {
         this.limits = Map.copyOf(limits);
     }
 
-    /** The tier's limits with the org's own in their place, in the order of the dimensions. */
+    /** Returns the tier's limits, overridden by the org's own, in dimension order. */
     Map<Dimension, Long> with(Map<Dimension, Long> own) {
         Map<Dimension, Long> out = new EnumMap<>(Dimension.class);
         out.putAll(limits);

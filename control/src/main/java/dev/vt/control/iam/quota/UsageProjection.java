@@ -13,9 +13,9 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each org has → the core views {@code quota_holdings}, one row per thing and dimension, and {@code quota_usage}, their
- * sums, which the quota precondition asks. A thing that is counted already, or was never, changes nothing, so that an event may
- * come twice (S14).
+ * Projects resource events into two core views of usage: {@code quota_holdings}, with one row per resource and
+ * dimension, and {@code quota_usage}, the sums that the quota precondition reads. Adding a resource that is already
+ * counted, or freeing one that is not, changes nothing, so an event can be applied twice.
  */
 final class UsageProjection implements Projection {
     private static final Set<String> TAKING = Set.of(
@@ -41,7 +41,7 @@ final class UsageProjection implements Projection {
     private static final String PUSHED = "repository.manifest_pushed";
     private static final String UNPUSHED = "repository.manifest_deleted";
 
-    /** What frees by a status frees by this one; a deleted volume counts until its bytes are gone (K17). */
+    /** The status that frees the quota, for status events. A volume counts until its data is actually deleted. */
     private static final Map<String, String> FREEING_STATUS =
             Map.of("instance.status_changed", "stopped", "volume.status_changed", "deleted");
 
@@ -97,7 +97,7 @@ final class UsageProjection implements Projection {
     @Override
     public void apply(StoredEvent event, Handle tx) {
         if (event.owner().orgId() == null) {
-            // A command in a VM that belongs to no org.
+            // An exec session in a standalone VM, which belongs to no org.
             return;
         }
         if (TAKING.contains(event.type())) {
@@ -119,7 +119,7 @@ final class UsageProjection implements Projection {
         }
     }
 
-    /** An environment's address comes and goes by itself. */
+    /** An environment's IPv4 address has its own holder, because it is enabled and disabled separately. */
     private static String holder(StoredEvent event) {
         return event.type().startsWith("env.ipv4_")
                 ? event.aggregate().id() + IPV4
@@ -161,17 +161,17 @@ final class UsageProjection implements Projection {
                         Dimension.MAX_TOTAL_CPU_MILLIS,
                         resources.path("cpu_millis").asLong());
             }
-            default -> throw new IllegalArgumentException("takes nothing: " + event.type());
+            default -> throw new IllegalArgumentException("the event consumes no quota: " + event.type());
         }
         return out;
     }
 
-    /** What holds the parts of a manifest begins so; a part follows. */
+    /** Returns the common prefix of the holders of a manifest's parts. */
     private static String parts(StoredEvent event) {
         return event.aggregate().id() + "/" + event.payload().path("digest").asText() + "/";
     }
 
-    /** The manifest and what it names; images of an org that have a layer in common have it once. */
+    /** Counts a manifest and its blobs. A layer shared by several images of an org counts once. */
     private static void push(StoredEvent event, Handle tx) {
         JsonNode manifest = event.payload();
         hold(event, tx, manifest);
@@ -184,14 +184,17 @@ final class UsageProjection implements Projection {
         take(event, tx, parts(event) + digest, Dimension.MAX_IMAGE_BYTES, size, digest);
     }
 
-    /** Several routes of a hostname are one hostname. */
+    /** Routes that share a hostname count as one hostname. */
     private static @Nullable String shared(StoredEvent event, Dimension dimension) {
         return dimension == Dimension.MAX_HOSTNAMES
                 ? event.payload().path("hostname").asText()
                 : null;
     }
 
-    /** The sum grows only if the row is new and nothing shares it; the statement does not see its own row. */
+    /**
+     * Adds to the sum only if the row is new and no other row shares it. The statement does not see the row that it
+     * inserts.
+     */
     private static void take(
             StoredEvent event, Handle tx, String holder, Dimension dimension, long amount, @Nullable String shared) {
         String org = Objects.requireNonNull(event.owner().orgId());
@@ -235,9 +238,9 @@ final class UsageProjection implements Projection {
         add(event, tx, Objects.requireNonNull(event.owner().orgId()), dimension, bytes - before);
     }
 
-    /** @param holder one, or with a slash at its end all that begin so */
+    /** @param holder one holder, or a prefix of holders if it ends with a slash */
     private static void free(StoredEvent event, Handle tx, String holder) {
-        // The character after the slash, and one before all that ids go on with.
+        // The exclusive upper bound: '0' follows '/', and '!' sorts before every character of an id.
         String end = holder.endsWith("/") ? holder.substring(0, holder.length() - 1) + "0" : holder + "!";
         record Holding(
                 String org,

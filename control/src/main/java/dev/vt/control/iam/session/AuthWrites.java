@@ -10,8 +10,8 @@ import dev.vt.kernel.ProblemException;
 import java.util.function.Consumer;
 
 /**
- * Appends for requests that have no caller yet, or whose answer is no receipt: sign-in, device flow, refresh. Only the leader
- * decides them. Thread-safe.
+ * Appends events for requests that have no authenticated caller yet or return no receipt: sign-in, device login and
+ * token refresh. Works only on the leader. Thread-safe.
  */
 public final class AuthWrites {
     private final SystemMutations mutations;
@@ -23,19 +23,19 @@ public final class AuthWrites {
     }
 
     /**
-     * @param attempt may run several times, each time with facts read anew
-     * @throws ProblemException what the attempt or the log refused
+     * @param attempt may run several times, and must read its facts again each time
+     * @throws ProblemException if the attempt or the log refuses the change
      */
     public void run(Actor actor, Consumer<Draft> attempt) {
         if (leadership.epoch().isEmpty()) {
-            throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "this server does not lead; ask the leader"));
+            throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "this server is not the leader; send the request to the leader"));
         }
         if (mutations.run(actor, attempt) instanceof SystemMutations.Outcome.Refused(Problem problem)) {
             throw new ProblemException(problem);
         }
     }
 
-    /** Whether this server leads. */
+    /** Returns whether this server is the leader. */
     public boolean leads() {
         return leadership.epoch().isPresent();
     }

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: a person's own authenticator. All of it needs step-up. */
+/** The HTTP endpoints with which users manage their TOTP authenticator. All require step-up authentication. */
 final class AuthenticatorHandlers {
     /** Body of {@code totp/confirm}. */
     record Confirm(@Nullable String code) {
@@ -92,7 +92,7 @@ final class AuthenticatorHandlers {
         signIns.guarded("auth.totp_confirm", user, code, Client.of(call), draft -> {
             authenticators.confirm(draft, user.id(), code);
             opened.set(sessions.renew(draft, call.caller(), SessionHandlers.session(call.caller())));
-            // The others were opened by a password alone.
+            // The user's other sessions were opened with only a password.
             tokens.endSessions(draft, user.id(), call.caller().tokenId(), "authenticator confirmed");
             Audit.allowed(draft, call, "auth.totp_confirm", user.id());
         });

@@ -27,13 +27,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Second factors (TOTP): one per user, its secret wrapped by the master key in a side record, with the last step that was used.
- * It counts once it is confirmed. Two who bring the same code race for the record's version: one gets through. Thread-safe.
+ * Stores TOTP authenticators, one per user. A side record holds the secret, wrapped by the master key, and the last
+ * time step used. An authenticator takes effect once it is confirmed. If two requests use the same code concurrently,
+ * the record's version lets only one succeed. Thread-safe.
  */
 public final class Authenticators {
     private static final Logger log = LoggerFactory.getLogger(Authenticators.class);
 
-    /** @param lastStep of the last code that was taken; each is good once */
+    /**
+     * The stored authenticator.
+     *
+     * @param lastStep the time step of the last accepted code; each code works once
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     private record Sealed(
             String kind, String credentialId, String masterKeyId, byte[] wrapped, boolean confirmed, long lastStep) {
@@ -60,20 +65,20 @@ public final class Authenticators {
         this.random = random;
     }
 
-    /** Whether the user's sign-in needs a code. */
+    /** Returns whether the user needs a code to sign in. */
     boolean required(String userId) {
         return find(userId).map(Authenticators::parse).map(Sealed::confirmed).orElse(false);
     }
 
     /**
-     * A new secret that waits for its first code; an unconfirmed one before it is forgotten.
+     * Creates an unconfirmed authenticator, replacing any earlier unconfirmed one.
      *
-     * @return in base 32; shown once
+     * @return the secret in base 32, to be shown once
      */
     String enrol(Draft draft, String userId) {
         Optional<SideRecord> old = find(userId);
         if (old.map(Authenticators::parse).map(Sealed::confirmed).orElse(false)) {
-            throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, "there is an authenticator already")
+            throw new ProblemException(Problem.of(ErrorCode.INVALID_STATE, "you already have an authenticator")
                     .withHint("remove it first: POST /v1/auth/totp/remove"));
         }
         String credentialId = draft.newId("cred");
@@ -86,32 +91,32 @@ public final class Authenticators {
         return shown;
     }
 
-    /** Takes the first code: from now on each sign-in needs one. */
+    /** Accepts the first code, after which every sign-in requires one. */
     void confirm(Draft draft, String userId, String code) {
         Optional<SideRecord> record = find(userId);
         Sealed kept = record.map(Authenticators::parse)
                 .filter(found -> !found.confirmed())
                 .orElseThrow(() -> new ProblemException(
-                        Problem.of(ErrorCode.INVALID_STATE, "no authenticator waits for its first code")));
+                        Problem.of(ErrorCode.INVALID_STATE, "no authenticator is awaiting confirmation")));
         take(draft, userId, record, kept, code);
         Users.credentialChanged(draft, userId, "totp", kept.credentialId());
     }
 
-    /** Takes a code if the user has an authenticator. */
+    /** Checks and consumes a code, if the user has a confirmed authenticator. */
     void use(Draft draft, String userId, String code) {
         Optional<SideRecord> record = find(userId);
         record.map(Authenticators::parse).filter(Sealed::confirmed).ifPresent(kept -> {
             if (code.isEmpty()) {
                 throw new ProblemException(
-                        Problem.of(ErrorCode.STEP_UP_REQUIRED, "the code of the authenticator is needed too")
+                        Problem.of(ErrorCode.STEP_UP_REQUIRED, "an authenticator code is also required")
                                 .withDetails(Map.of("totp", true))
-                                .withHint("send it as totp"));
+                                .withHint("send it in the totp field"));
             }
             take(draft, userId, record, kept, code);
         });
     }
 
-    /** Forgets the user's authenticator, if there is one. */
+    /** Removes the user's authenticator, if there is one. */
     public void remove(Draft draft, String userId) {
         find(userId).ifPresent(found -> {
             draft.require(new Precondition.Side(Credentials.KIND, key(userId), found.version()))
@@ -122,7 +127,7 @@ public final class Authenticators {
 
     private void take(Draft draft, String userId, Optional<SideRecord> record, Sealed kept, String code) {
         byte[] secret = open(userId, kept);
-        // People type spaces where the authenticator shows them.
+        // Authenticator apps display codes with a space, which users may type.
         OptionalLong step = Totp.accept(secret, code.replace(" ", ""), draft.now(), kept.lastStep());
         Arrays.fill(secret, (byte) 0);
         put(
@@ -130,16 +135,16 @@ public final class Authenticators {
                 userId,
                 record,
                 kept.used(step.orElseThrow(() -> new ProblemException(Problem.of(
-                        ErrorCode.INVALID_CREDENTIALS, "the code of the authenticator is wrong or was used before")))));
+                        ErrorCode.INVALID_CREDENTIALS, "the authenticator code is incorrect or was already used")))));
     }
 
     private byte[] open(String userId, Sealed kept) {
         try {
             return keys.unwrap(kept.masterKeyId(), kept.wrapped(), context(userId, kept.credentialId()));
         } catch (MasterKeyUnavailableException e) {
-            log.warn("codes cannot be checked reason=master_key_unavailable", e);
+            log.warn("cannot check authenticator codes reason=master_key_unavailable", e);
             throw new ProblemException(Problem.of(
-                    ErrorCode.MASTER_KEY_UNAVAILABLE, "this server has not the key that authenticators are kept with"));
+                    ErrorCode.MASTER_KEY_UNAVAILABLE, "this server cannot check authenticator codes because it lacks the master key"));
         }
     }
 

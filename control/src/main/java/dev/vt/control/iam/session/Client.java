@@ -3,9 +3,9 @@ package dev.vt.control.iam.session;
 import dev.vt.control.framework.http.Call;
 
 /**
- * Where a sign-in comes from, for the guard and the audit trail.
+ * The origin of a sign-in request, for throttling and the audit log.
  *
- * @param address without port
+ * @param address the IP address, without a port
  */
 public record Client(String address, String userAgent) {
     public static Client of(Call call) {

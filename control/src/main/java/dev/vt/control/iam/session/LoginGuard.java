@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Slows guessing down (A23): five wrong tries in fifteen minutes per account and address, then delays that double from 15
- * seconds to fifteen minutes. In memory, at most twenty thousand pairs. Thread-safe.
+ * Throttles password and code guessing. After five failures in 15 minutes for one account and IP address, it imposes
+ * delays that double from 15 seconds to 15 minutes. It tracks at most 20,000 pairs, in memory. Thread-safe.
  */
 final class LoginGuard {
     private static final int FREE = 5;
@@ -35,7 +35,7 @@ final class LoginGuard {
         this.clock = clock;
     }
 
-    /** @throws ProblemException {@code rate_limited} while a delay runs */
+    /** @throws ProblemException {@code rate_limited} during a delay */
     void check(String email, String address) {
         Instant now = clock.instant();
         synchronized (wrongs) {
@@ -43,7 +43,7 @@ final class LoginGuard {
             if (wrong != null && now.isBefore(wrong.blockedUntil())) {
                 long seconds =
                         Math.max(1, Duration.between(now, wrong.blockedUntil()).toSeconds());
-                throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "too many wrong passwords or codes")
+                throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "too many incorrect passwords or codes")
                         .withDetails(Map.of("retry_after_seconds", seconds)));
             }
         }
@@ -60,9 +60,10 @@ final class LoginGuard {
     }
 
     /**
-     * Checks, and counts in the same step: a wrong try until it {@link #succeeded}. However many come at once, few get through.
+     * Atomically checks the limit and counts the attempt as failed until {@link #succeeded} is called, so that
+     * concurrent attempts cannot bypass the limit.
      *
-     * @throws ProblemException {@code rate_limited} while a delay runs
+     * @throws ProblemException {@code rate_limited} during a delay
      */
     void take(String account, String address) {
         synchronized (wrongs) {

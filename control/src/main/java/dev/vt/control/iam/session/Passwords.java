@@ -16,7 +16,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Passwords as Argon2id hashes in side records. Hashing takes 64 MiB, so only a few run at once. Thread-safe. */
+/**
+ * Stores and checks passwords as Argon2id hashes in side records. Each hash needs 64 MiB, so only a few run
+ * concurrently. Thread-safe.
+ */
 public final class Passwords {
     public static final String RULE = "must have 12 to 1024 characters";
 
@@ -40,7 +43,7 @@ public final class Passwords {
         return password.length() >= 12 && password.length() <= 1024;
     }
 
-    /** Puts a new password of the user into the draft. */
+    /** Adds the user's new password to the draft. */
     public void set(Draft draft, String userId, String password) {
         String credentialId = draft.newId("cred");
         String hash = bounded(() -> PasswordHash.of(password, cost, random));
@@ -55,7 +58,7 @@ public final class Passwords {
                 null));
     }
 
-    /** Takes the same time whether or not there is such a user, and whether or not they have a password. */
+    /** Takes the same time whether or not the user exists or has a password. */
     boolean matches(Optional<String> userId, String password) {
         Optional<String> hash = userId.flatMap(id -> state.side(Credentials.KIND, record(id)))
                 .map(record -> Json.parse(record.content()).path("hash").asText());
@@ -63,12 +66,12 @@ public final class Passwords {
         return hash.isPresent() && matches;
     }
 
-    /** A client secret, which is no person's. */
+    /** Hashes a service principal's client secret. */
     public String hash(String secret) {
         return bounded(() -> PasswordHash.of(secret, cost, random));
     }
 
-    /** @param phc made by {@link #hash}; without one the time is the same and the answer no */
+    /** @param phc a result of {@link #hash}; if it is empty, the check takes the same time and fails */
     public boolean matchesHash(String secret, Optional<String> phc) {
         boolean matches = bounded(() -> PasswordHash.matches(secret, phc.orElse(nobody)));
         return phc.isPresent() && matches;
@@ -77,7 +80,7 @@ public final class Passwords {
     private <T> T bounded(Supplier<T> work) {
         try {
             if (!running.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "too many sign-ins at once"));
+                throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "too many concurrent sign-ins"));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

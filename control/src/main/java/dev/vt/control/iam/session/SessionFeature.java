@@ -10,7 +10,7 @@ import dev.vt.control.iam.user.Users;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Registers the endpoints; sessions have no events of their own. */
+/** Registers the sign-in and authenticator endpoints. Sessions have no events of their own. */
 public final class SessionFeature implements Feature {
     private final SessionHandlers handlers;
     private final AuthenticatorHandlers authenticators;

@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: what a browser needs to sign in, stay safe, and sign out. */
+/** The HTTP endpoints for sign-in, sign-out, step-up authentication, password changes and invitations. */
 final class SessionHandlers {
     /** Body of a sign-in. */
     record Login(
@@ -129,7 +129,7 @@ final class SessionHandlers {
         return answer(in.user(), in.session());
     }
 
-    /** Who is signed in, and the session's new cookie. */
+    /** Returns the response that identifies the user and sets the new session cookie. */
     static Reply answer(User user, Sessions.Opened session) {
         ObjectNode out = Json.object()
                 .put("user_id", user.id())
@@ -158,7 +158,7 @@ final class SessionHandlers {
             new Checks().required("/password", body.password()).done();
         }
         Client client = Client.of(call);
-        // With an authenticator its code is what is fresh; a password beside it must still be right.
+        // With an authenticator, the code alone is enough, but a password that is sent must still be correct.
         if (body.password() != null) {
             signIns.verify("auth.step_up", user.email(), body.password(), client);
         }
@@ -187,7 +187,7 @@ final class SessionHandlers {
             authenticators.use(draft, user.id(), code);
             passwords.set(draft, user.id(), wanted);
             opened.set(sessions.renew(draft, call.caller(), session(call.caller())));
-            // Whoever else knew the old password is out.
+            // Sign out any other session that was opened with the old password.
             tokens.endSessions(draft, user.id(), call.caller().tokenId(), "password changed");
             audit(draft, call, "auth.password", user.id());
         });

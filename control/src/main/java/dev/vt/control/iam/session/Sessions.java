@@ -21,15 +21,15 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Console sessions: their cookie, their records, and that use keeps them alive. Thread-safe. */
+/** Manages console sessions: their cookies, their records and their idle timeout. Thread-safe. */
 public final class Sessions implements Gatekeeper.SessionUse {
     private static final Logger log = LoggerFactory.getLogger(Sessions.class);
     private static final Duration IDLE = Duration.ofHours(12);
     private static final Duration LIFE = Duration.ofDays(7);
-    /** How exact the idle time is; each extension is an append. */
+    /** The granularity of the idle timeout. Each extension is an append to the log. */
     private static final Duration STEP = Duration.ofMinutes(10);
 
-    /** What a browser gets. */
+    /** The cookie of a session, and its expiry. */
     public record Opened(String cookie, Instant expiresAt) {
         public String csrfToken() {
             return TokenSecrets.csrf(cookie);
@@ -46,7 +46,7 @@ public final class Sessions implements Gatekeeper.SessionUse {
         }
     }
 
-    /** Makes a browser forget it. */
+    /** The {@code Set-Cookie} value that deletes the session cookie. */
     public static final String CLEAR_COOKIE =
             Gatekeeper.COOKIE + "=; Path=/; Secure; HttpOnly; SameSite=Strict; Max-Age=0";
 
@@ -62,19 +62,19 @@ public final class Sessions implements Gatekeeper.SessionUse {
         this.random = random;
     }
 
-    /** A new session of the draft's actor. */
+    /** Opens a session for the draft's actor. */
     Opened open(Draft draft) {
         Instant end = draft.now().plus(LIFE);
         String tokenId = Tokens.begin(draft, "console", "console", Scopes.all(), end);
         return keep(draft, tokenId, draft.now(), end);
     }
 
-    /** The same session under another cookie, with its password or code given now (SC-15). */
+    /** Replaces the session's cookie and records that the user has just authenticated. */
     Opened renew(Draft draft, Caller caller, Caller.SignIn session) {
         return rename(draft, caller, session, draft.now());
     }
 
-    /** The same session under another cookie; nothing was given, so it is as old as before. */
+    /** Replaces the session's cookie without changing its authentication time. */
     Opened rename(Draft draft, Caller caller, Caller.SignIn session) {
         return rename(draft, caller, session, session.authenticatedAt());
     }
@@ -104,7 +104,7 @@ public final class Sessions implements Gatekeeper.SessionUse {
                 .orElse(0);
     }
 
-    /** Extends the idle time, at most once in ten minutes; a failure costs only that. */
+    /** Extends the idle timeout, at most once in ten minutes. A failure does not fail the request. */
     @Override
     public void used(Caller caller, Caller.SignIn session) {
         Instant now = clock.instant();

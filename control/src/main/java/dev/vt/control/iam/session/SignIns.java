@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Checks passwords and opens sessions; for the API and for the approval page. Thread-safe. */
+/** Checks passwords and opens sessions, for the API and the device approval page. Thread-safe. */
 public final class SignIns {
     private static final String LOGIN = "auth.login";
 
@@ -31,7 +31,10 @@ public final class SignIns {
     private final DenyAudits denials;
     private final Tokens tokens;
     private final LoginGuard guard;
-    /** Per person, wherever the code comes from: who has the password may have many addresses, and codes are short. */
+    /**
+     * Throttles codes per user regardless of IP address, because codes are short and an attacker with the password may
+     * have many addresses.
+     */
     private final LoginGuard codes;
 
     private final Authenticators authenticators;
@@ -56,13 +59,13 @@ public final class SignIns {
         this.codes = new LoginGuard(clock);
     }
 
-    /** Who signed in, and the session that was opened. */
+    /** A signed-in user and the new session. */
     public record SignedIn(User user, Sessions.Opened session) {}
 
     /**
-     * @param code of the authenticator, or empty
-     * @throws ProblemException {@code invalid_credentials}, {@code user_disabled}, {@code rate_limited}, or {@code
-     *     step_up_required} if the password is right and a code is needed too
+     * @param code the authenticator code, or empty
+     * @throws ProblemException {@code invalid_credentials}, {@code user_disabled}, {@code rate_limited}, or
+     *     {@code step_up_required} if the password is correct but a code is also required
      */
     public SignedIn signIn(String email, String password, String code, Client client) {
         User user = verify(LOGIN, Emails.normal(email), password, client);
@@ -80,10 +83,10 @@ public final class SignIns {
     }
 
     /**
-     * Appends with a code of the user's authenticator in the attempt; a wrong one counts like a wrong password, and only a
-     * right one forgets those before it, or the password alone would buy any number of guesses.
+     * Runs an attempt that consumes an authenticator code. A wrong code counts like a wrong password. Only a successful
+     * attempt resets the count; otherwise the password alone would allow unlimited guesses.
      *
-     * @param code that the attempt takes, or empty
+     * @param code the code that the attempt consumes, or empty
      */
     void guarded(String action, User user, String code, Client client, Consumer<Draft> attempt) {
         guard.check(user.email(), client.address());
@@ -109,9 +112,9 @@ public final class SignIns {
     }
 
     /**
-     * The user with this address, if the password is theirs; {@link #guarded} must follow.
+     * Returns the user with this email address if the password is correct. The caller must then call {@link #guarded}.
      *
-     * @param action under which a failure is audited
+     * @param action the audit action for a failure
      */
     User verify(String action, String email, String password, Client client) {
         guard.check(email, client.address());
@@ -120,7 +123,7 @@ public final class SignIns {
             guard.failed(email, client.address());
             deny(action, user, ErrorCode.INVALID_CREDENTIALS, client);
             throw new ProblemException(
-                    Problem.of(ErrorCode.INVALID_CREDENTIALS, "the address and the password do not belong together"));
+                    Problem.of(ErrorCode.INVALID_CREDENTIALS, "the email address or password is incorrect"));
         }
         User known = user.orElseThrow();
         if (known.disabled()) {
@@ -130,7 +133,7 @@ public final class SignIns {
         return known;
     }
 
-    /** What was typed as an address may be anything, so it is not written down. */
+    /** The submitted email address is not recorded, because it could be any text. */
     private void deny(String action, Optional<User> user, ErrorCode code, Client client) {
         denials.record(
                 user.map(known -> new Actor("user", known.id())).orElse(Actor.system("auth")),

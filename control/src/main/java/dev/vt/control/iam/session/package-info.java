@@ -1,17 +1,17 @@
 /**
- * Signing in to the console: passwords, the session cookie, and the invitation that sets the first password (A21, A23).
+ * Console sign-in: passwords, TOTP authenticators, session cookies, and the acceptance of invitations.
  *
  * <pre>
- * email, password ── guard (5 wrong per 15 min and address) ─► Argon2id ─► token of kind console + credential "session"
- *                                                                            └─► cookie __Host-vt_session, X-CSRF-Token
- * with an authenticator: its code too, each once ({@link dev.vt.control.iam.session.Authenticators})
- * step-up: the same password, or a code, again ─► another cookie with a fresh authenticated_at
- * another role: all sessions of the person end in its batch ({@link dev.vt.control.iam.auth.RoleChanges})
+ * email, password ── throttle (5 failures per 15 min and IP) ─► Argon2id ─► token of kind console + credential "session"
+ *                                                                             └─► cookie __Host-vt_session, X-CSRF-Token
+ * with an authenticator: also a code, valid once ({@link dev.vt.control.iam.session.Authenticators})
+ * step-up: the password or a code again ─► a new cookie with a new authenticated_at
+ * role change: the same batch ends all of the user's sessions ({@link dev.vt.control.iam.auth.RoleChanges})
  * </pre>
  *
- * <p>A session is a token: it is listed with the person's tokens, and revoked like one. It is idle after twelve hours and ends
- * after seven days. Wrong passwords are counted in the memory of the server that leads (S4). An unknown address costs the same
- * time and gets the same answer as a wrong password.
+ * <p>A session is a token: it is listed with the user's tokens and revoked like one. It expires after twelve idle
+ * hours, or seven days in total. Failed attempts are counted in the leader's memory. An unknown email address takes the
+ * same time and gets the same response as a wrong password.
  */
 @NullMarked
 package dev.vt.control.iam.session;

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A token as the view shows it: everything but the token. */
+/** A row of the {@code tokens} view: a token's metadata, without its secret. */
 public record Token(
         AggregateRow row,
         String userId,

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of a token. */
+/** The commands on a token. */
 sealed interface TokenCommand {
     record Create(String name, Set<String> scopes, @Nullable String resource, Instant expiresAt)
             implements TokenCommand {

@@ -17,16 +17,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: a token reaches no further and lives no longer than it may. */
+/**
+ * Decides token commands: a new token gets no more access than the token that creates it, and a limited lifetime. Pure.
+ */
 final class TokenDecider {
     static final Duration MAX_LIFE = Duration.ofDays(90);
 
     /**
+     * The inputs to a decision besides the token's state.
+     *
      * @param now the proposer's clock
-     * @param ownScopes of the token that asks
-     * @param ownReach what that token is bound to, or null
-     * @param visibleOrgs orgs the caller belongs to
-     * @param resourceOwner to whom the wanted resource belongs, if it is known
+     * @param ownScopes the scopes of the caller's token
+     * @param ownReach the resource that the caller's token is bound to, or null
+     * @param visibleOrgs the orgs that the caller belongs to
+     * @param resourceOwner the owner of the requested resource, if it exists
      */
     record Facts(
             Instant now,
@@ -59,7 +63,7 @@ final class TokenDecider {
         missing.removeAll(facts.ownScopes());
         if (!missing.isEmpty()) {
             return Decision.refuse(
-                    Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "a token cannot give what it does not have: " + missing)
+                    Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "a token cannot grant scopes that it does not have: " + missing)
                             .withDetails(Map.of("scopes", List.copyOf(missing))));
         }
         if (!create.expiresAt().isAfter(facts.now())
@@ -78,7 +82,7 @@ final class TokenDecider {
                 "personal", create.name(), List.copyOf(create.scopes()), resource, create.expiresAt()));
     }
 
-    /** An org, project, app or env that the caller's token reaches. */
+    /** Returns whether the resource is an org, project, app or environment that the caller's token can access. */
     private static boolean visible(String resource, Facts facts) {
         Optional<Owner> owner = facts.resourceOwner();
         boolean bindable = Stream.of("org", "prj", "app", "env").anyMatch(prefix -> Ids.isValid(prefix, resource));

@@ -4,9 +4,13 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a token (state.md §3); its subject is the actor of the event. */
+/** The events of a token. The token's user is the actor of the creation event. */
 sealed interface TokenEvent {
-    /** @param kind {@code cli}, {@code console} or {@code personal} */
+    /**
+     * A token was created.
+     *
+     * @param kind {@code cli}, {@code console} or {@code personal}
+     */
     record Created(
             String kind,
             String name,

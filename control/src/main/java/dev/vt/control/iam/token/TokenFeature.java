@@ -10,7 +10,7 @@ import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
 
-/** Registers the noun. */
+/** Registers the endpoints, events and view of tokens. */
 public final class TokenFeature implements Feature {
     private final TokenHandlers handlers;
 

@@ -32,9 +32,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: everybody sees and changes only their own tokens. */
+/** The HTTP endpoints of tokens. Users can see and change only their own. */
 final class TokenHandlers {
-    /** Body of a creation. */
+    /** The request body that creates a token. */
     record Create(
             @Nullable String name,
             @Nullable List<String> scopes,

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code token.*} → the core view {@code tokens}; a revoked token is a deleted row. */
+/** Projects {@code token.*} events into the core view {@code tokens}. A revoked token is a row marked as deleted. */
 final class TokenProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "tokens",

@@ -1,6 +1,6 @@
 package dev.vt.control.iam.token;
 
-/** What a token is, by its events. */
+/** The state of a token. */
 sealed interface TokenState {
     record Absent() implements TokenState {}
 

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What other nouns may know of tokens, and how they put a new one into their own batch. Thread-safe. */
+/** The facade for tokens: looks them up, and creates and revokes them in another feature's batch. Thread-safe. */
 public final class Tokens {
-    /** Of one person at once. */
+    /** The limit on concurrent console sessions per user. */
     static final int MAX_SESSIONS = 100;
 
     private final StateReader state;
@@ -27,7 +27,7 @@ public final class Tokens {
         this.random = random;
     }
 
-    /** Also one that was revoked; only the user's own. */
+    /** Finds one of the user's own tokens, even if it was revoked. */
     public Optional<Token> find(String userId, String id) {
         return state.read(handle -> handle.createQuery("SELECT * FROM tokens WHERE id = :id AND user_id = :user")
                 .bind("id", id)
@@ -37,7 +37,7 @@ public final class Tokens {
     }
 
     /**
-     * Adds a personal token of the draft's actor to the draft, its one-time secret included.
+     * Adds a personal token for the draft's actor, and sets it as the draft's one-time secret.
      *
      * @param resource an org, or null
      * @return the new token's id
@@ -60,7 +60,7 @@ public final class Tokens {
     }
 
     /**
-     * Adds the token of a sign-in to the draft, whose credentials the caller keeps itself.
+     * Adds the token of a sign-in to the draft. The caller stores its credentials.
      *
      * @param kind {@code cli} or {@code console}
      * @return the new token's id
@@ -73,7 +73,7 @@ public final class Tokens {
         return id;
     }
 
-    /** Ends a sign-in; false if it had ended already. */
+    /** Revokes a sign-in. Returns false if it does not exist or was already revoked. */
     public boolean end(Draft draft, String userId, String tokenId, String reason) {
         Optional<Token> token =
                 find(userId, tokenId).filter(found -> !found.row().deleted());
@@ -82,7 +82,7 @@ public final class Tokens {
         return token.isPresent();
     }
 
-    /** Whose token this is. */
+    /** Returns the id of the token's user. */
     public Optional<String> ownerOf(String tokenId) {
         return state.read(handle -> handle.createQuery("SELECT user_id FROM tokens WHERE id = :id")
                 .bind("id", tokenId)
@@ -90,7 +90,7 @@ public final class Tokens {
                 .findOne());
     }
 
-    /** Ends the person's console sessions, but the one with this token. */
+    /** Revokes all of the user's console sessions except the one with the given token. */
     public void endSessions(Draft draft, String userId, String exceptTokenId, String reason) {
         sessions(userId, draft.now()).stream()
                 .map(session -> session.row().id())
@@ -98,14 +98,17 @@ public final class Tokens {
                 .forEach(id -> end(draft, userId, id, reason));
     }
 
-    /** Ends the oldest sessions if there would be too many with one more: whoever ends all must be able to. */
+    /**
+     * Revokes the oldest sessions so that a new one fits within the limit. The limit keeps revoking all sessions within
+     * one batch.
+     */
     public void makeRoomForSession(Draft draft, String userId) {
         sessions(userId, draft.now()).stream()
                 .skip(MAX_SESSIONS - 1)
                 .forEach(session -> end(draft, userId, session.row().id(), "too many sessions"));
     }
 
-    /** Those that live, the newest first. */
+    /** Returns the user's active console sessions, newest first. */
     private List<Token> sessions(String userId, Instant now) {
         return state.read(handle -> handle.createQuery("""
                         SELECT * FROM tokens WHERE user_id = :user AND kind = 'console'

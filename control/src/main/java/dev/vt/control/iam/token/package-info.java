@@ -1,12 +1,14 @@
 /**
- * Personal tokens: what a person gives to a command line or a script. Shown once, kept as a hash, at most 90 days.
+ * Personal tokens, which users give to the CLI or a script. A token is shown once, stored as a hash, and valid for at
+ * most 90 days.
  *
  * <pre>
- * Absent ──Create──► Live ──Revoke──► Revoked        (an expired token stays Live in the log, and is refused by time)
+ * Absent ──Create──► Live ──Revoke──► Revoked        (an expired token stays Live in the log, but is refused)
  * </pre>
  *
- * <p>{@code token.created} never holds the token or its hash: the hash is the key of a {@code credential} side record in the
- * same batch (S3). A token reaches no further than the one it was made with; an operator's may hold cluster scopes.
+ * <p>{@code token.created} never contains the token or its hash. The hash is the key of a {@code credential} side
+ * record written in the same batch. A token has no more access than the token that created it. An operator's token may
+ * have cluster scopes.
  */
 @NullMarked
 package dev.vt.control.iam.token;

@@ -18,12 +18,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Invitations (api.md §7): {@code vt_inv_}, seven days, single use; a new one voids the one before. Kept as a credential under
- * its hash, with a second record that knows the user's current one. An authenticator outlives an invitation, unless the operator
- * says that it is lost. Thread-safe.
+ * Issues and redeems invitations, with which a user sets a password. An invitation ({@code vt_inv_…}) is valid once,
+ * for seven days, and replaces any earlier one. It is stored as a credential under its hash, and a second record points
+ * to the user's current invitation. The user's authenticator is kept unless the operator reports it lost. Thread-safe.
  */
 public final class Invitations {
-    /** @param forgetsAuthenticator whether who takes it signs in without the authenticator they had */
+    /**
+     * A valid invitation.
+     *
+     * @param forgetsAuthenticator whether accepting it removes the user's authenticator
+     */
     public record Invitation(String userId, boolean forgetsAuthenticator) {}
 
     static final Duration LIFE = Duration.ofDays(7);
@@ -39,7 +43,7 @@ public final class Invitations {
         this.random = random;
     }
 
-    /** Adds a new one to the draft, shown once. */
+    /** Adds a new invitation to the draft, as its one-time secret. */
     void issue(Draft draft, Invitation invitation, Instant expiresAt) {
         String userId = invitation.userId();
         String token = TokenSecrets.next(TokenSecrets.INVITATION, random);
@@ -64,7 +68,10 @@ public final class Invitations {
                 .secret(token);
     }
 
-    /** What the token is; empty if it is unknown, used or too old, which are one answer (SC-1). */
+    /**
+     * Returns the invitation, or empty if the token is unknown, used or expired. The three cases are deliberately
+     * indistinguishable.
+     */
     public Optional<Invitation> find(String token) {
         if (!TokenSecrets.isWellFormed(token)) {
             return Optional.empty();
@@ -79,7 +86,7 @@ public final class Invitations {
                         content.path("forgets_authenticator").asBoolean()));
     }
 
-    /** Uses it up in this draft; somebody else may not have done so meanwhile. */
+    /** Consumes the invitation. The draft is refused if another request consumes it first. */
     public void consume(Draft draft, String token, String userId) {
         int version = state.side(Credentials.KIND, TokenSecrets.hash(token))
                 .map(SideRecord::version)

@@ -6,7 +6,7 @@ import dev.vt.eventlog.AggregateKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** A user as the view shows it. */
+/** A row of the {@code users} view. */
 public record User(AggregateRow row, String email, String displayName, boolean operator, boolean disabled) {
     static User of(ResultSet row) throws SQLException {
         return new User(

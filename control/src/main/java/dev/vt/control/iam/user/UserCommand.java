@@ -2,7 +2,7 @@ package dev.vt.control.iam.user;
 
 import java.time.Instant;
 
-/** What may be asked of a user; addresses are already checked for their form. */
+/** The commands on a user. Email addresses have already been validated. */
 sealed interface UserCommand {
     record Create(String email, String displayName, boolean operator) implements UserCommand {}
 
@@ -16,6 +16,6 @@ sealed interface UserCommand {
 
     record Enable() implements UserCommand {}
 
-    /** The data's owner lets them in again, as an operator. */
+    /** Enables the user and makes them an operator, after they present a recovery code. */
     record Recover(String credentialId) implements UserCommand {}
 }

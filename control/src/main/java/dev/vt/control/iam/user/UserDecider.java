@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: one operator who can sign in always remains. */
+/** Decides user commands: at least one enabled operator must remain. Pure. */
 final class UserDecider {
     private UserDecider() {}
 
-    /** @param otherOperator whether another user is an operator and not disabled */
+    /** @param otherOperator whether another enabled operator exists */
     static Decision<UserEvent> decide(UserState state, UserCommand command, boolean otherOperator) {
         return switch (state) {
             case UserState.Absent() -> create(command);
@@ -31,7 +31,7 @@ final class UserDecider {
     private static Decision<UserEvent> active(UserState.Profile profile, UserCommand command, boolean otherOperator) {
         boolean last = profile.operator() && !otherOperator;
         return switch (command) {
-            case UserCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the user exists");
+            case UserCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the user already exists");
             case UserCommand.Update update -> update(profile, update);
             case UserCommand.Invite(var expiresAt) ->
                 Decision.accept(new UserEvent.Invited(profile.email(), expiresAt.toString()));
@@ -50,7 +50,7 @@ final class UserDecider {
 
     private static Decision<UserEvent> disabled(UserState.Profile profile, UserCommand command) {
         return switch (command) {
-            case UserCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the user exists");
+            case UserCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the user already exists");
             case UserCommand.Update update -> update(profile, update);
             case UserCommand.Invite invite -> Decision.refuse(ErrorCode.INVALID_STATE, "the user is disabled");
             case UserCommand.SetOperator(boolean operator) ->
@@ -88,7 +88,7 @@ final class UserDecider {
     }
 
     private static Decision<UserEvent> lastOperator() {
-        return Decision.refuse(ErrorCode.LAST_OPERATOR, "a cluster keeps at least one operator who can sign in");
+        return Decision.refuse(ErrorCode.LAST_OPERATOR, "the cluster must have at least one enabled operator");
     }
 
     static UserState evolve(UserState state, UserEvent event) {

@@ -2,15 +2,23 @@ package dev.vt.control.iam.user;
 
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a user (state.md §3). */
+/** The events of a user. */
 sealed interface UserEvent {
-    /** @param via {@code bootstrap}, {@code invite} or {@code operator} */
+    /**
+     * A user was created.
+     *
+     * @param via {@code bootstrap}, {@code invite} or {@code operator}
+     */
     record Created(String email, @Nullable String displayName, boolean operator, String via) implements UserEvent {}
 
-    /** Null means unchanged; at least one is not. */
+    /** The profile was updated. Null fields are unchanged; at least one field is set. */
     record Updated(@Nullable String email, @Nullable String displayName) implements UserEvent {}
 
-    /** @param expiresAt RFC 3339 */
+    /**
+     * An invitation was issued.
+     *
+     * @param expiresAt RFC 3339
+     */
     record Invited(String email, String expiresAt) implements UserEvent {}
 
     record OperatorSet(boolean operator) implements UserEvent {}
@@ -19,6 +27,10 @@ sealed interface UserEvent {
 
     record Enabled() implements UserEvent {}
 
-    /** @param kind {@code password}, {@code totp} or {@code recovery} */
+    /**
+     * A credential was set or removed.
+     *
+     * @param kind {@code password}, {@code totp} or {@code recovery}
+     */
     record CredentialChanged(String kind, String credentialId) implements UserEvent {}
 }

@@ -23,9 +23,9 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP, for operators: parse, dispatch, view. */
+/** The HTTP endpoints with which operators manage users. */
 final class UserHandlers {
-    /** Body of a creation. */
+    /** The request body that creates a user. */
     record Create(
             @Nullable String email,
             @Nullable String displayName,
@@ -102,7 +102,7 @@ final class UserHandlers {
         String email = Emails.normal(body.email());
         String displayName = Objects.requireNonNullElse(body.displayName(), "");
         new Checks()
-                .that(Emails.valid(email), "/email", "must be an address")
+                .that(Emails.valid(email), "/email", "must be an email address")
                 .text("/display_name", displayName, 200)
                 .done();
         boolean operator = Boolean.TRUE.equals(body.operator());
@@ -143,7 +143,7 @@ final class UserHandlers {
                     String email = Emails.normal(patch.requiredText("email", user.email()));
                     String name = Objects.requireNonNullElse(patch.text("display_name", user.displayName()), "");
                     new Checks()
-                            .that(Emails.valid(email), "/email", "must be an address")
+                            .that(Emails.valid(email), "/email", "must be an email address")
                             .text("/display_name", name, 200)
                             .done();
                     decide(call, draft, user, "user.update", "updated", new UserCommand.Update(email, name));
@@ -187,7 +187,7 @@ final class UserHandlers {
         return change(
                 call,
                 "user.operator",
-                operator ? "made an operator" : "no operator any more",
+                operator ? "operator role granted" : "operator role removed",
                 user -> new UserCommand.SetOperator(operator));
     }
 
@@ -210,7 +210,7 @@ final class UserHandlers {
                 UserDecider.decide(user.state(), command, other.isPresent()), event -> Users.encode(user.id(), event));
         if (changed) {
             if (user.operator()) {
-                // Whoever is counted on to stay must not go at the same time.
+                // Fail if the remaining operator is concurrently disabled or demoted.
                 other.ifPresent(
                         operator -> draft.expect(operator.key(), operator.row().resourceVersion()));
             }

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
-/** {@code user.*} → the core view {@code users}. */
+/** Projects {@code user.*} events into the core view {@code users}. */
 final class UserProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "users",

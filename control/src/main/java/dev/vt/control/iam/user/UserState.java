@@ -1,6 +1,6 @@
 package dev.vt.control.iam.user;
 
-/** What a user is, by its events. */
+/** The state of a user. */
 sealed interface UserState {
     record Absent() implements UserState {}
 
@@ -8,6 +8,6 @@ sealed interface UserState {
 
     record Disabled(Profile profile) implements UserState {}
 
-    /** What stays the same whether or not the user may sign in. */
+    /** The attributes common to active and disabled users. */
     record Profile(String email, String displayName, boolean operator) {}
 }

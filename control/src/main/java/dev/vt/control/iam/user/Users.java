@@ -9,7 +9,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import java.util.Optional;
 
-/** What other nouns may know of users, and what they may put into a batch. Thread-safe. */
+/** The facade for users: looks them up, and adds user events to another feature's batch. Thread-safe. */
 public final class Users {
     private final StateReader state;
 
@@ -21,7 +21,7 @@ public final class Users {
         return one("id", id);
     }
 
-    /** @param email in its normal form */
+    /** @param email a normalized address; see {@link Emails#normal} */
     public Optional<User> byEmail(String email) {
         return one("email", email);
     }
@@ -33,7 +33,7 @@ public final class Users {
                 .findOne());
     }
 
-    /** An operator besides this one who can sign in. */
+    /** Returns any enabled operator other than this user. */
     Optional<User> otherOperator(String userId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM users WHERE operator AND NOT disabled AND id <> :id ORDER BY id LIMIT 1")
@@ -42,21 +42,21 @@ public final class Users {
                 .findOne());
     }
 
-    /** Whether there is any: the cluster has been bootstrapped. */
+    /** Returns whether any user exists, which means that the cluster is bootstrapped. */
     public boolean any() {
         return state.read(handle -> handle.createQuery("SELECT EXISTS (SELECT 1 FROM users)")
                 .mapTo(Boolean.class)
                 .one());
     }
 
-    /** The first operator of a cluster, in the batch of the bootstrap. */
+    /** Adds a new operator to the batch of a bootstrap or recovery. */
     public static void addFirst(Draft draft, String userId, String email) {
         draft.expect(User.key(userId), 0);
         claimEmail(draft, userId, email);
         draft.append(encode(userId, new UserEvent.Created(email, null, true, "bootstrap")));
     }
 
-    /** An operator again, and able to sign in, whatever they were. */
+    /** Enables the user and makes them an operator. */
     public static void recover(Draft draft, User user) {
         draft.expect(user.key(), user.row().resourceVersion());
         draft.decided(
@@ -69,7 +69,7 @@ public final class Users {
     }
 
     /**
-     * Another password of a user.
+     * Records that one of the user's credentials changed.
      *
      * @param kind {@code password}, {@code totp} or {@code recovery}
      */
@@ -81,7 +81,7 @@ public final class Users {
         draft.require(
                 new Precondition.Claim("user_email", email, User.key(userId)),
                 ErrorCode.NAME_TAKEN,
-                "there is a user with this address");
+                "a user with this email address already exists");
     }
 
     static NewEvent encode(String userId, UserEvent event) {

@@ -1,6 +1,6 @@
 /**
- * A person who can sign in. Users are infrastructure, not tenants: they belong to orgs as members ({@code control.member}). An
- * operator runs the cluster.
+ * User accounts. Users belong to the cluster, not to a tenant, and join orgs as members ({@code iam.member}). An
+ * operator is a user who administers the cluster.
  *
  * <pre>
  * Absent ──Create──► Active ──Disable──► Disabled
@@ -9,9 +9,9 @@
  *                      ◄────────────Enable────────────────┘
  * </pre>
  *
- * <p>Invariants: an address belongs to one user; one operator who can sign in always remains, also when two disable each other
- * at the same time. A user is made with an invitation, which sets the first password ({@code control.session}); a disabled
- * user's tokens and sessions are dead at once, and come to life again with the user.
+ * <p>Invariants: an email address belongs to one user, and at least one enabled operator remains, even if two operators
+ * disable each other concurrently. A new user gets an invitation to set the first password ({@code iam.session}).
+ * Disabling a user immediately suspends their tokens and sessions; enabling the user restores them.
  */
 @NullMarked
 package dev.vt.control.iam.user;

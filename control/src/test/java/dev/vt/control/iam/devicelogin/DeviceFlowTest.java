@@ -249,7 +249,7 @@ class DeviceFlowTest {
 
         TestReply confirm = server.anonymous().header("Cookie", cookie).get("/device?code=" + code);
         assertThat(text(confirm))
-                .contains(code, "127.0.0.1", "vt on &lt;laptop&gt;", "everything you may do")
+                .contains(code, "127.0.0.1", "vt on &lt;laptop&gt;", "all of your permissions")
                 .doesNotContain("<laptop>");
         String csrf = text(confirm).replaceAll("(?s).*name=\"csrf_token\" value=\"([^\"]*)\".*", "$1");
 
