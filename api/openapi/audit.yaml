@@ -2,19 +2,19 @@ paths:
   /v1/orgs/{org_id}/audit:
     get:
       operationId: audit.list
-      summary: Audited actions in an org
+      summary: List an org's audit log
       responses:
         "200": { $ref: "#/components/responses/AuditPage" }
   /v1/audit:
     get:
       operationId: cluster.audit.list
-      summary: Audited actions in the cluster
+      summary: List the cluster's audit log
       responses:
         "200": { $ref: "#/components/responses/AuditPage" }
   /v1/orgs/{org_id}/audit/export:
     get:
       operationId: audit.export
-      summary: The audit trail of an org with its proof, as server-sent events or NDJSON; is itself recorded
+      summary: Export an org's audit log with its hash chain, as server-sent events or NDJSON; the export is itself audited
       parameters:
         - $ref: "#/components/parameters/AfterEventId"
         - $ref: "#/components/parameters/UntilEventId"
@@ -23,7 +23,7 @@ paths:
   /v1/audit/export:
     get:
       operationId: cluster.audit.export
-      summary: The audit trail of the cluster with its proof, as server-sent events or NDJSON; is itself recorded
+      summary: Export the cluster's audit log with its hash chain, as server-sent events or NDJSON; the export is itself audited
       parameters:
         - $ref: "#/components/parameters/AfterEventId"
         - $ref: "#/components/parameters/UntilEventId"
@@ -34,21 +34,21 @@ components:
     UntilEventId:
       name: until_event_id
       in: query
-      description: Only events up to this one; default is the head of the log.
+      description: Export only events up to this event id. Defaults to the head of the log.
       schema: { type: integer, minimum: 0 }
   responses:
     AuditExport:
       description: >
-        Objects with type and ts. record: event (the envelope with chain_hash) and previous_hash, of the event before it; chain_hash is
-        SHA-256 of previous_hash and the RFC 8785 form of the event without chain_hash. head comes last: event_id and its chain_hash;
-        without it the export is not whole.
+        Objects with the fields type and ts. A record has event (the envelope, including chain_hash) and previous_hash (the chain hash of the
+        preceding event). chain_hash is the SHA-256 of previous_hash and the RFC 8785 form of the event without chain_hash. The last object
+        is head, with event_id and its chain_hash; an export without it is incomplete.
       content:
         text/event-stream:
           schema: { type: string }
         application/x-ndjson:
           schema: { type: string }
     AuditPage:
-      description: A page
+      description: A page of audit records
       content:
         application/json:
           schema:

@@ -2,10 +2,10 @@ paths:
   /v1/cluster/backups:
     get:
       operationId: cluster.backups.list
-      summary: Backups of the control plane, of all its servers
+      summary: List the control plane backups of all servers
       responses:
         "200":
-          description: A page
+          description: A page of backups
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: cluster.backups.create
-      summary: Back the control plane up; the leader keeps the file
+      summary: Back up the control plane to a file on the leader
       requestBody:
         content:
           application/json:
@@ -26,7 +26,7 @@ paths:
                 note: { type: string, maxLength: 200 }
       responses:
         "202":
-          description: Asked for; it is made as soon as the leader comes to it
+          description: The backup was requested; the leader creates it asynchronously
           content:
             application/json:
               schema:
@@ -38,7 +38,7 @@ paths:
   /v1/cluster/backups/{backup_id}:
     get:
       operationId: cluster.backups.get
-      summary: One backup of the control plane
+      summary: Get a control plane backup
       responses:
         "200":
           description: The backup
@@ -48,10 +48,10 @@ paths:
   /v1/cluster/backups/{backup_id}/verify:
     post:
       operationId: cluster.backups.verify
-      summary: Replay a backup into a scratch database and compare chain and digests, on the server that has its file
+      summary: Verify a backup by replaying it into a temporary database; send the request to the server that has its file
       responses:
         "200":
-          description: What was compared
+          description: The result of the verification
           content:
             application/json:
               schema:
@@ -76,11 +76,11 @@ components:
         resource_version: { type: integer, minimum: 1 }
         status: { enum: [requested, succeeded, failed, pruned] }
         note: { type: string }
-        server_id: { type: string, description: "In whose data directory the file is, as backups/<id>.vtbackup." }
-        reason: { type: string, description: "Why it failed." }
+        server_id: { type: string, description: "The server whose data directory holds the file, as backups/<id>.vtbackup." }
+        reason: { type: string, description: Why the backup failed. }
         size_bytes: { type: integer }
         sha256: { type: string }
-        last_event_id: { type: integer, description: "The newest event in it." }
-        chain_hash: { type: string, description: "Of that event." }
+        last_event_id: { type: integer, description: The newest event in the backup. }
+        chain_hash: { type: string, description: The chain hash of that event. }
         events: { type: integer }
         side_records: { type: integer }

@@ -2,7 +2,7 @@ paths:
   /v1/bootstrap:
     post:
       operationId: bootstrap.run
-      summary: Make the first operator, org and token of a cluster, or let an operator in again by a recovery code
+      summary: Create a cluster's first operator, org and token, or restore an operator's access with a recovery code
       requestBody:
         required: true
         content:
@@ -11,13 +11,13 @@ paths:
               type: object
               required: [code, email]
               properties:
-                code: { type: string, description: From the file in the server's data directory. }
+                code: { type: string, description: "The bootstrap or recovery code, from the file in the server's data directory." }
                 email: { type: string, maxLength: 254 }
                 password: { type: [string, "null"], minLength: 12, maxLength: 1024 }
-                org_name: { type: string, description: Needed for the first operator., minLength: 1, maxLength: 64 }
+                org_name: { type: string, description: Required for the first operator., minLength: 1, maxLength: 64 }
       responses:
         "201":
-          description: The org (the user after a recovery), the receipt with the ids of user, org and token, and once the token
+          description: The org (or the user, after a recovery), the receipt with the ids of the user, org and token, and the token, which is shown once
           content:
             application/json:
               schema:

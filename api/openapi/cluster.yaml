@@ -2,7 +2,7 @@ paths:
   /v1/cluster:
     get:
       operationId: cluster.get
-      summary: The cluster and the log's head
+      summary: Get the cluster and the head of its event log
       responses:
         "200":
           description: The cluster
@@ -14,18 +14,18 @@ paths:
                 properties:
                   id: { $ref: "#/components/schemas/Id" }
                   name: { type: string }
-                  server_id: { $ref: "#/components/schemas/Id", description: "The server that answers." }
+                  server_id: { $ref: "#/components/schemas/Id", description: The server that responded. }
                   mode: { enum: [direct, raft] }
                   head_event_id: { type: integer }
                   ipv6_prefix: { type: string }
                   feature_level: { type: integer }
                   leader_id: { type: string }
                   leader_epoch: { type: integer }
-                  recovery_epoch: { type: integer, description: "How often the log was restored." }
-                  ca_fingerprint: { type: string, description: "SHA-256 of the authority's certificate, for machines that join." }
+                  recovery_epoch: { type: integer, description: How many times the log has been restored. }
+                  ca_fingerprint: { type: string, description: "The SHA-256 of the CA certificate, for verification by joining machines." }
                   conditions:
                     type: array
-                    description: What an operator should look at, with the server that it is about.
+                    description: Problems that need an operator's attention, each with the affected server.
                     items:
                       type: object
                       required: [code, detail, server_id]
@@ -36,10 +36,10 @@ paths:
   /v1/servers:
     get:
       operationId: servers.list
-      summary: Control plane members
+      summary: List the servers of the control plane
       responses:
         "200":
-          description: A page
+          description: A page of servers
           content:
             application/json:
               schema:
@@ -51,7 +51,7 @@ paths:
   /v1/servers/{server_id}:
     get:
       operationId: servers.get
-      summary: A control plane member
+      summary: Get a server
       responses:
         "200":
           description: The server
@@ -60,7 +60,7 @@ paths:
               schema: { $ref: "#/components/schemas/Server" }
     patch:
       operationId: servers.update
-      summary: Say in which zone a server is; votes are spread over zones
+      summary: Set a server's zone; voters are spread across zones
       requestBody:
         required: true
         content:
@@ -68,12 +68,12 @@ paths:
             schema:
               type: object
               properties:
-                zone: { type: string, maxLength: 128, description: "Empty takes it back." }
+                zone: { type: string, maxLength: 128, description: An empty string clears the zone. }
       responses:
         "200": { $ref: "#/components/responses/ServerMutation" }
     delete:
       operationId: servers.remove
-      summary: Take a server out of the cluster; it must join again with empty data
+      summary: Remove a server from the cluster; it can rejoin only with an empty data directory
       responses:
         "200":
           description: Removed
@@ -83,38 +83,38 @@ paths:
   /v1/servers/{server_id}/promote:
     post:
       operationId: servers.promote
-      summary: Let a server have a vote, if there are not enough
+      summary: Make a server eligible to vote; it is promoted if there are too few voters
       responses:
         "200": { $ref: "#/components/responses/ServerMutation" }
   /v1/servers/{server_id}/demote:
     post:
       operationId: servers.demote
-      summary: Take a server's vote; it goes on following the log
+      summary: Demote a server to an observer, which still replicates the log
       responses:
         "200": { $ref: "#/components/responses/ServerMutation" }
   /v1/servers/{server_id}/transfer-leadership:
     post:
       operationId: servers.transfer_leadership
-      summary: Let a voter that has caught up lead; answers once it does
+      summary: Transfer leadership to an up-to-date voter, and wait until it is the leader
       responses:
         "200": { $ref: "#/components/responses/ServerMutation" }
   /v1/servers/{server_id}/leave:
     post:
       operationId: servers.leave
-      summary: Let a server go, leadership first; it stops once it is out, and must join again with empty data
+      summary: Make a server leave the cluster; it transfers leadership, stops once removed, and can rejoin only with an empty data directory
       responses:
         "200":
-          description: It goes
+          description: The server is leaving
           content:
             application/json:
               schema: { $ref: "#/components/schemas/NoResource" }
   /v1/servers/{server_id}/snapshot:
     post:
       operationId: servers.snapshot
-      summary: Fix the state of the server that is asked and purge its Raft log behind it
+      summary: Take a Raft snapshot and truncate the Raft log; send the request to the server that it names
       responses:
         "200":
-          description: Taken
+          description: The snapshot was taken
           content:
             application/json:
               schema:
@@ -122,11 +122,11 @@ paths:
                 required: [server_id, raft_index]
                 properties:
                   server_id: { $ref: "#/components/schemas/Id" }
-                  raft_index: { type: integer, minimum: 0, description: "Of the last entry in the snapshot." }
+                  raft_index: { type: integer, minimum: 0, description: The index of the last entry in the snapshot. }
   /v1/cluster/views:
     get:
       operationId: cluster.views.list
-      summary: Views and how far they are
+      summary: List the views and the last event applied to each
       responses:
         "200":
           description: The views
@@ -141,7 +141,7 @@ paths:
   /v1/cluster/views/{name}/rebuild:
     post:
       operationId: cluster.views.rebuild
-      summary: Drop a view and replay the log into it
+      summary: Rebuild a view by replaying the log
       responses:
         "200":
           description: Rebuilt
@@ -151,19 +151,19 @@ paths:
   /v1/cluster/views/{name}/verify:
     post:
       operationId: cluster.views.verify
-      summary: Replay this server's log beside a view and compare
+      summary: Verify one view against a replay of this server's log
       responses:
         "200": { $ref: "#/components/responses/Verification" }
   /v1/cluster/verify:
     post:
       operationId: cluster.verify
-      summary: Replay this server's log beside every view, compare, and check the hash chain
+      summary: Verify all views against a replay of this server's log, and check the hash chain
       responses:
         "200": { $ref: "#/components/responses/Verification" }
 components:
   responses:
     ServerMutation:
-      description: The server and the receipt; the group follows, one change at a time
+      description: The server and the receipt; the Raft group is updated asynchronously, one change at a time
       content:
         application/json:
           schema:
@@ -173,20 +173,20 @@ components:
               resource: { oneOf: [{ $ref: "#/components/schemas/Server" }, { type: "null" }] }
               receipt: { $ref: "#/components/schemas/Receipt" }
     Verification:
-      description: What was compared
+      description: The result of the verification
       content:
         application/json:
           schema:
             type: object
             required: [server_id, clean, head_event_id, chain_hash, digests, differences]
             properties:
-              server_id: { $ref: "#/components/schemas/Id", description: "The server that was asked, and answers for itself." }
+              server_id: { $ref: "#/components/schemas/Id", description: The server that responded; the result covers only this server. }
               clean: { type: boolean }
               head_event_id: { type: integer }
               chain_hash: { type: string }
               digests:
                 type: object
-                description: Of each live table; of one view only its own.
+                description: The digest of each live table, or only of the verified view's tables.
                 additionalProperties: { type: string }
               differences: { type: array, items: { type: string } }
   schemas:
@@ -199,12 +199,12 @@ components:
         addresses: { type: array, items: { type: string } }
         version: { type: string }
         member: { enum: [voter, observer] }
-        voter_eligible: { type: boolean, description: "Whether it may have a vote, if there are not enough." }
-        zone: { type: string, description: "Whose failure takes the server along; empty if nobody has said." }
+        voter_eligible: { type: boolean, description: Whether the server may be promoted when there are too few voters. }
+        zone: { type: string, description: The server's failure domain; empty if not set. }
         state: { enum: [online, unreachable] }
         conditions:
           type: array
-          description: "`membership_stuck`: it leads, and a change of the group has failed ten times. `state_diverged`: its log or its views differ from the others', it must join again with empty data."
+          description: "`membership_stuck`: the server is the leader, and a membership change has failed ten times. `state_diverged`: its log or views differ from those of the other servers, and it must rejoin with an empty data directory."
           items:
             type: object
             required: [code, detail]

@@ -2,7 +2,7 @@ paths:
   /v1/cluster/config:
     get:
       operationId: config.get
-      summary: The configuration in force, with every key
+      summary: Get the current configuration, with every key
       responses:
         "200":
           description: The configuration
@@ -27,7 +27,7 @@ paths:
   /v1/cluster/config/validate:
     post:
       operationId: config.validate
-      summary: What a document would change, or all that is wrong with it
+      summary: Validate a document, and return its changes or all of its errors
       requestBody:
         required: true
         content:
@@ -39,7 +39,7 @@ paths:
                 document: { $ref: "#/components/schemas/ConfigDocument" }
       responses:
         "200":
-          description: The verdict
+          description: The result of the validation
           content:
             application/json:
               schema:
@@ -62,7 +62,7 @@ paths:
   /v1/cluster/config/rollback:
     post:
       operationId: config.rollback
-      summary: A new revision with the content of an old one; If-Match is required
+      summary: Roll back by creating a new revision with the content of an earlier one; If-Match is required
       requestBody:
         required: true
         content:
@@ -78,10 +78,10 @@ paths:
   /v1/cluster/config/versions:
     get:
       operationId: config.versions.list
-      summary: Every revision
+      summary: List the revisions of the configuration
       responses:
         "200":
-          description: A page
+          description: A page of revisions
           content:
             application/json:
               schema:
@@ -93,7 +93,7 @@ paths:
   /v1/cluster/config/versions/{revision}:
     get:
       operationId: config.versions.get
-      summary: A revision with its document
+      summary: Get a revision and its document
       responses:
         "200":
           description: The revision
@@ -103,13 +103,13 @@ paths:
   /v1/cluster/config/diff:
     get:
       operationId: config.diff
-      summary: What differs between two revisions, by path; 0 is the defaults
+      summary: Compare two revisions key by key; revision 0 is the defaults
       parameters:
         - { name: from, in: query, required: false, schema: { type: integer, minimum: 0 } }
         - { name: to, in: query, required: false, schema: { type: integer, minimum: 0 } }
       responses:
         "200":
-          description: The difference
+          description: The differences
           content:
             application/json:
               schema:
@@ -122,7 +122,7 @@ paths:
   /v1/cluster/config/status:
     get:
       operationId: config.status
-      summary: Which revision is in force where
+      summary: Get the revision that each server is using
       responses:
         "200":
           description: The status
@@ -142,13 +142,13 @@ paths:
                         kind: { enum: [server] }
                         id: { $ref: "#/components/schemas/Id" }
                         name: { type: string }
-                        revision: { type: [integer, "null"], description: "Null if it is not known here." }
+                        revision: { type: [integer, "null"], description: Null for servers other than the one that responded. }
                         lags: { type: boolean }
                         restart_keys: { type: array, items: { type: string } }
 components:
   responses:
     ConfigChanged:
-      description: The configuration, or unchanged
+      description: The configuration after the request, which may be unchanged
       content:
         application/json:
           schema:
@@ -160,7 +160,7 @@ components:
   schemas:
     ConfigDocument:
       type: object
-      description: Sections of keys; numbers are whole, in the unit of the key's name.
+      description: Keys grouped by section. Numbers are integers, in the unit that the key's name ends with.
       additionalProperties:
         type: object
         additionalProperties: true
@@ -176,8 +176,8 @@ components:
       required: [path, old, new]
       properties:
         path: { type: string }
-        old: { description: "Null if the key was not there." }
-        new: { description: "Null if the key is not there any more." }
+        old: { description: Null if the key was added. }
+        new: { description: Null if the key was removed. }
     Config:
       type: object
       required: [id, created_at, updated_at, resource_version, comment, author_type, author_id, document, advice]
@@ -185,7 +185,7 @@ components:
         id: { $ref: "#/components/schemas/Id" }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
-        resource_version: { type: integer, minimum: 0, description: "The revision; 0 while nobody has set anything." }
+        resource_version: { type: integer, minimum: 0, description: The revision; 0 if the configuration was never set. }
         comment: { type: [string, "null"] }
         author_type: { type: string }
         author_id: { type: string }

@@ -2,7 +2,7 @@ paths:
   /v1/auth/device/start:
     post:
       operationId: auth.device.start
-      summary: Begin a sign-in that a person approves on a page
+      summary: Start a device login, which the user approves in a browser
       requestBody:
         required: true
         content:
@@ -10,8 +10,8 @@ paths:
             schema:
               type: object
               properties:
-                client_name: { type: [string, "null"], maxLength: 64, description: What the page calls the program. }
-                scopes: { type: [array, "null"], items: { type: string }, description: All of the person's if absent. }
+                client_name: { type: [string, "null"], maxLength: 64, description: The application name shown on the approval page. }
+                scopes: { type: [array, "null"], items: { type: string }, description: Defaults to all of the user's permissions. }
       responses:
         "200":
           description: Show the user code and the URL, then poll with the device code
@@ -30,7 +30,7 @@ paths:
   /v1/auth/device/token:
     post:
       operationId: auth.device.token
-      summary: Poll for the tokens
+      summary: Poll for the tokens of a device login
       requestBody:
         required: true
         content:
@@ -45,7 +45,7 @@ paths:
   /v1/auth/device/decide:
     post:
       operationId: auth.device.decide
-      summary: Approve or deny, in a console session
+      summary: Approve or deny a device login; requires a console session
       requestBody:
         required: true
         content:
@@ -58,7 +58,7 @@ paths:
                 decision: { enum: [approve, deny] }
       responses:
         "200":
-          description: Decided
+          description: The decision was recorded
           content:
             application/json:
               schema:
@@ -69,7 +69,7 @@ paths:
   /v1/auth/refresh:
     post:
       operationId: auth.refresh
-      summary: The next pair of tokens; the same nonce within a minute gives the same pair
+      summary: Exchange a refresh token for a new pair; a retry with the same nonce within a minute returns the same pair
       requestBody:
         required: true
         content:
@@ -85,7 +85,7 @@ paths:
   /v1/auth/revoke:
     post:
       operationId: auth.revoke
-      summary: End the sign-in a token belongs to
+      summary: Revoke a token and the sign-in that it belongs to
       requestBody:
         required: true
         content:
@@ -97,7 +97,7 @@ paths:
                 token: { type: string }
       responses:
         "200":
-          description: Also if the token is unknown
+          description: Revoked; also returned for an unknown token
           content:
             application/json:
               schema:
@@ -108,7 +108,7 @@ paths:
 components:
   responses:
     TokenPair:
-      description: Both tokens, shown once
+      description: The access token and the refresh token, shown once
       content:
         application/json:
           schema:

@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/events:
     get:
       operationId: events.list
-      summary: Events of an org, oldest first
+      summary: List an org's events, oldest first
       parameters:
         - $ref: "#/components/parameters/AfterEventId"
         - $ref: "#/components/parameters/EventLimit"
@@ -11,7 +11,7 @@ paths:
   /v1/orgs/{org_id}/events/stream:
     get:
       operationId: events.stream
-      summary: Events of an org as they happen, as server-sent events or NDJSON
+      summary: Stream an org's events, as server-sent events or NDJSON
       parameters:
         - $ref: "#/components/parameters/AfterEventId"
       responses:
@@ -19,7 +19,7 @@ paths:
   /v1/cluster/events:
     get:
       operationId: cluster.events.list
-      summary: All events, oldest first
+      summary: List all events, oldest first
       parameters:
         - $ref: "#/components/parameters/AfterEventId"
         - $ref: "#/components/parameters/EventLimit"
@@ -28,7 +28,7 @@ paths:
   /v1/cluster/events/stream:
     get:
       operationId: cluster.events.stream
-      summary: All events as they happen, as server-sent events or NDJSON
+      summary: Stream all events, as server-sent events or NDJSON
       parameters:
         - $ref: "#/components/parameters/AfterEventId"
       responses:
@@ -38,7 +38,7 @@ components:
     AfterEventId:
       name: after_event_id
       in: query
-      description: Only events after this one.
+      description: Return only events after this event id.
       schema: { type: integer, minimum: 0 }
     EventLimit:
       name: limit
@@ -46,7 +46,7 @@ components:
       schema: { type: integer, minimum: 1, maximum: 1000, default: 100 }
   responses:
     EventPage:
-      description: A page; go on with next_after_event_id
+      description: A page of events; continue with next_after_event_id
       content:
         application/json:
           schema:
@@ -56,7 +56,7 @@ components:
               items: { type: array, items: { $ref: "#/components/schemas/Event" } }
               next_after_event_id: { type: integer }
     EventStream:
-      description: "Objects with type and ts: event, head every 10 s, end."
+      description: Objects with the fields type and ts. The type is event, head (sent every 10 s) or end.
       content:
         text/event-stream:
           schema: { type: string }

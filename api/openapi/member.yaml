@@ -2,10 +2,10 @@ paths:
   /v1/orgs/{org_id}/members:
     get:
       operationId: members.list
-      summary: Members of an org
+      summary: List the members of an org
       responses:
         "200":
-          description: A page
+          description: A page of members
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: members.add
-      summary: Add somebody by address; it counts once a user has this address
+      summary: Add a member by email address; the membership takes effect once a user has that address
       requestBody:
         required: true
         content:
@@ -33,7 +33,7 @@ paths:
   /v1/orgs/{org_id}/members/{member_id}:
     get:
       operationId: members.get
-      summary: A member
+      summary: Get a member
       responses:
         "200":
           description: The member
@@ -42,7 +42,7 @@ paths:
               schema: { $ref: "#/components/schemas/Member" }
     patch:
       operationId: members.update
-      summary: Change the role; If-Match is required
+      summary: Change a member's role; If-Match is required
       requestBody:
         required: true
         content:
@@ -55,7 +55,7 @@ paths:
         "200": { $ref: "#/components/responses/MemberMutation" }
     delete:
       operationId: members.remove
-      summary: Remove a member; one owner remains
+      summary: Remove a member; at least one owner must remain
       responses:
         "200":
           description: Removed
@@ -84,7 +84,7 @@ components:
       properties:
         id: { $ref: "#/components/schemas/Id" }
         org_id: { $ref: "#/components/schemas/Id" }
-        user_id: { type: [string, "null"], description: Null while nobody has this address. }
+        user_id: { type: [string, "null"], description: Null if no user had this email address when the member was added. }
         email: { type: string }
         role: { $ref: "#/components/schemas/Role" }
         created_at: { $ref: "#/components/schemas/Time" }

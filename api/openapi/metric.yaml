@@ -2,7 +2,7 @@ paths:
   /metrics:
     get:
       operationId: metrics.get
-      summary: What the server counts about itself
+      summary: Get the server's metrics
       responses:
         "200":
           description: OpenMetrics text

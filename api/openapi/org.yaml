@@ -2,10 +2,10 @@ paths:
   /v1/orgs:
     get:
       operationId: orgs.list
-      summary: The caller's orgs
+      summary: List the caller's orgs
       responses:
         "200":
-          description: A page
+          description: A page of orgs
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: orgs.create
-      summary: Create an org; the creator is its first owner
+      summary: Create an org, with the caller as its first owner
       requestBody:
         required: true
         content:
@@ -32,7 +32,7 @@ paths:
   /v1/orgs/{org_id}:
     get:
       operationId: orgs.get
-      summary: An org
+      summary: Get an org
       responses:
         "200":
           description: The org
@@ -41,7 +41,7 @@ paths:
               schema: { $ref: "#/components/schemas/Org" }
     patch:
       operationId: orgs.update
-      summary: Rename an org or set its billing address
+      summary: Change an org's name, billing email address or developer permissions
       requestBody:
         required: true
         content:
@@ -51,12 +51,12 @@ paths:
               properties:
                 name: { type: string, minLength: 1, maxLength: 64 }
                 billing_email: { type: [string, "null"], maxLength: 254 }
-                developers_may_exec: { type: boolean, description: Gives developers exec and site logins. }
+                developers_may_exec: { type: boolean, description: Allows developers to use exec and site logins. }
       responses:
         "200": { $ref: "#/components/responses/OrgMutation" }
     delete:
       operationId: orgs.delete
-      summary: Delete an org without projects
+      summary: Delete an org that has no projects
       responses:
         "200":
           description: Deleted
@@ -83,7 +83,7 @@ components:
       properties:
         id: { $ref: "#/components/schemas/Id" }
         name: { type: string }
-        billing_email: { type: string, description: Empty if there is none. }
+        billing_email: { type: string, description: Empty if not set. }
         developers_may_exec: { type: boolean }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }

@@ -2,16 +2,16 @@ paths:
   /v1/orgs/{org_id}/quotas:
     get:
       operationId: quotas.get
-      summary: What the org may have
+      summary: Get an org's quota
       responses:
         "200":
-          description: The quota; version 0 if none was ever set
+          description: The quota; its version is 0 if none was ever set
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Quota" }
     put:
       operationId: quotas.set
-      summary: Set everything that shall hold; If-Match is required
+      summary: Replace an org's quota; If-Match is required
       requestBody:
         required: true
         content:
@@ -21,7 +21,7 @@ paths:
               properties:
                 tier: { type: [string, "null"], enum: [unlimited, small, standard, null] }
                 limits:
-                  description: The org's own limits, in place of the tier's.
+                  description: The org's own limits, which override those of its tier.
                   type: [object, "null"]
                   additionalProperties: { type: integer, minimum: 0 }
                 note: { type: [string, "null"], maxLength: 500 }
@@ -40,10 +40,10 @@ paths:
   /v1/orgs/{org_id}/usage:
     get:
       operationId: usage.get
-      summary: What the org has, beside its limits
+      summary: Get an org's usage and limits
       responses:
         "200":
-          description: Every dimension
+          description: The usage and limit of every dimension
           content:
             application/json:
               schema:
@@ -59,7 +59,7 @@ paths:
                       properties:
                         dimension: { type: string }
                         used: { type: integer }
-                        limit: { type: [integer, "null"], description: Null if there is none. }
+                        limit: { type: [integer, "null"], description: Null if unlimited. }
 components:
   schemas:
     Quota:
@@ -68,8 +68,8 @@ components:
       properties:
         org_id: { $ref: "#/components/schemas/Id" }
         tier: { enum: [unlimited, small, standard] }
-        limits: { type: object, description: The org's own., additionalProperties: { type: integer } }
-        effective: { type: object, description: With those of the tier., additionalProperties: { type: integer } }
+        limits: { type: object, description: The org's own limits., additionalProperties: { type: integer } }
+        effective: { type: object, description: The tier's limits combined with the org's own., additionalProperties: { type: integer } }
         note: { type: [string, "null"] }
         updated_at: { $ref: "#/components/schemas/Time" }
         resource_version: { type: integer, minimum: 0 }

@@ -2,32 +2,32 @@ paths:
   /healthz:
     get:
       operationId: service.health
-      summary: The process lives
+      summary: Check that the server process is running
       responses:
         "200":
-          description: It does
+          description: The process is running
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Health" }
   /readyz:
     get:
       operationId: service.ready
-      summary: The server can answer
+      summary: Check that the server is ready to serve requests
       responses:
         "200":
-          description: It can
+          description: The server is ready
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Health" }
         "503":
-          description: It cannot; the checks say why
+          description: The server is not ready; the checks give the reason
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Health" }
   /v1/version:
     get:
       operationId: service.version
-      summary: Versions of the program and the API
+      summary: Get the versions of the server and the API
       responses:
         "200":
           description: The versions
@@ -42,7 +42,7 @@ paths:
   /v1/capabilities:
     get:
       operationId: service.capabilities
-      summary: Features, schema versions, drivers and limits of this server
+      summary: Get the server's features, schema versions, drivers and limits
       responses:
         "200":
           description: The capabilities
@@ -56,7 +56,7 @@ paths:
                   api: { type: string }
                   features: { type: array, items: { type: string } }
                   schemas: { type: array, items: { type: string } }
-                  drivers: { type: array, items: { type: string }, description: "By which VMs can be run, on whatever node." }
+                  drivers: { type: array, items: { type: string }, description: The drivers that at least one node offers. }
                   architectures: { type: array, items: { type: string }, description: "CPU architectures of active nodes, such as amd64." }
                   limits:
                     type: object
@@ -64,7 +64,7 @@ paths:
   /v1/openapi.json:
     get:
       operationId: service.openapi
-      summary: This document
+      summary: Get this OpenAPI document
       responses:
         "200":
           description: OpenAPI 3.1
@@ -74,7 +74,7 @@ paths:
   /v1/schemas/{name}:
     get:
       operationId: service.schema
-      summary: A JSON Schema by name, for example of the manifest
+      summary: Get a JSON Schema by name, such as that of the manifest
       responses:
         "200":
           description: The schema

@@ -2,7 +2,7 @@ paths:
   /v1/auth/token:
     post:
       operationId: auth.token
-      summary: An access token for a service principal (client credentials)
+      summary: Get an access token for a service principal (client credentials grant)
       requestBody:
         required: true
         content:
@@ -14,10 +14,10 @@ paths:
                 grant_type: { const: client_credentials }
                 client_id: { type: string }
                 client_secret: { type: string }
-                scopes: { type: [array, "null"], items: { type: string }, description: All of the principal's if absent. }
+                scopes: { type: [array, "null"], items: { type: string }, description: Defaults to all of the principal's scopes. }
       responses:
         "200":
-          description: The token, for 15 minutes
+          description: The access token, valid for 15 minutes
           content:
             application/json:
               schema:
@@ -32,10 +32,10 @@ paths:
   /v1/orgs/{org_id}/service-principals:
     get:
       operationId: service_principals.list
-      summary: Service principals of an org
+      summary: List the service principals of an org
       responses:
         "200":
-          description: A page
+          description: A page of service principals
           content:
             application/json:
               schema:
@@ -46,7 +46,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: service_principals.create
-      summary: Create a service principal; its secret is shown once
+      summary: Create a service principal and its secret, which is shown once
       requestBody:
         required: true
         content:
@@ -57,14 +57,14 @@ paths:
               properties:
                 name: { type: string, minLength: 1, maxLength: 64 }
                 scopes: { type: array, minItems: 1, items: { type: string } }
-                resource: { type: [string, "null"], description: "An org, project, app or env it is bound to." }
+                resource: { type: [string, "null"], description: "The id of the org, project, app or environment that the principal is bound to." }
       responses:
         "201": { $ref: "#/components/responses/ServicePrincipalSecret" }
         "200": { $ref: "#/components/responses/ServicePrincipalSecret" }
   /v1/orgs/{org_id}/service-principals/{principal_id}:
     get:
       operationId: service_principals.get
-      summary: A service principal
+      summary: Get a service principal
       responses:
         "200":
           description: The principal without its secret
@@ -73,7 +73,7 @@ paths:
               schema: { $ref: "#/components/schemas/ServicePrincipal" }
     patch:
       operationId: service_principals.update
-      summary: Change scopes or resource; tokens it has are cut at once
+      summary: Change a service principal's scopes or resource; existing tokens are restricted immediately
       requestBody:
         required: true
         content:
@@ -97,7 +97,7 @@ paths:
                   receipt: { $ref: "#/components/schemas/Receipt" }
     delete:
       operationId: service_principals.delete
-      summary: Delete a service principal; its tokens are dead at once
+      summary: Delete a service principal, immediately revoking its tokens
       responses:
         "200":
           description: Deleted
@@ -107,7 +107,7 @@ paths:
   /v1/orgs/{org_id}/service-principals/{principal_id}/rotate:
     post:
       operationId: service_principals.rotate
-      summary: A new secret, shown once; the one before works on for the overlap
+      summary: Rotate the secret; the new one is shown once, and the previous one stays valid for the overlap period
       requestBody:
         content:
           application/json:
@@ -120,7 +120,7 @@ paths:
 components:
   responses:
     ServicePrincipalSecret:
-      description: The principal, the receipt, and once the secret
+      description: The principal, the receipt and the secret, which is shown once
       content:
         application/json:
           schema:
@@ -130,7 +130,7 @@ components:
               resource:
                 oneOf: [{ $ref: "#/components/schemas/ServicePrincipal" }, { type: "null" }]
               receipt: { $ref: "#/components/schemas/Receipt" }
-              secret: { type: [string, "null"], description: Null in a replay. }
+              secret: { type: [string, "null"], description: Null in an idempotent replay. }
   schemas:
     ServicePrincipal:
       type: object

@@ -2,7 +2,7 @@ paths:
   /v1/auth/login:
     post:
       operationId: auth.login
-      summary: Sign in to the console; sets the session cookie
+      summary: Sign in to the console and set the session cookie
       requestBody:
         required: true
         content:
@@ -13,13 +13,13 @@ paths:
               properties:
                 email: { type: string }
                 password: { type: string }
-                totp: { type: [string, "null"], description: Of the authenticator; needed if there is one. }
+                totp: { type: [string, "null"], description: The authenticator code; required if the user has an authenticator. }
       responses:
         "200": { $ref: "#/components/responses/ConsoleSession" }
   /v1/auth/logout:
     post:
       operationId: auth.logout
-      summary: End the console session
+      summary: Sign out of the console
       responses:
         "200":
           description: Signed out
@@ -33,7 +33,7 @@ paths:
   /v1/auth/step-up:
     post:
       operationId: auth.step_up
-      summary: Give the password again, or a code of the authenticator if there is one; sets another session cookie
+      summary: Re-authenticate with the password, or with an authenticator code if the user has one; replaces the session cookie
       requestBody:
         required: true
         content:
@@ -48,7 +48,7 @@ paths:
   /v1/auth/password:
     post:
       operationId: auth.password
-      summary: Change the password; the person's other console sessions end
+      summary: Change the password and end the user's other console sessions
       requestBody:
         required: true
         content:
@@ -65,22 +65,22 @@ paths:
   /v1/auth/totp:
     post:
       operationId: auth.totp.enrol
-      summary: Make the secret of an authenticator, shown once; it counts after its first code
+      summary: Create an authenticator secret, which is shown once and takes effect when confirmed
       responses:
         "200":
-          description: What the authenticator takes
+          description: The secret to enter in an authenticator app
           content:
             application/json:
               schema:
                 type: object
                 required: [secret, uri]
                 properties:
-                  secret: { type: string, description: Base 32. }
-                  uri: { type: string, description: "otpauth://, for a QR code." }
+                  secret: { type: string, description: The secret in base 32. }
+                  uri: { type: string, description: "An otpauth:// URI for a QR code." }
   /v1/auth/totp/confirm:
     post:
       operationId: auth.totp.confirm
-      summary: Give the authenticator's first code; from now on each sign-in needs one; sets another session cookie
+      summary: Confirm an authenticator with its first code, so that every sign-in requires one; replaces the session cookie
       requestBody:
         required: true
         content:
@@ -95,13 +95,13 @@ paths:
   /v1/auth/totp/remove:
     post:
       operationId: auth.totp.remove
-      summary: Forget the authenticator; sets another session cookie
+      summary: Remove the authenticator; replaces the session cookie
       responses:
         "200": { $ref: "#/components/responses/ConsoleSession" }
   /v1/auth/invitations/accept:
     post:
       operationId: auth.invitations.accept
-      summary: Set the first password with an invitation
+      summary: Accept an invitation and set the password
       requestBody:
         required: true
         content:
@@ -114,7 +114,7 @@ paths:
                 password: { type: string, minLength: 12, maxLength: 1024 }
       responses:
         "200":
-          description: The user may sign in now
+          description: The user can now sign in
           content:
             application/json:
               schema:
@@ -126,7 +126,7 @@ paths:
 components:
   responses:
     ConsoleSession:
-      description: The session is in the cookie
+      description: The signed-in user; the response sets the session cookie
       content:
         application/json:
           schema:
@@ -135,5 +135,5 @@ components:
             properties:
               user_id: { $ref: "#/components/schemas/Id" }
               email: { type: string }
-              csrf_token: { type: string, description: To be sent as X-CSRF-Token with unsafe methods. }
+              csrf_token: { type: string, description: Send it as X-CSRF-Token with every request other than GET. }
               expires_at: { $ref: "#/components/schemas/Time" }

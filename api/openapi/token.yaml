@@ -2,7 +2,7 @@ paths:
   /v1/auth/whoami:
     get:
       operationId: auth.whoami
-      summary: Who the token speaks for and what it may do
+      summary: Get the caller's identity and permissions
       responses:
         "200":
           description: The caller
@@ -12,10 +12,10 @@ paths:
   /v1/auth/tokens:
     get:
       operationId: tokens.list
-      summary: The caller's own tokens
+      summary: List the caller's tokens
       responses:
         "200":
-          description: A page
+          description: A page of tokens
           content:
             application/json:
               schema:
@@ -26,7 +26,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: tokens.create
-      summary: Create a personal token; it is shown once
+      summary: Create a personal token, which is shown once
       requestBody:
         required: true
         content:
@@ -37,9 +37,9 @@ paths:
               properties:
                 name: { type: string, minLength: 1, maxLength: 64 }
                 scopes: { type: array, minItems: 1, items: { type: string } }
-                resource: { type: [string, "null"], description: An org the token is bound to. }
+                resource: { type: [string, "null"], description: "The id of the org, project, app or environment that the token is bound to." }
                 expires_at:
-                  description: At most 90 days from now; 30 days if absent.
+                  description: At most 90 days from now. Defaults to 30 days from now.
                   type: [string, "null"]
                   format: date-time
       responses:
@@ -48,7 +48,7 @@ paths:
   /v1/auth/tokens/{token_id}:
     get:
       operationId: tokens.get
-      summary: One of the caller's tokens
+      summary: Get one of the caller's tokens
       responses:
         "200":
           description: The token without its secret
@@ -57,7 +57,7 @@ paths:
               schema: { $ref: "#/components/schemas/Token" }
     delete:
       operationId: tokens.revoke
-      summary: Revoke a token; it is dead at once
+      summary: Revoke a token, with immediate effect
       responses:
         "200":
           description: Revoked
@@ -67,7 +67,7 @@ paths:
 components:
   responses:
     TokenMutation:
-      description: The token, the receipt, and once the secret
+      description: The token, the receipt and the secret, which is shown once
       content:
         application/json:
           schema:
@@ -77,7 +77,7 @@ components:
               resource:
                 oneOf: [{ $ref: "#/components/schemas/Token" }, { type: "null" }]
               receipt: { $ref: "#/components/schemas/Receipt" }
-              secret: { type: [string, "null"], description: Null in a replay. }
+              secret: { type: [string, "null"], description: Null in an idempotent replay. }
   schemas:
     Token:
       type: object
@@ -92,7 +92,7 @@ components:
         expires_at: { $ref: "#/components/schemas/Time" }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
-        deleted_at: { description: When it was revoked., type: string, format: date-time }
+        deleted_at: { description: When the token was revoked., type: string, format: date-time }
         resource_version: { type: integer, minimum: 1 }
     Caller:
       type: object
@@ -113,7 +113,7 @@ components:
             expires_at: { $ref: "#/components/schemas/Time" }
         session:
           type: object
-          description: In a console session only.
+          description: Present only in a console session.
           required: [csrf_token, authenticated_at]
           properties:
             csrf_token: { type: string }

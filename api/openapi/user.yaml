@@ -2,10 +2,10 @@ paths:
   /v1/users:
     get:
       operationId: users.list
-      summary: Users of the cluster
+      summary: List the users of the cluster
       responses:
         "200":
-          description: A page
+          description: A page of users
           content:
             application/json:
               schema:
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: users.create
-      summary: Create a user; the secret is an invitation, shown once
+      summary: Create a user and an invitation, which is shown once
       requestBody:
         required: true
         content:
@@ -34,7 +34,7 @@ paths:
   /v1/users/{user_id}/invite:
     post:
       operationId: users.invite
-      summary: A new invitation; the one before is void
+      summary: Issue a new invitation, invalidating the previous one
       requestBody:
         content:
           application/json:
@@ -42,13 +42,13 @@ paths:
               type: object
               properties:
                 forget_authenticator:
-                  { type: [boolean, "null"], description: Whoever takes it signs in without the authenticator they had. }
+                  { type: [boolean, "null"], description: Remove the user's authenticator when the invitation is accepted. }
       responses:
         "200": { $ref: "#/components/responses/UserInvitation" }
   /v1/users/{user_id}/disable:
     post:
       operationId: users.disable
-      summary: Disable a user; their tokens and sessions are dead at once
+      summary: Disable a user, immediately suspending their tokens and sessions
       requestBody:
         content:
           application/json:
@@ -67,7 +67,7 @@ paths:
   /v1/users/{user_id}/operator:
     post:
       operationId: users.operator
-      summary: Give or take the operator flag; one operator remains
+      summary: Grant or revoke the operator flag; at least one operator must remain
       requestBody:
         required: true
         content:
@@ -82,7 +82,7 @@ paths:
   /v1/users/{user_id}:
     get:
       operationId: users.get
-      summary: A user
+      summary: Get a user
       responses:
         "200":
           description: The user
@@ -91,7 +91,7 @@ paths:
               schema: { $ref: "#/components/schemas/User" }
     patch:
       operationId: users.update
-      summary: Change address or name
+      summary: Change a user's email address or display name
       requestBody:
         required: true
         content:
@@ -117,7 +117,7 @@ components:
                 oneOf: [{ $ref: "#/components/schemas/User" }, { type: "null" }]
               receipt: { $ref: "#/components/schemas/Receipt" }
     UserInvitation:
-      description: The user, the receipt, and once the invitation
+      description: The user, the receipt and the invitation, which is shown once
       content:
         application/json:
           schema:
@@ -127,7 +127,7 @@ components:
               resource:
                 oneOf: [{ $ref: "#/components/schemas/User" }, { type: "null" }]
               receipt: { $ref: "#/components/schemas/Receipt" }
-              secret: { type: [string, "null"], description: "vt_inv_…, valid for 7 days; null in a replay." }
+              secret: { type: [string, "null"], description: "The invitation (vt_inv_…), valid for 7 days. Null in an idempotent replay." }
   schemas:
     User:
       type: object

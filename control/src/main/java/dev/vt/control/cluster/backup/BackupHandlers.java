@@ -128,9 +128,8 @@ final class BackupHandlers {
         }
         try {
             reads.record(call, "cluster_backup.verify", backup.id());
-            List<String> differences = shelf.has(backup.id())
-                    ? shelf.verify(backup.id(), made)
-                    : List.of("the backup file is missing");
+            List<String> differences =
+                    shelf.has(backup.id()) ? shelf.verify(backup.id(), made) : List.of("the backup file is missing");
             ObjectNode out = Json.object()
                     .put("server_id", self)
                     .put("backup_id", backup.id())

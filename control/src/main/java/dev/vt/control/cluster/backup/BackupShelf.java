@@ -107,8 +107,8 @@ final class BackupShelf {
             List<String> differences = new ArrayList<>(replayed.differences());
             if (contents.lastEventId() != made.lastEventId()
                     || !contents.chainHash().equals(made.chainHash())) {
-                differences.add(
-                        "the log in the backup ends with event " + contents.lastEventId() + ", chain " + contents.chainHash());
+                differences.add("the log in the backup ends with event " + contents.lastEventId() + ", chain "
+                        + contents.chainHash());
             }
             return differences;
         } catch (BackupFormatException e) {

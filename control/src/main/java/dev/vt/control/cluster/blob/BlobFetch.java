@@ -112,7 +112,11 @@ final class BlobFetch implements AutoCloseable {
             } catch (BlobAbsentException e) {
                 log.debug("a server lacks a blob digest={} server={}", blob.digest(), server.id(), e);
             } catch (IOException e) {
-                log.warn("cannot fetch a blob, trying the next server digest={} server={}", blob.digest(), server.id(), e);
+                log.warn(
+                        "cannot fetch a blob, trying the next server digest={} server={}",
+                        blob.digest(),
+                        server.id(),
+                        e);
                 failure = e;
             }
         }

@@ -80,7 +80,8 @@ public final class BlobShelf {
 
     /** @throws BlobAbsentException if this server does not have the blob, or the offset is out of range */
     public InputStream open(OciDigest digest, long offset) throws IOException {
-        Path file = store.file(digest).orElseThrow(() -> new BlobAbsentException("this server does not have blob " + digest));
+        Path file = store.file(digest)
+                .orElseThrow(() -> new BlobAbsentException("this server does not have blob " + digest));
         try {
             FileChannel channel = FileChannel.open(file, StandardOpenOption.READ);
             if (offset < 0 || offset > channel.size()) {

@@ -172,8 +172,8 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
         for (int left = asked.size(); have < needed; left--) {
             Boolean kept = left == 0 ? null : poll(answers, deadline);
             if (kept == null) {
-                throw unavailable(
-                        have + " of " + voters.size() + " servers have the content, but " + needed + " are required; try again");
+                throw unavailable(have + " of " + voters.size() + " servers have the content, but " + needed
+                        + " are required; try again");
             }
             have += kept ? 1 : 0;
         }

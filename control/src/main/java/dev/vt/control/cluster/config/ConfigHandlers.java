@@ -152,9 +152,10 @@ final class ConfigHandlers {
     /** Prevents two operators from silently overwriting each other's changes. */
     private static void requireIfMatch(Call call) {
         if (call.ifMatch().isEmpty()) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.IF_MATCH_REQUIRED, "this request requires an If-Match header with the revision that you last read")
-                            .withHint("read " + CONFIG + " and send its ETag"));
+            throw new ProblemException(Problem.of(
+                            ErrorCode.IF_MATCH_REQUIRED,
+                            "this request requires an If-Match header with the revision that you last read")
+                    .withHint("read " + CONFIG + " and send its ETag"));
         }
     }
 

@@ -131,7 +131,8 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
             boolean fits = value.isTextual() && value.asText().matches(rules.form());
             if (!fits || !names.add(value.asText().replaceFirst("=.*$", "")) || names.size() > MAX_TEXTS) {
                 return Optional.of(new Wrong(
-                        "not_allowed", "must contain at most " + MAX_TEXTS + " distinct strings that match " + rules.form()));
+                        "not_allowed",
+                        "must contain at most " + MAX_TEXTS + " distinct strings that match " + rules.form()));
             }
         }
         return Optional.empty();

@@ -86,8 +86,8 @@ final class ConfigRules {
         }
         network.egressList().stream()
                 .filter(each -> !isDestination(each))
-                .forEach(each ->
-                        out.add(new Violation("invalid", "network.egress_list", each + " is not of the form [prefix]:port", null)));
+                .forEach(each -> out.add(new Violation(
+                        "invalid", "network.egress_list", each + " is not of the form [prefix]:port", null)));
         addresses(out, network.ipv4Pool(), "network.ipv4_pool");
         addresses(out, network.ipv4Excluded(), "network.ipv4_excluded");
         config.registry().privateHosts().stream()

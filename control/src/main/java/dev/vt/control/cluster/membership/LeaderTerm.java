@@ -175,11 +175,16 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
             case AppendResult.Applied applied -> {
                 epoch = current + 1;
                 first.countDown();
-                log.info("this server is now the leader cluster={} server={} epoch={}", clusterId, self.serverId(), epoch);
+                log.info(
+                        "this server is now the leader cluster={} server={} epoch={}",
+                        clusterId,
+                        self.serverId(),
+                        epoch);
             }
             case AppendResult.Rejected rejected ->
                 log.warn("another server became the leader kind={} facts={}", rejected.kind(), rejected.facts());
-            case AppendResult.Unknown unknown -> log.warn("the outcome of appending the new epoch is unknown reason={}", unknown.reason());
+            case AppendResult.Unknown unknown ->
+                log.warn("the outcome of appending the new epoch is unknown reason={}", unknown.reason());
         }
     }
 

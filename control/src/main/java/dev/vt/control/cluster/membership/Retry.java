@@ -12,16 +12,16 @@ import java.time.Instant;
 record Retry(int failures, Instant notBefore) {
     static final Retry NONE = new Retry(0, Instant.MIN);
 
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(60);
     private static final int STUCK_AFTER = 10;
     /** This many doublings take the first delay past the maximum. */
     private static final int DOUBLINGS = 6;
 
     /** @param random from 0 to 1; scales the delay to between half and all of its value */
     Retry failed(Instant now, double random) {
-        Duration whole = FIRST.multipliedBy(1L << Math.min(failures, DOUBLINGS));
-        Duration wait = whole.compareTo(LONGEST) > 0 ? LONGEST : whole;
+        Duration whole = FIRST_DELAY.multipliedBy(1L << Math.min(failures, DOUBLINGS));
+        Duration wait = whole.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : whole;
         long half = wait.toMillis() / 2;
         return new Retry(failures + 1, now.plusMillis(half + Math.round(half * random)));
     }

@@ -83,7 +83,8 @@ final class ServerDecider {
     static Decision<String> transfer(Server server, Facts facts) {
         if (!facts.raft()) {
             return Decision.refuse(
-                    ErrorCode.NOT_SUPPORTED, "leadership cannot be transferred in direct mode, where a database lock determines the leader");
+                    ErrorCode.NOT_SUPPORTED,
+                    "leadership cannot be transferred in direct mode, where a database lock determines the leader");
         }
         if (server.id().equals(facts.leader())) {
             return Decision.unchanged();
@@ -96,7 +97,8 @@ final class ServerDecider {
         }
         long lag = facts.lag().getOrDefault(server.id(), Long.MAX_VALUE);
         return lag > CAUGHT_UP
-                ? Decision.refuse(ErrorCode.SERVER_LAGGING, "the server lags by more than " + CAUGHT_UP + " log entries")
+                ? Decision.refuse(
+                        ErrorCode.SERVER_LAGGING, "the server lags by more than " + CAUGHT_UP + " log entries")
                 : Decision.accept(server.id());
     }
 
@@ -122,8 +124,7 @@ final class ServerDecider {
     }
 
     private static Decision<NewEvent> unsafe() {
-        return Decision.refuse(
-                ErrorCode.QUORUM_UNSAFE, "the remaining reachable voters would not form a quorum");
+        return Decision.refuse(ErrorCode.QUORUM_UNSAFE, "the remaining reachable voters would not form a quorum");
     }
 
     private static Decision<NewEvent> direct() {

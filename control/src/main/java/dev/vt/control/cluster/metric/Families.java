@@ -63,24 +63,30 @@ public final class Families {
 
     public static final int MAX_SERIES = 200;
 
-    public static final Family HTTP_REQUESTS =
-            counter("vt_http_requests", "HTTP responses by endpoint and status code", "method", "route_template", "code");
-    public static final Family HTTP_SECONDS = timer("vt_http_request", "HTTP request duration, excluding streams", "method");
+    public static final Family HTTP_REQUESTS = counter(
+            "vt_http_requests", "HTTP responses by endpoint and status code", "method", "route_template", "code");
+    public static final Family HTTP_SECONDS =
+            timer("vt_http_request", "HTTP request duration, excluding streams", "method");
     public static final Family GRPC_CALLS = counter("vt_grpc_calls", "Calls to the public gRPC API", "method", "code");
-    public static final Family REWRAP_REMAINING =
-            gauge("vt_secret_rewrap_remaining", "Encrypted records that could not be rewrapped with the primary master key");
+    public static final Family REWRAP_REMAINING = gauge(
+            "vt_secret_rewrap_remaining", "Encrypted records that could not be rewrapped with the primary master key");
     public static final Family MASTER_KEY_OK =
             gauge("vt_master_key_ok", "1 if this server had the cluster's master key at start-up");
     public static final Family SECRET_SETS =
             counter("vt_secret_sets", "Requests to change secrets, by outcome", "result");
     public static final Family SECRET_DELIVERY =
             timer("vt_secret_delivery", "Duration of secret requests from nodes, by outcome", "result", "reason");
-    public static final Family CERTIFICATE_RENEWALS =
-            counter("vt_certificate_renewals", "Certificate renewal requests from nodes and edges, by outcome", "kind", "result");
-    public static final Family LOG_APPEND = timer("vt_log_append", "Duration of appends to the log, as seen by callers", "mode", "result");
+    public static final Family CERTIFICATE_RENEWALS = counter(
+            "vt_certificate_renewals",
+            "Certificate renewal requests from nodes and edges, by outcome",
+            "kind",
+            "result");
+    public static final Family LOG_APPEND =
+            timer("vt_log_append", "Duration of appends to the log, as seen by callers", "mode", "result");
     public static final Family LOG_REJECTED = counter("vt_log_rejected", "Rejected preconditions", "kind");
     public static final Family APPLY = timer("vt_apply", "Duration of one apply transaction, including its commit");
-    public static final Family READ_WAIT = timer("vt_read_wait", "Time spent waiting for an event to be applied", "result");
+    public static final Family READ_WAIT =
+            timer("vt_read_wait", "Time spent waiting for an event to be applied", "result");
     public static final Family CHAIN_MISMATCH =
             counter("vt_chain_mismatch", "Verifications that found the hash chain broken");
     public static final Family LAST_EVENT = gauge("vt_log_last_event_id", "Id of the newest event");
@@ -97,10 +103,7 @@ public final class Families {
     public static final Family POOLS = gauge(
             "vt_pools", "Storage pools by state: ok, filling (a warning), low and degraded (no new volumes)", "state");
     public static final Family POOL_BYTES = gauge(
-            "vt_pool_bytes",
-            "Capacity, allocated and free bytes by pool name, summed over all nodes",
-            "pool",
-            "what");
+            "vt_pool_bytes", "Capacity, allocated and free bytes by pool name, summed over all nodes", "pool", "what");
     public static final Family BACKUPS = gauge("vt_backups", "Finished volume backups", "result", "reason");
     public static final Family RESTORES =
             gauge("vt_restores", "Finished volume restores, including drills", "result", "reason");
@@ -113,17 +116,23 @@ public final class Families {
     public static final Family BACKUP_BYTES =
             counter("vt_backup_bytes", "Bytes that successful backups read and added to their stores", "what");
     public static final Family BOOT_PHASE = timer(
-            "vt_boot_phase", "Duration of each phase of the boot that first made an instance ready", "driver", "phase", "start");
+            "vt_boot_phase",
+            "Duration of each phase of the boot that first made an instance ready",
+            "driver",
+            "phase",
+            "start");
     public static final Family VOLUME_ATTACH = timer(
             "vt_volume_attach", "Time that a node took to attach the volumes of a boot, or to refuse them", "result");
-    public static final Family BACKUP_STALE_VOLUMES =
-            gauge("vt_backup_stale_volumes", "Volumes with backups enabled whose last successful backup is older than 48 h");
+    public static final Family BACKUP_STALE_VOLUMES = gauge(
+            "vt_backup_stale_volumes", "Volumes with backups enabled whose last successful backup is older than 48 h");
     public static final Family BACKUP_AGE =
             gauge("vt_backup_age_max_seconds", "Longest time since a volume's last successful backup");
-    public static final Family BACKUP_DRILL_AGE = gauge(
-            "vt_backup_drill_age_seconds", "Longest time since an org's last successful restore drill");
+    public static final Family BACKUP_DRILL_AGE =
+            gauge("vt_backup_drill_age_seconds", "Longest time since an org's last successful restore drill");
     public static final Family NODE_STARTS = gauge(
-            "vt_node_starts", "VM starts by method, and fallbacks to another method, since the agents started", "start");
+            "vt_node_starts",
+            "VM starts by method, and fallbacks to another method, since the agents started",
+            "start");
     public static final Family OVERLAY_PEERS =
             gauge("vt_overlay_peers", "Overlay links between nodes, by state", "state");
     public static final Family OVERLAY_HANDSHAKE_AGE =
@@ -131,27 +140,30 @@ public final class Families {
     public static final Family OVERLAY_RELAYS =
             gauge("vt_overlay_relays", "Pairs of nodes that communicate through a relay node");
     public static final Family OVERLAY_REPAIRS = gauge(
-            "vt_overlay_repairs", "Repairs of overlay configuration that was changed externally, since the agents started");
-    public static final Family OVERLAY_APPLY_ERRORS = gauge(
-            "vt_overlay_apply_errors",
-            "Failures to configure a node's overlay device, since the agents started");
+            "vt_overlay_repairs",
+            "Repairs of overlay configuration that was changed externally, since the agents started");
+    public static final Family OVERLAY_APPLY_ERRORS =
+            gauge("vt_overlay_apply_errors", "Failures to configure a node's overlay device, since the agents started");
     public static final Family NET_DROPS =
             gauge("vt_net_drops", "Packets that nodes dropped since their agents started, by rule", "reason");
-    public static final Family EGRESS_BYTES = gauge(
-            "vt_egress_bytes", "Bytes between instances and external hosts, since the agents started", "kind");
+    public static final Family EGRESS_BYTES =
+            gauge("vt_egress_bytes", "Bytes between instances and external hosts, since the agents started", "kind");
     public static final Family EGRESS_FLOWS =
             gauge("vt_egress_flows", "Connections from instances to external hosts, since the agents started");
     public static final Family IPAM_USED =
             gauge("vt_ipam_used_ratio", "Fraction of an address pool that is allocated or in cooldown", "pool");
-    public static final Family NETWORK_CONDITIONS =
-            gauge("vt_network_conditions", "Network conditions that need an operator's attention; see vt overlay matrix", "code");
+    public static final Family NETWORK_CONDITIONS = gauge(
+            "vt_network_conditions",
+            "Network conditions that need an operator's attention; see vt overlay matrix",
+            "code");
     public static final Family WORKLOAD_LOG_DROPPED = gauge(
             "vt_workload_log_dropped",
             "Workload log lines that were not stored or not delivered, since the agents started",
             "reason");
     public static final Family RECONCILE_RUNS = counter("vt_reconcile_runs", "Reconciler runs", "kind", "result");
     public static final Family RECONCILE_SECONDS = timer("vt_reconcile", "Duration of reconciler runs", "kind");
-    public static final Family BUILD_INFO = gauge("vt_build_info", "The server's version and feature level; always 1", "version", "feature_level");
+    public static final Family BUILD_INFO =
+            gauge("vt_build_info", "The server's version and feature level; always 1", "version", "feature_level");
 
     private static final Map<String, Family> ALL = all();
 

@@ -73,7 +73,8 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
             return visible(store().log().append(batch));
         } catch (ApplyHaltedException e) {
             log.error("cannot append, apply has halted batch={}", batch.batchId(), e);
-            throw new ProblemException(Problem.of(ErrorCode.APPLY_HALTED, "the event log has halted; an operator must intervene"));
+            throw new ProblemException(
+                    Problem.of(ErrorCode.APPLY_HALTED, "the event log has halted; an operator must intervene"));
         }
     }
 

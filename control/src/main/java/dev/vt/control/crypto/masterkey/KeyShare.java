@@ -119,7 +119,8 @@ record KeyShare(int set, int threshold, int number, byte[] value) {
     }
 
     private static IllegalArgumentException damaged(String where) {
-        return new IllegalArgumentException("the share in " + where + " is incomplete or corrupt: compare it with the original");
+        return new IllegalArgumentException(
+                "the share in " + where + " is incomplete or corrupt: compare it with the original");
     }
 
     private static String encode(byte[] bytes) {

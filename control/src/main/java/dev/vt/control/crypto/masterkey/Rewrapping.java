@@ -98,7 +98,10 @@ public final class Rewrapping implements Reconciler {
         remaining.accept(problems.size());
         if (problems.isEmpty()) {
             changed += rewrap(MasterKeyCheck.RECORDS, page(MasterKeyCheck.RECORDS, ""), problems);
-            log.info("all records are wrapped by the primary master key key={} records={}", keys.primaryKeyId(), changed);
+            log.info(
+                    "all records are wrapped by the primary master key key={} records={}",
+                    keys.primaryKeyId(),
+                    changed);
         }
         return new ReconcileReport(examined, changed, problems);
     }
@@ -168,7 +171,9 @@ public final class Rewrapping implements Reconciler {
             return Optional.empty();
         }
         byte[] key = keys.unwrap(
-                wrappedBy, Base64.getDecoder().decode(sealed.path(records.member()).asText()), context.get());
+                wrappedBy,
+                Base64.getDecoder().decode(sealed.path(records.member()).asText()),
+                context.get());
         byte[] proof = new byte[0];
         try {
             byte[] wrapped = keys.wrap(key, context.get());

@@ -99,9 +99,10 @@ public final class AuditFeature implements Feature {
         long after = call.number("after_event_id", 0, 0, Long.MAX_VALUE);
         long last = call.number("until_event_id", Long.MAX_VALUE, 0, Long.MAX_VALUE);
         if (!exports.tryAcquire()) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "this server is already running " + MAX_EXPORTS + " audit exports")
-                            .withDetails(Map.of("limit", MAX_EXPORTS)));
+            throw new ProblemException(Problem.of(
+                            ErrorCode.TOO_MANY_STREAMS,
+                            "this server is already running " + MAX_EXPORTS + " audit exports")
+                    .withDetails(Map.of("limit", MAX_EXPORTS)));
         }
         try {
             reads.record(call, "audit.export", orgId == null ? "cluster" : orgId);

@@ -87,8 +87,9 @@ public final class Gatekeeper implements Gate {
             throw new ProblemException(refusal.get());
         }
         if (knock.endpoint().safeguards().ifMatch() && knock.header("if-match").isEmpty()) {
-            throw new ProblemException(Problem.of(ErrorCode.IF_MATCH_REQUIRED, "this request requires an If-Match header")
-                    .withHint("send the resource_version that you last read, in double quotes"));
+            throw new ProblemException(
+                    Problem.of(ErrorCode.IF_MATCH_REQUIRED, "this request requires an If-Match header")
+                            .withHint("send the resource_version that you last read, in double quotes"));
         }
         return caller;
     }
@@ -182,9 +183,10 @@ public final class Gatekeeper implements Gate {
         answerHeaders.put("RateLimit-Remaining", Integer.toString(count.remaining()));
         answerHeaders.put("RateLimit-Reset", Long.toString(count.resetSeconds()));
         if (!count.allowed()) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.RATE_LIMITED, "rate limit exceeded: more than " + count.limit() + " requests per minute")
-                            .withDetails(Map.of("limit", count.limit(), "retry_after_seconds", count.resetSeconds())));
+            throw new ProblemException(Problem.of(
+                            ErrorCode.RATE_LIMITED,
+                            "rate limit exceeded: more than " + count.limit() + " requests per minute")
+                    .withDetails(Map.of("limit", count.limit(), "retry_after_seconds", count.resetSeconds())));
         }
     }
 

@@ -19,8 +19,8 @@ import java.util.function.LongSupplier;
  * server's writes. A revoked token must be refused everywhere within five seconds.
  */
 public final class KnownCallers implements Authenticator {
-    private static final Duration LONGEST = Duration.ofSeconds(2);
-    private static final int MOST = 10_000;
+    private static final Duration MAX_AGE = Duration.ofSeconds(2);
+    private static final int MAX_ENTRIES = 10_000;
 
     /**
      * A cached caller.
@@ -61,7 +61,7 @@ public final class KnownCallers implements Authenticator {
             return found.caller();
         }
         Caller caller = lookUp.apply(secret);
-        if (known.size() >= MOST) {
+        if (known.size() >= MAX_ENTRIES) {
             known.clear();
         }
         known.put(key, new Known(caller, now, System.nanoTime()));
@@ -71,7 +71,7 @@ public final class KnownCallers implements Authenticator {
     private boolean isFresh(Known found) {
         Instant now = clock.instant();
         Caller.SignIn session = found.caller().session();
-        return System.nanoTime() - found.at() < LONGEST.toNanos()
+        return System.nanoTime() - found.at() < MAX_AGE.toNanos()
                 && now.isBefore(found.caller().expiresAt())
                 && (session == null || now.isBefore(session.idleUntil()));
     }

@@ -50,7 +50,8 @@ public final class Rights {
             case Access.Session() ->
                 caller.session() != null
                         ? Optional.empty()
-                        : Optional.of(Problem.of(ErrorCode.FORBIDDEN, "this operation requires a console session, not a token"));
+                        : Optional.of(Problem.of(
+                                ErrorCode.FORBIDDEN, "this operation requires a console session, not a token"));
             case Access.Operator(String scope) -> {
                 if (!caller.operator()) {
                     yield Optional.of(Problem.of(ErrorCode.FORBIDDEN, "only operators may do this"));

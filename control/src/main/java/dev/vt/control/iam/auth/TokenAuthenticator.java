@@ -210,7 +210,8 @@ public final class TokenAuthenticator implements Authenticator {
         return Owners.find(handle, resource)
                 .filter(owner -> owner.orgId() != null)
                 .map(owner -> new Reach(resource, owner))
-                .orElseThrow(() -> refusal(ErrorCode.UNAUTHORIZED, "the resource that the token is bound to is unknown"));
+                .orElseThrow(
+                        () -> refusal(ErrorCode.UNAUTHORIZED, "the resource that the token is bound to is unknown"));
     }
 
     private static Optional<Row> find(Handle handle, String tokenId) {

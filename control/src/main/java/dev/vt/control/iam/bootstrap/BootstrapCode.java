@@ -74,7 +74,9 @@ public final class BootstrapCode {
         }
         wrong++;
         if (wrong == MAX_WRONG) {
-            log.warn("bootstrap code invalidated after too many failed attempts; restart the server for a new one tries={}", wrong);
+            log.warn(
+                    "bootstrap code invalidated after too many failed attempts; restart the server for a new one tries={}",
+                    wrong);
         }
         return false;
     }

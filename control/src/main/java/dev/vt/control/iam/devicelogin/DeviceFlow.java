@@ -90,8 +90,8 @@ final class DeviceFlow {
     void decide(String userCode, boolean approve, String userId, Client client) {
         writes.run(new Actor("user", userId), draft -> {
             DeviceGrants.Kept kept = pendingKept(userCode)
-                    .orElseThrow(() -> new ProblemException(
-                            Problem.of(ErrorCode.NOT_FOUND, "no pending request has this code")));
+                    .orElseThrow(() ->
+                            new ProblemException(Problem.of(ErrorCode.NOT_FOUND, "no pending request has this code")));
             DeviceGrant.Status decision = approve ? DeviceGrant.Status.APPROVED : DeviceGrant.Status.DENIED;
             DeviceGrants.replace(draft, kept, kept.grant().decided(decision, userId));
             Set<String> scopes = Set.copyOf(kept.grant().scopes());
@@ -123,8 +123,9 @@ final class DeviceFlow {
         }
         return switch (kept.grant().status()) {
             case PENDING ->
-                throw new ProblemException(Problem.of(ErrorCode.AUTHORIZATION_PENDING, "the request has not been approved or denied yet")
-                        .withDetails(Map.of("retry_after_seconds", pace.interval(kept.key()))));
+                throw new ProblemException(
+                        Problem.of(ErrorCode.AUTHORIZATION_PENDING, "the request has not been approved or denied yet")
+                                .withDetails(Map.of("retry_after_seconds", pace.interval(kept.key()))));
             case DENIED -> {
                 writes.run(
                         Actor.system("auth"),

@@ -172,7 +172,9 @@ final class Families {
                                 Set.of(),
                                 client.address(),
                                 client.userAgent()));
-                refusal.set(Problem.of(ErrorCode.TOKEN_REVOKED, "the refresh token was already used, so the sign-in has been revoked"));
+                refusal.set(Problem.of(
+                        ErrorCode.TOKEN_REVOKED,
+                        "the refresh token was already used, so the sign-in has been revoked"));
             }
             case EXPIRED -> refusal.set(Problem.of(ErrorCode.TOKEN_EXPIRED, "the refresh token has expired"));
         }

@@ -81,8 +81,9 @@ final class FamilyKey {
                 return wrapper.unwrap(wrapped.masterKeyId(), wrapped.wrapped(), CONTEXT);
             } catch (MasterKeyUnavailableException e) {
                 log.warn("cannot refresh tokens reason=master_key_unavailable", e);
-                throw new ProblemException(
-                        Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "this server cannot issue tokens because it lacks the master key"));
+                throw new ProblemException(Problem.of(
+                        ErrorCode.MASTER_KEY_UNAVAILABLE,
+                        "this server cannot issue tokens because it lacks the master key"));
             }
         });
     }

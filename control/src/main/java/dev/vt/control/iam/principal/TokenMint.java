@@ -110,8 +110,8 @@ final class TokenMint {
                 body.scopes() == null ? principal.scopes() : new TreeSet<>(Objects.requireNonNull(body.scopes()));
         if (scopes.isEmpty() || !principal.scopes().containsAll(scopes)) {
             deny(known, client, ErrorCode.INSUFFICIENT_SCOPE);
-            throw new ProblemException(
-                    Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "the service principal does not have all of the requested scopes"));
+            throw new ProblemException(Problem.of(
+                    ErrorCode.INSUFFICIENT_SCOPE, "the service principal does not have all of the requested scopes"));
         }
         return issue(principal, scopes, client);
     }
@@ -119,7 +119,9 @@ final class TokenMint {
     private void limit(String clientId) {
         RateLimiter.Count count = limiter.take("m " + clientId, limits.get().mintsPerPrincipal());
         if (!count.allowed()) {
-            throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "rate limit exceeded: more than " + count.limit() + " token requests per minute")
+            throw new ProblemException(Problem.of(
+                            ErrorCode.RATE_LIMITED,
+                            "rate limit exceeded: more than " + count.limit() + " token requests per minute")
                     .withDetails(Map.of("limit", count.limit(), "retry_after_seconds", count.resetSeconds())));
         }
     }

@@ -28,7 +28,8 @@ public final class AuthWrites {
      */
     public void run(Actor actor, Consumer<Draft> attempt) {
         if (leadership.epoch().isEmpty()) {
-            throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "this server is not the leader; send the request to the leader"));
+            throw new ProblemException(
+                    Problem.of(ErrorCode.NO_LEADER, "this server is not the leader; send the request to the leader"));
         }
         if (mutations.run(actor, attempt) instanceof SystemMutations.Outcome.Refused(Problem problem)) {
             throw new ProblemException(problem);

@@ -144,7 +144,8 @@ public final class Authenticators {
         } catch (MasterKeyUnavailableException e) {
             log.warn("cannot check authenticator codes reason=master_key_unavailable", e);
             throw new ProblemException(Problem.of(
-                    ErrorCode.MASTER_KEY_UNAVAILABLE, "this server cannot check authenticator codes because it lacks the master key"));
+                    ErrorCode.MASTER_KEY_UNAVAILABLE,
+                    "this server cannot check authenticator codes because it lacks the master key"));
         }
     }
 

@@ -62,9 +62,10 @@ final class TokenDecider {
         Set<String> missing = new TreeSet<>(create.scopes());
         missing.removeAll(facts.ownScopes());
         if (!missing.isEmpty()) {
-            return Decision.refuse(
-                    Problem.of(ErrorCode.INSUFFICIENT_SCOPE, "a token cannot grant scopes that it does not have: " + missing)
-                            .withDetails(Map.of("scopes", List.copyOf(missing))));
+            return Decision.refuse(Problem.of(
+                            ErrorCode.INSUFFICIENT_SCOPE,
+                            "a token cannot grant scopes that it does not have: " + missing)
+                    .withDetails(Map.of("scopes", List.copyOf(missing))));
         }
         if (!create.expiresAt().isAfter(facts.now())
                 || create.expiresAt().isAfter(facts.now().plus(MAX_LIFE))) {

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Asking for backups, and which give way; nothing is made here. */
+/** Tests backup requests and pruning, without creating any file. */
 class BackupRequestTest {
     private static final String PATH = "/v1/cluster/backups";
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Backups of the control plane over the API (cluster.md B1, §9). */
+/** Tests creating and verifying control plane backups through the API. */
 class ClusterBackupsTest {
     private static final String PATH = "/v1/cluster/backups";
 
@@ -96,7 +96,7 @@ class ClusterBackupsTest {
                 .send("POST", PATH + "/" + id + "/verify", null)
                 .json();
         assertThat(gone.path("clean").asBoolean()).isFalse();
-        assertThat(gone.path("differences").get(0).asText()).isEqualTo("the file is not there any more");
+        assertThat(gone.path("differences").get(0).asText()).isEqualTo("the backup file is missing");
     }
 
     @Test

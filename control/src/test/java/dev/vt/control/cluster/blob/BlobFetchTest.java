@@ -37,7 +37,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fetching and securing blobs against servers that break off, lie, lack it or never end. */
+/**
+ * Tests fetching and replicating blobs with peers that disconnect, send wrong content, lack the blob or never stop
+ * sending.
+ */
 class BlobFetchTest {
     private static final byte[] CONTENT = new byte[200_000];
     private static final BlobRef BLOB;
@@ -54,7 +57,7 @@ class BlobFetchTest {
     private RegistryStore store;
     private ReplicatedBlobs blobs;
 
-    /** What one server sends from an offset. */
+    /** The content that one server sends from an offset. */
     private interface Source {
         InputStream from(long offset) throws IOException;
     }
@@ -62,7 +65,7 @@ class BlobFetchTest {
     private static final Source GOOD =
             offset -> new ByteArrayInputStream(CONTENT, (int) offset, (int) (CONTENT.length - offset));
 
-    /** Other servers by their ids; each is told what it sends, and whether it keeps. */
+    /** Fake peers by id, each configured with what it sends and whether it stores blobs. */
     private static final class Peers implements BlobTransport {
         private final Map<String, Source> sources = new LinkedHashMap<>();
         private final Set<String> keepers = Collections.synchronizedSet(new HashSet<>());
@@ -162,7 +165,7 @@ class BlobFetchTest {
         assertThat(peers.reads).containsExactly("one@0", "two@0");
     }
 
-    /** A good server is not blamed for what a bad one sent before it broke off. */
+    /** A good server is not blamed for wrong bytes that another server sent before it disconnected. */
     @Test
     void aWrongBeginningOfAnotherIsThrownAway() throws Exception {
         byte[] wrong = new byte[70_000];
@@ -194,7 +197,7 @@ class BlobFetchTest {
 
         assertThatThrownBy(this::fetch)
                 .isInstanceOf(ExecutionException.class)
-                .hasRootCauseMessage("the server sends other content than " + BLOB.digest());
+                .hasRootCauseMessage("the server sent content that does not match " + BLOB.digest());
 
         assertThat(read[0]).isLessThan(2L * CONTENT.length);
         assertThat(store.file(BLOB.digest())).isEmpty();
@@ -271,11 +274,11 @@ class BlobFetchTest {
         assertThatThrownBy(() -> blobs.replicate(List.of(BLOB)))
                 .isInstanceOfSatisfying(RegistryException.class, refused -> {
                     assertThat(refused.code()).isEqualTo(RegistryException.Code.UNAVAILABLE);
-                    assertThat(refused).hasMessage("1 of 3 servers have the content, 2 must; try again");
+                    assertThat(refused).hasMessage("1 of 3 servers have the content, but 2 are required; try again");
                 });
     }
 
-    /** An observer that has it is none of the majority. */
+    /** A copy on an observer does not count towards the majority. */
     @Test
     void observersDoNotCount() {
         peers.sources.put("observer", GOOD);

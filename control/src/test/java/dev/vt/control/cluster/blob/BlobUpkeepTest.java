@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A registry in direct mode: pushes are events, and content goes when nothing names it, not before. */
+/** Tests that a registry in direct mode deletes content only when nothing references it. */
 class BlobUpkeepTest {
     private static final Duration LATER = BlobUpkeep.KEPT_UNNAMED.plusMinutes(1);
 
@@ -101,7 +101,7 @@ class BlobUpkeepTest {
 
         assertThat(collect()).hasValue(0);
         assertThat(status("GET", "acme/web/manifests/" + manifest))
-                .as("for people it is gone")
+                .as("clients no longer see it")
                 .isEqualTo(404);
         assertThat(file(manifest)).exists();
     }
@@ -128,7 +128,7 @@ class BlobUpkeepTest {
         OciDigest manifest = push("acme/web", "v1", "layer");
         push("acme/web", "v1", "layer");
         assertThat(status("DELETE", "acme/web/blobs/" + OciDigest.of("layer".getBytes(UTF_8))))
-                .as("a manifest names it")
+                .as("a manifest references it")
                 .isEqualTo(405);
         assertThat(status("DELETE", "acme/web/manifests/v1")).isEqualTo(202);
         assertThat(status("DELETE", "acme/web/manifests/v1")).isEqualTo(404);
@@ -184,7 +184,7 @@ class BlobUpkeepTest {
         push("acme/new", "v1", "layer");
     }
 
-    /** As after a restore of a backup, which has the log and no content: what is nowhere can be pushed again. */
+    /** Missing content can be pushed again. This happens after a restore, because a backup has the log but no blobs. */
     @Test
     void contentThatIsNowhereCanBePushedAgain() throws Exception {
         OciDigest manifest = push("acme/web", "v1", "layer");
@@ -195,14 +195,14 @@ class BlobUpkeepTest {
         assertThat(status("HEAD", "acme/web/blobs/" + layer)).isEqualTo(404);
         assertThat(status("GET", "acme/web/manifests/v1")).isEqualTo(404);
         assertThat(putManifest("acme/web", "v1", manifest("layer")).statusCode())
-                .as("its blob is lacking")
+                .as("its blob is missing")
                 .isEqualTo(404);
         push("acme/web", "v1", "layer");
         assertThat(status("GET", "acme/web/blobs/" + layer)).isEqualTo(200);
         assertThat(status("GET", "acme/web/manifests/v1")).isEqualTo(200);
     }
 
-    /** K18: what images have in common counts once, and what is deleted does not count. */
+    /** Content shared between images counts once towards the quota, and deleted content does not count. */
     @Test
     void anOrgPushesAsMuchAsItMayHave() throws Exception {
         OciDigest manifest = push("acme/web", "v1", "layer");
@@ -273,7 +273,7 @@ class BlobUpkeepTest {
         return digest;
     }
 
-    /** An image of one blob, which is its configuration, too. */
+    /** Pushes an image with a single blob, which is also its configuration. */
     private OciDigest push(String repository, String tag, String content) throws Exception {
         upload(repository, content);
         HttpResponse<String> answer = putManifest(repository, tag, manifest(content));

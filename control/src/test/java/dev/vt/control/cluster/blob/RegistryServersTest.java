@@ -22,7 +22,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One registry at three servers: what was pushed to one is there when that one is not (ADR 48, ADR 49). */
+/** Tests that an image pushed to one of three servers stays available when that server is down (ADR 48, ADR 49). */
 @Tag("cluster")
 class RegistryServersTest extends RaftServers {
     private static final byte[] LAYER = new byte[300_000];
@@ -42,7 +42,7 @@ class RegistryServersTest extends RaftServers {
 
         OciDigest digest = push(follower, "acme/web", "v1");
         assertThat(status(follower, "acme/web/manifests/v1"))
-                .as("whoever pushed sees it where it was pushed")
+                .as("the image is visible on the server that it was pushed to")
                 .isEqualTo(200);
         String pull = pullToken(first, "acme/web");
         follower.close();
@@ -94,7 +94,7 @@ class RegistryServersTest extends RaftServers {
         }
         byte[] wrong = LAYER.clone();
         wrong[1000] ^= 1;
-        // Whichever is asked first: servers are asked in the order of their ids.
+        // Corrupt the server that is tried first, which is the one with the lower id.
         Server corrupt = first.id.compareTo(second.id) < 0 ? first : second;
         Files.write(blob(corrupt, layer), wrong);
         Files.delete(blob(third, layer));

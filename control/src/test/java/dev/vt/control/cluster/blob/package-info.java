@@ -1,4 +1,4 @@
-/** Tests of the registry's content at several servers. */
+/** Tests of blob replication between servers. */
 @NullMarked
 package dev.vt.control.cluster.blob;
 

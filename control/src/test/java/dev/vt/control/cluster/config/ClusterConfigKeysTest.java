@@ -20,7 +20,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each key is in the schema, in the record, and read by somebody, or says what will read it. */
+/**
+ * Tests that each key is in the schema and the record, and is either read by some code or marked with {@code awaits}.
+ */
 class ClusterConfigKeysTest {
     private static final String PACKAGE = "dev/vt/control/cluster/config/";
 
@@ -38,7 +40,7 @@ class ClusterConfigKeysTest {
         assertThat(ConfigSchema.keys().stream().map(ConfigKey::path)).doesNotHaveDuplicates();
     }
 
-    /** Whoever begins to act on a key removes its {@code awaits}; whoever stops must say so there. */
+    /** A key has {@code awaits} exactly when no code reads it. */
     @Test
     void everyKeyIsReadByACertainComponentOrAwaitsOne_C4() throws IOException, URISyntaxException {
         Map<String, Set<String>> readers = readers();
@@ -48,7 +50,7 @@ class ClusterConfigKeysTest {
             Set<String> found = readers.getOrDefault(accessor, Set.of());
             if (key.rules().awaits().isEmpty()) {
                 assertThat(found)
-                        .as("%s is read by nobody; say in @Key(awaits) what will", key.path())
+                        .as("%s is never read; name its future reader in @Key(awaits)", key.path())
                         .isNotEmpty();
             } else {
                 assertThat(found)
@@ -58,7 +60,7 @@ class ClusterConfigKeysTest {
         }
     }
 
-    /** Accessor → classes outside of this package that name it. */
+    /** Returns, for each accessor, the classes outside this package that use it. */
     private static Map<String, Set<String>> readers() throws IOException, URISyntaxException {
         Path classes = Path.of(ClusterConfig.class
                 .getProtectionDomain()

@@ -3,7 +3,7 @@ package dev.vt.control.cluster.config;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 
-/** Configurations for tests of those who read them. */
+/** Builds configurations for tests. */
 public final class ConfigDocuments {
     private ConfigDocuments() {}
 

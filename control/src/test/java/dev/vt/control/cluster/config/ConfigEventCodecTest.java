@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ConfigEventCodecTest {
     private final GoldenEvents golden = new GoldenEvents(ConfigFeature.class, "config");
 
-    /** A document of its own, so that a new key does not rewrite what was written once. */
+    /** A fixed document, so that adding a key does not change the golden files. */
     private static ObjectNode document() {
         return ConfigDocuments.parse("""
                 {"raft": {"desired_voters": 5}, "scheduler": {"strategy": "spread", "rebalance": false,
@@ -36,7 +36,7 @@ class ConfigEventCodecTest {
                 .isEqualTo(back);
     }
 
-    /** As it is read back: a small long is an int then. */
+    /** Compares the parsed form, in which a small long becomes an int. */
     private void check(ConfigEvent event, String variant) {
         byte[] written = Json.bytes(ConfigEventCodec.payload(event));
         golden.check(ConfigEventCodec.type(event), variant, (ObjectNode) Json.parse(written));

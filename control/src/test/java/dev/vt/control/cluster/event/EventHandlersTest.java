@@ -194,7 +194,7 @@ class EventHandlersTest {
         assertThat(never.header("Retry-After")).isNotEmpty();
     }
 
-    /** Nothing of the filter happens, and the consumer's cursor moves on all the same. */
+    /** The consumer's cursor advances even if no event matches the filter. */
     @Test
     void aFilteredConsumerGetsAHeadEveryTenSeconds_S27() throws IOException {
         HttpResponse<InputStream> stream = client.stream(org + "/events/stream?type=nothing.", "text/event-stream");

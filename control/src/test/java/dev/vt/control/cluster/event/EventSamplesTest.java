@@ -32,11 +32,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The whole catalogue of this program: every type and version has a stored sample, and every sample replays (S24, §14.8). */
+/** Tests that every event type and version has a stored sample, and that every sample can be replayed. */
 class EventSamplesTest {
     private static final Path SAMPLES = Path.of("src/test/resources/golden/event");
     private static final Instant NOW = Instant.parse("2030-01-02T03:04:05Z");
-    /** What makes a thing comes before what changes it, and that before what ends it. */
+    /** Orders the samples: creation first, then changes, then deletion. */
     private static final List<String> FIRST = List.of("created", "enrolled", "joined", "granted", "added", "allocated");
 
     private static final List<String> LAST =
@@ -45,7 +45,11 @@ class EventSamplesTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
 
-    /** @param type with its version, as {@code env.created@1} */
+    /**
+     * A stored event sample.
+     *
+     * @param type the type and version, such as {@code env.created@1}
+     */
     private record Sample(Path file, String type, ObjectNode payload) {
         String eventType() {
             return type.substring(0, type.indexOf('@'));
@@ -60,13 +64,13 @@ class EventSamplesTest {
             return FIRST.contains(verb) ? 0 : LAST.contains(verb) ? 2 : 1;
         }
 
-        /** 1, or another for a variant. */
+        /** Returns 1, or a different number for a variant. */
         int number() {
             String name = file.getFileName().toString();
             return name.equals(type + ".json") ? 1 : 2;
         }
 
-        /** The same thing for all samples of a kind, so that changes meet what was created. */
+        /** Uses one aggregate for all samples of a resource type, so that changes apply to the created row. */
         NewEvent event() {
             String aggregate = eventType().substring(0, eventType().indexOf('.'));
             String id = Map.of("instance", "inst", "release", "rel", "deploy", "dep", "node", "node", "env", "env")
@@ -150,7 +154,7 @@ class EventSamplesTest {
         }
     }
 
-    /** S11, S14: projections and what they are made of read the batch and the database only. */
+    /** Projections must be deterministic: they and their helpers may read only the batch and the database. */
     @Test
     void projectionsDecidersAndPlannersAreDeterministic_S11() throws URISyntaxException {
         Path classes = Path.of(EventFeature.class

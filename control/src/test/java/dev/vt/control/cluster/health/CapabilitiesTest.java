@@ -29,7 +29,7 @@ class CapabilitiesTest {
         }
     }
 
-    /** Not ignored: whoever asks for what this server has not got is told so. */
+    /** A request for a feature that this server lacks is refused, not ignored. */
     @Test
     void whatItCannotIsNotSupported_A25() {
         String self =

@@ -101,7 +101,7 @@ class ClusterHandlersTest {
         AtomicBoolean done = new AtomicBoolean();
         AtomicInteger written = new AtomicInteger(1);
         Thread writer = Thread.ofVirtual().start(() -> {
-            // Bounded: a rebuild that waits for quiet would wait for ever.
+            // Bound the writes, so that the test ends even if the rebuild waits for them to stop.
             while (!done.get() && written.get() < 3000) {
                 operator.post(org + "/projects", Json.object().put("name", "p-" + written.getAndIncrement()));
             }

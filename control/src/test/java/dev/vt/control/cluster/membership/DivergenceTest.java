@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** S13: the majority is right, else the leader. */
+/** Tests that the majority determines the correct state, or else the leader. */
 class DivergenceTest {
     @Test
     void whoDiffersFromTheMajorityIsWrongEvenTheLeader() {
@@ -78,7 +78,7 @@ class DivergenceTest {
                 .isEmpty();
     }
 
-    /** Who is silent about an event might agree with the one that differs from the leader. */
+    /** A server without a digest for an event might agree with the server that differs from the leader. */
     @Test
     void theLeaderDecidesOnlyWhenAllThatAnswerTell() {
         Map<String, List<ViewDigests>> two =

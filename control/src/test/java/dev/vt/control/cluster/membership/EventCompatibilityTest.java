@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * S23: servers of the last release read what this program writes. So an event of a closed level goes on saying what {@code events.lock}
- * holds of it; an optional field may be added, all else needs a new version. {@code -Dvt.golden.write=true} writes the lock, when a release has closed its level.
+ * Tests that servers of the last release can read the events that this version writes. An event of a closed feature
+ * level must keep the schema recorded in {@code events.lock}. An optional field may be added; any other change needs a
+ * new event version. When a release closes its level, {@code -Dvt.golden.write=true} rewrites the lock.
  */
 class EventCompatibilityTest {
     private static final Path LOCK = Path.of("src/test/resources/events.lock");
@@ -38,7 +39,7 @@ class EventCompatibilityTest {
         return out;
     }
 
-    /** One line per field, and one per value of an enumeration: who does not know a value cannot read the event. */
+    /** Writes one line per field and one per enum value, because a reader cannot parse an unknown value. */
     private static void describe(String path, JsonNode schema, Set<String> lines) {
         lines.add(path + " is " + schema.path("type").toString());
         schema.path("enum").forEach(value -> lines.add(path + " may be " + value));
@@ -60,13 +61,13 @@ class EventCompatibilityTest {
         Map<String, JsonNode> schemas = schemas();
         Set<String> lines = new TreeSet<>();
         for (String event : FeatureLevels.closed()) {
-            assertThat(schemas).as("a type is never renamed or taken away").containsKey(event);
+            assertThat(schemas).as("a type is never renamed or removed").containsKey(event);
             describe(event, Objects.requireNonNull(schemas.get(event)), lines);
         }
         return lines;
     }
 
-    /** What an old reader would misread; pure, so that the rule itself is tested. */
+    /** Returns the changes that an old reader would misread. Pure, so that the rule itself can be tested. */
     private static Set<String> misread(Set<String> before, Set<String> now) {
         Set<String> out = new TreeSet<>(before);
         out.removeAll(now);
@@ -94,7 +95,7 @@ class EventCompatibilityTest {
             Files.write(LOCK, now);
         }
         assertThat(misread(new TreeSet<>(Files.readAllLines(LOCK)), now))
-                .as("make a new version of the event")
+                .as("add a new version of the event")
                 .isEmpty();
     }
 

@@ -14,7 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** V5, V6: who fell silent is given up after ten minutes, but never the quorum. The leader is a. */
+/**
+ * Tests that an unreachable server is removed after ten minutes, unless that would lose the quorum. The leader is a.
+ */
 class FailedServersTest {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 

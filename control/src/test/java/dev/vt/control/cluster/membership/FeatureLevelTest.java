@@ -19,7 +19,10 @@ import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** S25: a new type or version is written only at its level, and the level rises when everybody understands it. */
+/**
+ * Tests that a new event type or version is written only at its feature level, and that the level rises once all
+ * servers support it.
+ */
 class FeatureLevelTest {
     private static final EventSchemas SCHEMAS = EventSchemas.builder()
             .resource(ClusterFeature.class, "cluster.events.json")
@@ -149,7 +152,7 @@ class FeatureLevelTest {
         assertThat(FeatureLevelReconciler.next(1, List.of())).isEmpty();
     }
 
-    /** A server of the last program would halt on an event that it does not know. */
+    /** A server of the previous version would halt on an unknown event. */
     @Test
     void whatIsNotInAClosedLevelIsOfTheOpenOne_S25() {
         EventSchemas schemas = FeatureLevels.applied(EventSchemas.builder())

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** V3, V4, V5: which one change of the group comes next. The leader is a. */
+/** Tests the choice of the next membership change. The leader is a. */
 class MembershipPlanTest {
     private final List<Member> members = new ArrayList<>();
     private final List<Server> known = new ArrayList<>();
@@ -182,7 +182,7 @@ class MembershipPlanTest {
         known("a", "b", "c");
         assertThat(next(3)).contains(new Step.Demote("b"));
         silence.put("c", Duration.ofMinutes(1));
-        assertThat(next(3)).as("V5: a alone would be left of a and c").isEmpty();
+        assertThat(next(3)).as("a alone would be left of a and c").isEmpty();
     }
 
     @Test

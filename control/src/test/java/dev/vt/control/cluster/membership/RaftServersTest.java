@@ -24,10 +24,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three servers and nothing else: joined by tokens, over mutual TLS, each on its own database (V1, V3, V9, V10, V11, V12). */
+/** Tests a cluster of three servers, joined with tokens over mutual TLS, each with its own database. */
 @Tag("cluster")
 class RaftServersTest extends RaftServers {
-    /** It would follow the log, get a vote, and could neither lead nor open a secret. */
+    /** Such a server would replicate the log and get a vote, but could neither lead nor decrypt secrets. */
     @Test
     void aServerWithoutTheMasterKeyIsNotLetIn_SC11() throws Exception {
         Server first = founded("a");
@@ -59,7 +59,7 @@ class RaftServersTest extends RaftServers {
 
         HttpResponse<String> made =
                 second.send("POST", "/v1/orgs", Json.object().put("name", "via-follower"));
-        assertThat(made.statusCode()).as("V10 %s", made.body()).isEqualTo(201);
+        assertThat(made.statusCode()).as("%s", made.body()).isEqualTo(201);
         long event = Json.parse(made.body()).at("/receipt/event_id").asLong();
         assertThat(third.get("/v1/orgs", "vt-min-event-id", Long.toString(event))
                         .toString())
@@ -71,19 +71,19 @@ class RaftServersTest extends RaftServers {
         for (Server server : servers) {
             HttpResponse<String> verified = server.send("POST", "/v1/cluster/verify", null);
             assertThat(Json.parse(verified.body()).path("server_id").asText())
-                    .as("S19: each answers for itself, also a follower")
+                    .as("each server, including a follower, verifies itself")
                     .isEqualTo(server.id);
         }
 
         for (Server server : servers) {
             HttpResponse<String> taken = server.send("POST", path(server) + "/snapshot", null);
-            assertThat(taken.statusCode()).as("V8: %s", taken.body()).isEqualTo(200);
+            assertThat(taken.statusCode()).as("%s", taken.body()).isEqualTo(200);
             JsonNode snapshot = Json.parse(taken.body());
             assertThat(snapshot.path("server_id").asText()).isEqualTo(server.id);
             assertThat(snapshot.path("raft_index").asLong()).as("V8").isPositive();
         }
         assertThat(second.send("POST", path(third) + "/snapshot", null).statusCode())
-                .as("V8: each purges its own log")
+                .as("each server truncates its own log")
                 .isEqualTo(409);
 
         Server old = leader();
@@ -104,7 +104,7 @@ class RaftServersTest extends RaftServers {
         allEqual();
     }
 
-    /** V4, V5, V6, V7: what an operator asks for, the group becomes; whoever goes is told so and let in no more. */
+    /** The group follows the operator's requests. A removed server is notified and then refused. */
     @Test
     void votesAndMembersChangeAsAnOperatorAsks() throws Exception {
         Server first = founded("a");
@@ -123,7 +123,7 @@ class RaftServersTest extends RaftServers {
                 servers.stream().filter(server -> !server.leads()).findFirst().orElseThrow();
         HttpResponse<String> handedOver = next.send("POST", path(next) + "/transfer-leadership", Json.object());
         assertThat(handedOver.statusCode()).as(handedOver.body()).isEqualTo(200);
-        await("whoever was asked for leads", next::leads);
+        await("the requested server is the leader", next::leads);
 
         Server leader = leader();
         String left = leader.id;
@@ -159,7 +159,7 @@ class RaftServersTest extends RaftServers {
                                         .size()
                                 == 1);
         await(
-                "the other is told",
+                "the other server is notified",
                 () -> removed.send("GET", "/v1/servers", null).statusCode() == 503);
         assertThat(last.send("POST", "/v1/orgs", Json.object().put("name", "alone"))
                         .statusCode())
@@ -173,7 +173,7 @@ class RaftServersTest extends RaftServers {
         allEqual();
     }
 
-    /** V6, from silence to removal; a minute is the least that may be configured. */
+    /** An unreachable server is removed after the configured time, here the minimum of one minute. */
     @Test
     void aServerThatFailedIsRemoved_V6() throws Exception {
         Server first = founded("a");
@@ -208,7 +208,7 @@ class RaftServersTest extends RaftServers {
         allEqual();
     }
 
-    /** S13: the others go on, the one that differs answers nobody, and stays so. */
+    /** A server whose log diverges stops serving permanently, while the others continue. */
     @Test
     void aServerThatDiffersStopsServing_S13() throws Exception {
         Server first = founded("a");
@@ -250,7 +250,7 @@ class RaftServersTest extends RaftServers {
         assertThatThrownBy(wrong::start).isInstanceOf(DivergedException.class);
     }
 
-    /** S13, the second half: the log is the others', a row of a view is not. */
+    /** Divergence is also detected when the logs match but a view row differs. */
     @Test
     void aServerWithAnotherRowStopsServing_S13() throws Exception {
         Server first = founded("a");
@@ -285,7 +285,7 @@ class RaftServersTest extends RaftServers {
         }
     }
 
-    /** The head's hash, which the next event's covers: from then on the chain is another. */
+    /** Corrupts the hash of the head event, which changes every later hash in the chain. */
     private static void corrupt(Server server) throws SQLException {
         PostgresAddress address = server.database.address();
         try (Connection connection = DriverManager.getConnection(address.url(), address.user(), address.password());

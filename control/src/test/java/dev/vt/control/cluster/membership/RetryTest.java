@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** V6: 1 s doubling to 60 s with jitter; ten failures are stuck. */
+/** Tests the backoff: 1 s doubling to 60 s with jitter, and stuck after ten failures. */
 class RetryTest {
     private static final Instant START = Instant.parse("2030-01-02T03:04:05Z");
     private static final Duration PERIOD = Duration.ofSeconds(5);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** V4, V5, V6, V13: what an operator may ask of the membership. */
+/** Tests which membership commands are accepted. */
 class ServerDeciderTest {
     private final List<Server> live = new ArrayList<>();
     private final Set<String> voters = new HashSet<>();

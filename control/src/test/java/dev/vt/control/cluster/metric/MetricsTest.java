@@ -46,7 +46,7 @@ class MetricsTest {
         return new String(reply.body(), StandardCharsets.UTF_8);
     }
 
-    /** The registry against the scrape of a busy server. */
+    /** Compares the declared metric families with the scrape of a busy server. */
     @Test
     void everyFamilyIsDeclaredWithItsLabelsAndHasFewSeries_OB1() {
         String scrape = busyScrape();

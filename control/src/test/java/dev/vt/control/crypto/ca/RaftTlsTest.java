@@ -12,7 +12,7 @@ import java.util.Set;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.junit.jupiter.api.Test;
 
-/** SC-5, V6: whom Raft's port lets in. */
+/** Tests which peers the Raft port accepts. */
 class RaftTlsTest {
     private static final String CLUSTER = "cls_00000000000000000000000000";
     private static final String A = "srv_0000000000000000000000000a";

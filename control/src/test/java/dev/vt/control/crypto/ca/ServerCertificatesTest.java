@@ -22,7 +22,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** SC-6: certificates of servers live 30 days and are renewed from two thirds on, while the server runs. */
+/** Tests that a running server renews its 30-day certificates after two thirds of their lifetime. */
 class ServerCertificatesTest {
     private static final String CLUSTER = "cls_00000000000000000000000000";
     private static final String SELF = "srv_0000000000000000000000000a";
@@ -32,7 +32,7 @@ class ServerCertificatesTest {
     @TempDir
     private Path directory;
 
-    /** In the past, so that what is renewed later is valid when the platform's TLS looks at its own clock. */
+    /** Starts in the past, so that renewed certificates are already valid by the real clock, which TLS uses. */
     private final TestClock clock = new TestClock(Clock.systemUTC().instant().minus(Duration.ofDays(21)));
 
     private final CertificateAuthority authority = CertificateAuthority.create(() -> Duration.ofDays(30), clock);
@@ -116,7 +116,7 @@ class ServerCertificatesTest {
             return null;
         });
         Thread.ofVirtual().start(accept);
-        // A context of its own each time: nothing is resumed.
+        // Use a new context each time, so that no session is resumed.
         SSLContext client = tls.towardsServers();
         try (SSLSocket socket = (SSLSocket)
                 client.getSocketFactory().createSocket(listener.getInetAddress(), listener.getLocalPort())) {
@@ -127,7 +127,7 @@ class ServerCertificatesTest {
         }
     }
 
-    /** What the authorities are at each step, and which certificates are taken then. */
+    /** Checks the trusted CAs and the accepted certificates at each step of a rotation. */
     @Test
     void anAuthorityChangesUnderAServerThatRuns_SC7() {
         ServerCertificates certificates = certificates();
@@ -149,7 +149,7 @@ class ServerCertificatesTest {
         certificates.renew();
         assertThat(next.signed(identity())).isTrue();
         assertThat(next.signed(tls.certificate())).isTrue();
-        assertThat(isTrusted(peerOfOld)).as("who has not renewed yet").isTrue();
+        assertThat(isTrusted(peerOfOld)).as("a peer that has not renewed yet").isTrue();
 
         X509Certificate renewed = identity();
         current = AuthoritySet.of(next);

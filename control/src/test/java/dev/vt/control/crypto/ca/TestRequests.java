@@ -10,7 +10,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/** Certificate requests as a node or an edge makes them. */
+/** Builds certificate requests as a node or an edge does. */
 public final class TestRequests {
     private TestRequests() {}
 
@@ -28,7 +28,7 @@ public final class TestRequests {
         return request(pair, pair.getPrivate());
     }
 
-    /** Signed by a key that need not be the requested one's. */
+    /** Builds a request signed by any key, not necessarily the requested one. */
     static byte[] request(KeyPair pair, PrivateKey signer) {
         try {
             return new JcaPKCS10CertificationRequestBuilder(new X500Principal("CN=ignored"), pair.getPublic())

@@ -27,7 +27,7 @@ class KeyShareTest {
     @TempDir
     Path directory;
 
-    /** Of FIPS 197 §4.2 and §4.3, and the field's own law. */
+    /** Uses the examples of FIPS 197 sections 4.2 and 4.3, and the definition of the inverse. */
     @Test
     void theFieldIsThatOfAes() {
         assertThat(SecretSharing.times(0x57, 0x83)).isEqualTo(0xc1);
@@ -78,7 +78,7 @@ class KeyShareTest {
         assertThat(KeyShare.parse(text + text, "it")).hasSize(2);
 
         int begin = text.indexOf('\n') + 1;
-        // The last character holds bits that mean nothing.
+        // The last character contains padding bits.
         for (int at = begin; at < text.length() - 2; at++) {
             char was = text.charAt(at);
             if (Character.isLetterOrDigit(was)) {
@@ -89,7 +89,7 @@ class KeyShareTest {
                         .hasMessageNotContaining(text.substring(begin, begin + 4));
             }
         }
-        assertThatThrownBy(() -> KeyShare.parse("", "nothing")).hasMessageContaining("no share in nothing");
+        assertThatThrownBy(() -> KeyShare.parse("", "nothing")).hasMessageContaining("no share found in nothing");
         assertThat(share.toString()).isEqualTo("KeyShare[3, redacted]");
     }
 

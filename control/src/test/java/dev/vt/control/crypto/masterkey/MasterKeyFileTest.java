@@ -49,7 +49,7 @@ class MasterKeyFileTest {
         return out.toString(StandardCharsets.UTF_8);
     }
 
-    /** What an operator does on two servers; the old key opens what it wrapped all the time. */
+    /** Rotates the key on two servers as an operator does. Data wrapped by the old key stays readable throughout. */
     @Test
     void aKeyIsAddedTakenToAnotherServerAndUsed() {
         Path one = directory.resolve("one");
@@ -115,7 +115,7 @@ class MasterKeyFileTest {
                 .hasMessageNotContaining("hunter2");
     }
 
-    /** What is on the disk afterwards says nothing of the keys; secrets.md §3 names such sources. */
+    /** After switching to a program, the file contains no key material. */
     @Test
     void aProgramPrintsTheKeysOnceItHasShownThatItHasThem() throws Exception {
         Path file = directory.resolve("master");
@@ -127,7 +127,7 @@ class MasterKeyFileTest {
         MasterKeyFile.createIfAbsent(other, prefix -> "mk_1", new SecureRandom());
 
         assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/cat", other.toString()))))
-                .contains("prints other master keys");
+                .contains("prints master keys that differ");
         assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/false"))))
                 .contains("exit code 1");
         assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/echo", "hunter2"))))

@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A master key is rotated under a server that has sealed something of every kind (secrets.md §4). */
+/** Tests rotating the master key of a server that has a wrapped record of every kind. */
 class RewrappingTest {
     @RegisterExtension
     final TestServer server = new TestServer();
@@ -37,7 +37,7 @@ class RewrappingTest {
         void to(ObjectNode keyset);
     }
 
-    /** As an operator does: the file is changed while the server is down. */
+    /** Changes the key file while the server is stopped, as an operator does. */
     private void keyset(Change change) throws IOException {
         Path file = server.dataDir().resolve("master.key");
         ObjectNode keyset = (ObjectNode) Json.parse(Files.readAllBytes(file));
@@ -48,7 +48,7 @@ class RewrappingTest {
         server.restart();
     }
 
-    /** The ids of the master keys by which records are wrapped, one per record. */
+    /** Returns the id of the wrapping master key for each record. */
     private List<String> wrappedBy() {
         List<String> out = new ArrayList<>();
         server.control().store().<Integer>read(handle -> {
@@ -67,7 +67,7 @@ class RewrappingTest {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("it did not happen");
+                throw new AssertionError("timed out");
             }
             LockSupport.parkNanos(20_000_000);
         }
@@ -91,7 +91,7 @@ class RewrappingTest {
                 .json()
                 .has("issuer"));
         String old = wrappedBy().getFirst();
-        // Check value, authority, the org's fingerprints, a secret, an authenticator, a certificate.
+        // The check value, the CA, the org's fingerprint key, a secret, an authenticator and a certificate.
         assertThat(wrappedBy()).hasSizeGreaterThanOrEqualTo(6).containsOnly(old);
 
         keyset(keyset -> {
@@ -103,7 +103,7 @@ class RewrappingTest {
         keyset(keyset -> keyset.withObjectProperty("keys").remove(old));
 
         assertThat(wrappedBy()).containsOnly(NEW);
-        // The edit opens the version before, the login the authenticator, the enrolment the authority.
+        // The edit decrypts the previous secret version, the login the authenticator, and the enrollment the CA key.
         secrets.putObject("set").set("OTHER", Json.object().put("base64", "bmV3"));
         assertThat(server.operator().patch(shop.env() + "/secrets", secrets).status())
                 .isEqualTo(200);
@@ -122,7 +122,10 @@ class RewrappingTest {
         }
     }
 
-    /** What cannot be opened keeps its key needed, and is counted; the rest goes on, and the check value waits. */
+    /**
+     * A record that cannot be unwrapped is counted and holds back the check value. The other records are still
+     * rewrapped.
+     */
     @Test
     void aRecordOfALostKeyIsLeftAndCounted() throws IOException {
         assertThat(server.bootstrapped().token()).isNotEmpty();

@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The trail as evidence (cluster.md A1, observability OB5): whoever has the lines can check them without the server. */
+/** Tests that an audit export can be verified without the server. */
 class AuditExportTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
@@ -38,7 +38,7 @@ class AuditExportTest {
         }
     }
 
-    /** By the book (state.md §1), with nothing of the log's own code. */
+    /** Computes the chain hash independently of the log's own code. */
     private static boolean proves(JsonNode record) {
         ObjectNode event = record.path("event").deepCopy();
         String claimed = event.remove("chain_hash").asText();

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Api.md §10.10. What is allowed and not recorded cannot commit ({@code Mutations}); here: what is denied, and reads. */
+/** Tests the auditing of denials and reads. {@code Mutations} already refuses to commit an unaudited change. */
 class AuditTrailTest {
     @RegisterExtension
     static final TestServer server = new TestServer();
@@ -42,7 +42,7 @@ class AuditTrailTest {
         Set<String> wanted = new TreeSet<>();
         for (Endpoint endpoint : server.control().endpoints()) {
             Safeguards rule = endpoint.safeguards();
-            // Everybody may make and end tokens of their own; what they may not give is refused by the handler.
+            // Every user may create and revoke their own tokens; the handler refuses scopes that they cannot grant.
             if (rule.audited() && !rule.action().startsWith("token.")) {
                 wanted.add(rule.action());
                 String path = endpoint.path()

@@ -66,7 +66,7 @@ class DenyAuditsTest {
         assertThat(denials().getLast().path("suppressed_count").asInt()).isEqualTo(3);
     }
 
-    /** At a server that does not lead nobody flushes; here either may come first, and there is one count. */
+    /** Only the leader flushes windows. Whether the flush or the next denial comes first, one summary is written. */
     @Test
     void aMinuteThatIsOverEndsWithTheNextDenialS21() {
         TestClient reader = reader();

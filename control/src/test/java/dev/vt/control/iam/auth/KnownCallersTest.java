@@ -29,7 +29,7 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What is remembered, and what makes it worth nothing (S17, ADR 53). */
+/** Tests what the caller cache stores, and what invalidates it (ADR 53). */
 class KnownCallersTest {
     private static final String TOKEN = "vt_pat_" + "a".repeat(43);
 
@@ -61,7 +61,7 @@ class KnownCallersTest {
         }
     }
 
-    /** Counts how often it is asked. */
+    /** An authenticator that counts its lookups. */
     private final class Records implements Authenticator {
         private int asked;
         private boolean revoked;
@@ -151,7 +151,7 @@ class KnownCallersTest {
 
         assertThatThrownBy(() -> callers.authenticate(TOKEN)).isInstanceOf(ProblemException.class);
         assertThatThrownBy(() -> callers.authenticate(TOKEN)).isInstanceOf(ProblemException.class);
-        assertThat(records.asked).as("a refusal is not remembered").isEqualTo(3);
+        assertThat(records.asked).as("a refusal is not cached").isEqualTo(3);
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Api.md §8. */
+/** Tests the rate limits of the API. */
 class RateLimiterTest {
     @RegisterExtension
     final TestServer server = TestServer.limitedTo(new RateLimiter.Limits(5, 6, 3, 2));
@@ -46,7 +46,7 @@ class RateLimiterTest {
         assertThat(operator.get(apps).status()).isEqualTo(200);
     }
 
-    /** Found by clock jumps: who had used up a window in the future was refused until then. */
+    /** After the clock is set back, an exhausted window in the future must not keep refusing the caller. */
     @Test
     void aClockThatIsSetBackBeginsANewWindow() {
         TestClock clock = new TestClock();

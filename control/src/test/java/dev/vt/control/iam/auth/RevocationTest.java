@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Whoever was told that a right is gone finds it gone: on the same server there is no time in between (S17, ADR 53). */
+/** Tests that a revoked permission is refused as soon as the same server has confirmed the revocation (ADR 53). */
 class RevocationTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
@@ -75,7 +75,7 @@ class RevocationTest {
         assertThat(client.get(projects()).status()).isIn(401, 403);
     }
 
-    /** Or a change of one would not be counted. */
+    /** A change to a table that is missing from the list would not invalidate the cache. */
     @Test
     void theViewsThatSayWhoACallerIsAreViewsOfThisServer() {
         Set<String> tables = server.control().projections().core().stream()

@@ -33,11 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Every endpoint × every kind of caller (api.md §10.4). A request with a parameter nobody knows is refused for that only once its
- * caller may call: {@code unknown_field} means allowed, and nothing is ever executed.
+ * Tests every endpoint with every kind of caller. Each request has an unknown parameter, which is checked only after
+ * authorization, so {@code unknown_field} means that the call is allowed and no handler ever runs.
  *
- * <p>Who may do what is written here a second time, from the table of api.md §7, and each endpoint's scope is a row of
- * {@code golden/access.txt}: an endpoint without a row fails.
+ * <p>The expected permissions are deliberately repeated here. Each endpoint's scope is a row of
+ * {@code golden/access.txt}, and an endpoint without a row fails the test.
  */
 class RightsMatrixTest {
     @RegisterExtension
@@ -123,7 +123,7 @@ class RightsMatrixTest {
         assertGolden(GOLDEN.resolveSibling("safeguards.txt"), rows);
     }
 
-    /** The callers, and what each is refused with. */
+    /** A caller and the refusals that it should get. */
     private record Caller(TestClient client, Expectation expectation) {}
 
     private interface Expectation {
@@ -187,7 +187,7 @@ class RightsMatrixTest {
         return client.ifMatch(1).send(endpoint.method().name(), path + "?nobody_knows=this", null);
     }
 
-    /** A user who is no member of the test's org. */
+    /** Creates a user who is not a member of the test's org. */
     private People.Person stranger(String email, boolean operator) {
         People.Person person = People.user(server, email);
         if (operator) {
@@ -246,7 +246,10 @@ class RightsMatrixTest {
         };
     }
 
-    /** Bound to another app's environment: what has no id below the org is out of reach, or a list of the way down. */
+    /**
+     * Returns the expected result for a token bound to another app's environment. Org-level operations are refused,
+     * except reads of its parents.
+     */
     private String boundElsewhere(Endpoint endpoint) {
         if (!(endpoint.access() instanceof Access.InOrg)) {
             return asMember(endpoint, "owner");
@@ -256,7 +259,7 @@ class RightsMatrixTest {
                         .filter(segment -> segment.startsWith("{"))
                         .count()
                 == 1;
-        // Members, principals and logins are the org's own: visible in principle, but not through this token.
+        // Members, principals and registry logins belong to the org itself, so they are forbidden instead of not found.
         boolean ofOrg = endpoint.path().text().matches(".*\\{(member|principal|registry_login)_id}.*");
         if (!orgLevel && !ofOrg) {
             return INVISIBLE;
@@ -297,7 +300,7 @@ class RightsMatrixTest {
         return body;
     }
 
-    /** One of everything that a path names. */
+    /** Creates one resource for every kind of path parameter. */
     private Map<String, String> ids(Shop shop) {
         Map<String, String> out = new TreeMap<>();
         String deploy = shop.deployed("matrix", Shop.MANIFEST);

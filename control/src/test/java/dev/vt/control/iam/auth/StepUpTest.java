@@ -17,11 +17,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A21, by enumeration: who may do everything is still asked again by every operation of the list, and by no other. */
+/**
+ * Tests that the listed operations, and no others, require step-up authentication even from a fully privileged user.
+ */
 class StepUpTest {
     /**
-     * Members, roles, principals, enrollment tokens, config, servers, the authority, revocation, org deletion; and what belongs to them. A token
-     * and a program's sign-in are exempt afterwards, so a stolen cookie must not become one.
+     * The operations on members, roles, principals, enrollment tokens, configuration, servers, the CA, revocation and
+     * org deletion. Creating a token and approving a device login are included because their credentials never need
+     * step-up, so a stolen cookie must not be exchanged for one.
      */
     private static final Pattern LISTED = Pattern.compile(
             "(members|users|service_principals|enrollment_tokens|servers|cluster\\.authority|auth\\.totp)\\..*"

@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A22. */
+/** Tests creating the first operator of a cluster. */
 class BootstrapTest {
     @RegisterExtension
     final TestServer server = TestServer.still();

@@ -34,7 +34,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A22: {@code vt server recover-operator}. */
+/** Tests {@code vt server recover-operator}. */
 class RecoverOperatorTest {
     private static final String EMAIL = "owner@example.com";
     private static final String PASSWORD = "brand new horse battery";
@@ -54,7 +54,7 @@ class RecoverOperatorTest {
     }
 
     private String code() throws IOException {
-        // The process writes it at its start; a test's server has no process of its own.
+        // A real server process writes this file at start-up, but a test server does not.
         Files.writeString(server.dataDir().resolve("server-id"), "srv_test\n");
         out.reset();
         assertThat(command(server.dataDir())).isZero();
@@ -149,7 +149,7 @@ class RecoverOperatorTest {
         String used = code();
         recover(used, EMAIL);
         assertThat(recover(used, EMAIL).code()).isEqualTo("already_bootstrapped");
-        // Also from a file that somebody kept.
+        // A restored copy of the file does not make the code valid again.
         Path file = server.dataDir().resolve("recovery-code");
         code();
         Files.writeString(file, used + "\n");
@@ -181,7 +181,7 @@ class RecoverOperatorTest {
         assertThat(recover(code, EMAIL).code()).isEqualTo("already_bootstrapped");
     }
 
-    /** Api.md §7: if nobody uses it, too. */
+    /** Creating a code is audited even if it is never used. */
     @Test
     void itsMakingIsAuditedOnceByTheServerThatFindsIt() throws IOException, InterruptedException {
         server.bootstrapped();
@@ -253,7 +253,7 @@ class RecoverOperatorTest {
                 .path("items")
                 .forEach(item -> seen.add(item.path("decision").asText()));
         assertThat(seen).containsExactlyInAnyOrder("allow", "deny");
-        // The server that takes it without having seen it before records the making first.
+        // A server that accepts a code it has not seen before audits its creation first.
         assertThat(server.operator()
                         .get("/v1/audit?action=bootstrap.recovery_code")
                         .json()

@@ -23,7 +23,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A18, A19. */
+/** Tests device login and token refresh. */
 class DeviceFlowTest {
     @RegisterExtension
     static final TestServer server = new TestServer();

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-/** A19. */
+/** Tests the detection of retries, races and reuse of refresh tokens. */
 class RefreshRecordTest {
     private static final Instant SPENT = Instant.parse("2026-01-01T00:00:00Z");
     private static final RefreshRecord FRESH =

@@ -148,7 +148,7 @@ class MemberHandlersTest {
             }
         }
 
-        // The operator who removed their own membership sees the org no more.
+        // An operator who removed their own membership can no longer see the org.
         assertThat(outcomes).containsOnlyOnce("removed");
         assertThat(outcomes)
                 .anyMatch(outcome -> List.of("last_owner", "not_found").contains(outcome));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.LoggerFactory;
 
-/** Api.md §10.10, SE11: secret and codes of an authenticator are in no sink, though each was used, wrong and right. */
+/** Tests that an authenticator's secret and codes appear in no output, after both successful and failed use. */
 class AuthenticatorCanaryTest {
     private static final String EMAIL = "ada@example.com";
     private static final String WRONG = "canary-4711";
@@ -53,7 +53,7 @@ class AuthenticatorCanaryTest {
         errors.append(reply);
     }
 
-    /** Each way a code goes in, and each way it is refused. */
+    /** Exercises every way in which a code is accepted or refused. */
     private TestAuthenticator exercise(People.Person person) {
         TestAuthenticator phone = TestAuthenticator.enrolled(server, person);
         refused(phone.confirm(person, WRONG));
@@ -103,7 +103,7 @@ class AuthenticatorCanaryTest {
         sinks.put("metric", server.operator().get("/metrics").toString());
         sinks.put("error", errors.toString());
 
-        // SE12: what was put there on purpose is seen, so the rest would be.
+        // Finding the planted value shows that the search would also find a leak.
         sinks.forEach((sink, text) -> assertThat(text)
                 .as(sink)
                 .contains(
@@ -124,7 +124,7 @@ class AuthenticatorCanaryTest {
                 .doesNotContain(Base64.getEncoder().encodeToString(raw).substring(0, 24));
         assertThat(codes).hasSize(3);
         for (String code : codes) {
-            // Six digits may stand inside an id or a fraction of a second by chance; alone they do not.
+            // Six digits can occur by chance inside an id or a timestamp, so match only standalone ones.
             assertThat(Pattern.compile("(?<![0-9A-Za-z._-])" + code + "(?![0-9A-Za-z_-])")
                             .matcher(text)
                             .find())

@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A21, A23, SC-15: second factors and step-up. */
+/** Tests TOTP authenticators and step-up authentication. */
 class AuthenticatorTest {
     /** Each test moves its own clock. */
     @RegisterExtension
@@ -190,7 +190,7 @@ class AuthenticatorTest {
         accept(server.operator().send("POST", invite, null));
         assertThat(login("").code()).isEqualTo("step_up_required");
         TestReply lost = server.operator().post(invite, Json.object().put("forget_authenticator", true));
-        assertThat(login("").code()).as("nobody took it yet").isEqualTo("step_up_required");
+        assertThat(login("").code()).as("the invitation is not accepted yet").isEqualTo("step_up_required");
         accept(lost);
         assertThat(login("").status()).isEqualTo(200);
     }

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A21, A23, SC-15. */
+/** Tests console sign-in and sessions. */
 class SessionTest {
     @RegisterExtension
     static final TestServer server = new TestServer();
@@ -144,7 +144,7 @@ class SessionTest {
                 .isEqualTo(200);
     }
 
-    /** The old cookie is dead; the new one is another. */
+    /** Checks that the old cookie is refused, and signs in again. */
     private static People.Person signedInAgain(People.Person person) {
         assertThat(person.console().get("/v1/auth/whoami").code()).isEqualTo("token_revoked");
         People.Person again = People.signIn(server, person.userId(), person.email());
@@ -153,7 +153,7 @@ class SessionTest {
         return again;
     }
 
-    /** Or some would be left when all must end. */
+    /** Without the limit, ending all sessions could miss some. */
     @Test
     void ofTooManySessionsTheOldestEnds() {
         String email = address();

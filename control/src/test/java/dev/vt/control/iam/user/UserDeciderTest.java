@@ -40,7 +40,7 @@ class UserDeciderTest {
                 .isEqualTo(Decision.unchanged());
     }
 
-    /** A22: whatever they were, and also the only operator. */
+    /** Recovery works from any state, and also for the only operator. */
     @Test
     void whoIsRecoveredIsAnOperatorWhoCanSignIn() {
         UserState.Profile plain = new UserState.Profile("a@example.com", "", false);
@@ -97,7 +97,7 @@ class UserDeciderTest {
                         new UserEvent.CredentialChanged("password", "cred_1"))
                 .forEach(event -> {
                     String type = UserEventCodec.type(event);
-                    // The one in the plain file has a reason, which was allowed and is not written.
+                    // The plain golden file has a reason, which the schema allows but the code does not write.
                     String variant = event instanceof UserEvent.Enabled ? "plain" : "";
                     goldens.check(type, variant, UserEventCodec.payload(event));
                     assertThat(UserEventCodec.parse(type, goldens.read(type + "@1")))
