@@ -5,7 +5,7 @@ import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
 
-/** Registers the view; deploys write the events. */
+/** Registers the event and view of desired releases. Deploys write the events. */
 public final class DesiredFeature implements Feature {
     @Override
     public String name() {

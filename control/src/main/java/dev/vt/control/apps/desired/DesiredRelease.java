@@ -11,16 +11,16 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one process type of an environment shall run; also the payload of {@code env.desired_release_set}.
+ * The release that one process type of an environment should run; also the payload of {@code env.desired_release_set}.
  *
- * @param releaseId null: nothing any more
- * @param deployId the deploy that said so
- * @param effectiveHash of the release's manifest as this environment has it (manifest.md M8)
+ * @param releaseId null if the process type is removed
+ * @param deployId the deploy that set it
+ * @param effectiveHash the hash of the release's manifest with the environment's overrides applied
  */
 public record DesiredRelease(String processType, @Nullable String releaseId, String deployId, String effectiveHash) {
     public static final String EVENT = "env.desired_release_set";
 
-    /** The event that makes it so. */
+    /** Returns the event that records this desired release. */
     public NewEvent event(AggregateKey env, Owner owner) {
         ObjectNode payload = Json.object()
                 .put("process_type", processType)

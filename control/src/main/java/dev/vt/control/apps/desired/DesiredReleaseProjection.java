@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
-/** {@code env.desired_release_set} → the core view {@code env_desired_releases}. */
+/** Projects {@code env.desired_release_set} events into the core view {@code env_desired_releases}. */
 final class DesiredReleaseProjection implements Projection {
     @Override
     public String name() {

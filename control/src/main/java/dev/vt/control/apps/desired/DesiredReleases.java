@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What other nouns may know of the desired releases of environments. Thread-safe. */
+/** The facade for the desired releases of environments. Thread-safe. */
 public final class DesiredReleases {
     private final StateReader state;
     private final Releases releases;
@@ -24,7 +24,7 @@ public final class DesiredReleases {
         this.releases = releases;
     }
 
-    /** By process type; also those that are to be gone. */
+    /** Returns the desired releases ordered by process type, including those of removed process types. */
     public List<DesiredRelease> of(String envId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM env_desired_releases WHERE env_id = :env ORDER BY process_type")
@@ -33,7 +33,7 @@ public final class DesiredReleases {
                 .list());
     }
 
-    /** The names of the process types that shall run. */
+    /** Returns the names of the deployed process types. */
     public List<String> processTypes(String envId) {
         return of(envId).stream()
                 .filter(desired -> desired.releaseId() != null)
@@ -41,7 +41,7 @@ public final class DesiredReleases {
                 .toList();
     }
 
-    /** What shall run in the environment, by process type. */
+    /** Returns the deployed processes of the environment, by process type. */
     public SortedMap<String, DesiredProcess> processes(Env env) {
         OrgScope org = new OrgScope(Objects.requireNonNull(env.row().orgId()));
         Map<String, Release> known = new HashMap<>();

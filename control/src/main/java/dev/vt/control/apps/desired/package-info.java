@@ -1,9 +1,9 @@
 /**
- * Which release each process type of an environment shall run: the desired state that deploys set and everything below the
- * deploy (scheduler, scale, routes) reads.
+ * Desired releases: the release that each process type of an environment should run. Deploys set them; the scheduler,
+ * scaling and routes read them.
  *
- * <p>Events belong to the environment ({@code env.desired_release_set}); a null release means the process type is to be gone.
- * What runs is the placement's business.
+ * <p>The event, {@code env.desired_release_set}, belongs to the environment aggregate. A null release means that the
+ * process type is removed. Placement tracks what actually runs.
  */
 @NullMarked
 package dev.vt.control.apps.desired;

@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Takes writes to the leader as the API's are (V10). Thread-safe. */
+/** Forwards registry writes to the leader in the same way as API writes. Thread-safe. */
 final class LeaderWrites implements RegistryLeader {
     private static final int MAX_ANSWER = 64 << 10;
 
     private final Supplier<Dispatcher> dispatcher;
     private final IdSource ids;
 
-    /** @param dispatcher there once the port is open */
+    /** @param dispatcher available once the HTTP port is open */
     LeaderWrites(Supplier<Dispatcher> dispatcher, IdSource ids) {
         this.dispatcher = dispatcher;
         this.ids = ids;
@@ -38,7 +38,7 @@ final class LeaderWrites implements RegistryLeader {
         } catch (ProblemException e) {
             throw new RegistryException(Code.UNAVAILABLE, e.problem().detail());
         } catch (IOException e) {
-            throw new RegistryException(Code.UNAVAILABLE, "the leader was lost before it answered; try again");
+            throw new RegistryException(Code.UNAVAILABLE, "the connection to the leader was lost before it responded; try again");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RegistryException(Code.UNAVAILABLE, "the server is stopping");

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Platform tokens and pull tokens as registry credentials. Thread-safe. */
+/** Authenticates registry clients by API token or pull token. Thread-safe. */
 final class PlatformRegistryAuth implements RegistryAuth {
     private final Authenticator authenticator;
     private final Orgs orgs;
@@ -23,7 +23,7 @@ final class PlatformRegistryAuth implements RegistryAuth {
     private final Repositories repositories;
     private final BooleanSupplier stale;
 
-    /** @param stale whether this server may not know that a token was revoked (S17) */
+    /** @param stale whether this server may be too far behind the leader to know of a revoked token */
     PlatformRegistryAuth(
             Authenticator authenticator,
             Orgs orgs,
@@ -46,7 +46,7 @@ final class PlatformRegistryAuth implements RegistryAuth {
         }
         if (stale.getAsBoolean()) {
             throw new RegistryException(
-                    RegistryException.Code.UNAVAILABLE, "this server has not heard of the leader; try again");
+                    RegistryException.Code.UNAVAILABLE, "this server has lost contact with the leader; try again");
         }
         try {
             return Optional.of(accessOf(authenticator.authenticate(text)));
@@ -65,7 +65,10 @@ final class PlatformRegistryAuth implements RegistryAuth {
         return new Member(caller, orgByName, repositories);
     }
 
-    /** A node, or this server that resolves a reference: what it may have does not depend on who owns it now. */
+    /**
+     * The access of a node, or of a server that resolves a reference. It does not depend on the repository's current
+     * owner.
+     */
     private record PullOnly(String only) implements RegistryAccess {
         @Override
         public boolean allows(String repository, Action action) {
@@ -74,7 +77,7 @@ final class PlatformRegistryAuth implements RegistryAuth {
 
         @Override
         public Author author() {
-            throw new IllegalStateException("a pull token writes nothing");
+            throw new IllegalStateException("a pull token cannot write");
         }
 
         @Override
@@ -92,12 +95,12 @@ final class PlatformRegistryAuth implements RegistryAuth {
                 case PULL -> "releases:read";
                 case PUSH, DELETE -> "releases:write";
             };
-            // A repository belongs to an org, not to a part of it.
+            // A repository belongs to the whole org, so tokens with a narrower reach have no access.
             Reach reach = caller.reach();
             return orgId != null
                     && (reach == null || !reach.narrow())
                     && caller.mayInOrg(orgId, scope)
-                    // Names of orgs are given again; what the org before had is not.
+                    // Org names can be reused, but the new org does not inherit the old one's repositories.
                     && repositories
                             .owner(repository)
                             .filter(owner -> !owner.equals(orgId))

@@ -16,15 +16,16 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Bearer tokens that allow pulling one repository for a short time, good at every server: expiry, the master key's id and the
- * repository under an HMAC-SHA-256 with a key that follows from that master key (ADR 49). Nothing of it is kept. Thread-safe.
+ * Issues and verifies short-lived bearer tokens that allow pulling one repository from any server. A token holds its
+ * expiry, the master key's id and the repository, under an HMAC-SHA-256 whose key is derived from that master key (ADR
+ * 49). Tokens are not stored. Thread-safe.
  */
 public final class PullTokens {
     static final String PREFIX = "vt_pull_";
 
     private static final Duration LIFE = Duration.ofMinutes(30);
     private static final int MAC_BYTES = 32;
-    /** Expiry in seconds, and the length of the key's id. */
+    /** The expiry in seconds, followed by the length of the key id. */
     private static final int HEAD_BYTES = Long.BYTES + 1;
 
     private static final byte[] CONTEXT = Sealing.context("vt-pull-token-v1");
@@ -46,7 +47,10 @@ public final class PullTokens {
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(token);
     }
 
-    /** The repository that the token allows to pull; empty if it is not of this cluster, or has expired. */
+    /**
+     * Returns the repository that the token may pull, or empty if the token is invalid, from another cluster or
+     * expired.
+     */
     Optional<String> repository(String token) {
         if (!token.startsWith(PREFIX)) {
             return Optional.empty();

@@ -6,11 +6,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A manifest as the log knows it; its bytes are a file (ADR 48).
+ * The metadata of a manifest in the event log. Its content is stored as a file (ADR 48).
  *
- * @param sizeBytes of the manifest
- * @param blobs what it names, in its order
- * @param subject the manifest that it says something about, or null
+ * @param sizeBytes the size of the manifest itself
+ * @param blobs the blobs that it references, in order
+ * @param subject the manifest that it refers to, or null
  */
 record PushedManifest(
         OciDigest digest,

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Decides how, and with which credentials, servers and nodes connect to a registry. Thread-safe. */
 public final class Registries {
     /**
-     * @param listen of the API
+     * @param listen the address of the HTTP API
      * @param plainHttp whether the API, and so the built-in registry, runs without TLS
      * @param clusterCa the PEM certificates of the cluster's CAs
      * @param privateHosts the configuration key {@code registry.private_hosts}

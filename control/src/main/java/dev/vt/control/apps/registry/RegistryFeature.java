@@ -28,14 +28,14 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Mounts the registry on the HTTP port, and keeps its content. */
+/** Serves the built-in registry on the HTTP port, and maintains its content. */
 public final class RegistryFeature implements Feature {
     /**
-     * What the registry is made of.
+     * The dependencies of the built-in registry.
      *
-     * @param directory where content is kept
-     * @param dispatcher there once the HTTP port is open
-     * @param others null in direct mode, where a server's content is its own
+     * @param directory where content is stored
+     * @param dispatcher available once the HTTP port is open
+     * @param others null in direct mode, where content is not replicated
      */
     public record Wiring(
             Path directory,
@@ -50,7 +50,7 @@ public final class RegistryFeature implements Feature {
             IdSource ids,
             Clock clock) {}
 
-    /** Servers that hold the same content. */
+    /** The other servers, which replicate the content. */
     public record Others(ReplicatedBlobs.Group group, BlobTransport transport, BlobUpkeep.Confirmation newest) {}
 
     private final RegistryService service;
@@ -58,7 +58,7 @@ public final class RegistryFeature implements Feature {
     private final RegistryStore store;
     private final @Nullable ReplicatedBlobs blobs;
 
-    /** @throws UncheckedIOException if the directory cannot be made */
+    /** @throws UncheckedIOException if the directory cannot be created */
     public RegistryFeature(Wiring wiring) {
         try {
             this.store = new RegistryStore(wiring.directory(), RegistryLimits.DEFAULT, wiring.clock());
@@ -105,15 +105,18 @@ public final class RegistryFeature implements Feature {
         return List.of(new RepositoryProjection());
     }
 
-    /** What other servers may ask for; with {@link Wiring#others} only. */
+    /** Returns the blobs that other servers may request. Requires {@link Wiring#others}. */
     public BlobShelf shelf() {
         if (blobs == null) {
-            throw new IllegalStateException("this server has no others");
+            throw new IllegalStateException("blobs are not replicated in direct mode");
         }
         return new BlobShelf(store, blobs);
     }
 
-    /** Begins to keep the content as the log says; the store is open. The caller closes what is returned. */
+    /**
+     * Starts reconciling the stored content with the event log. The event store must be open. The caller closes the
+     * result.
+     */
     public AutoCloseable start() {
         upkeep.start();
         return () -> {

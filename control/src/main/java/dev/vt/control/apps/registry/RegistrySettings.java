@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a server's command line and host determine about registries.
+ * The registry settings that come from a server's command line and host.
  *
  * @param advertised the name or address at which other machines reach this server; empty if none was given
  * @param names all DNS names and addresses of this server beyond those it listens on; its certificate lists them

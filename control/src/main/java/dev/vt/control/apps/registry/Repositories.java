@@ -30,7 +30,10 @@ import java.util.function.BiConsumer;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** The catalogue in the log: reads are of this server's views, writes are decided at the leader. Thread-safe. */
+/**
+ * The registry's catalog, backed by the event log. Reads use this server's views; writes must run on the leader.
+ * Thread-safe.
+ */
 final class Repositories implements RegistryCatalog {
     private static final String OF_MANIFEST =
             " FROM repositories r JOIN repository_manifests m ON m.repository_id = r.id"
@@ -46,12 +49,12 @@ final class Repositories implements RegistryCatalog {
         this.leadership = leadership;
     }
 
-    /** The org whose repository it is; empty if there is none yet. */
+    /** Returns the id of the org that owns the repository, or empty if it does not exist. */
     Optional<String> owner(String path) {
         return owner(state, path);
     }
 
-    /** @param orgId of the owner; empty for any */
+    /** @param orgId the required owner; empty for any */
     static boolean holds(StateReader state, String orgId, String path, String digest) {
         return state.read(
                 handle -> handle.createQuery("SELECT m.digest" + OF_MANIFEST + " AND (:org = '' OR r.org_id = :org)")
@@ -154,7 +157,7 @@ final class Repositories implements RegistryCatalog {
                 draft.require(
                                 new Precondition.Alive(new AggregateKey("org", orgId)),
                                 ErrorCode.NOT_FOUND,
-                                "the org is gone")
+                                "the org is deleted")
                         .race(new Precondition.Claim("repository_path", repository, key(id)));
             }
             decide(
@@ -212,7 +215,7 @@ final class Repositories implements RegistryCatalog {
 
     private long write(RegistryAccess.Author author, BiConsumer<Draft, Handle> attempt) {
         if (leadership.epoch().isEmpty()) {
-            throw new RegistryException(Code.UNAVAILABLE, "this server does not lead; try again");
+            throw new RegistryException(Code.UNAVAILABLE, "this server is not the leader; try again");
         }
         SystemMutations.Outcome outcome = mutations.run(
                 new Actor(author.type(), author.id()),
@@ -234,7 +237,7 @@ final class Repositories implements RegistryCatalog {
         return new RegistryException(code, problem.detail());
     }
 
-    /** The owner of the path; of one that is not there yet, the org whose name it begins with. */
+    /** Returns the repository's owner or, for a new repository, the org named by the first segment of the path. */
     private static String org(Handle handle, String path) {
         return handle.createQuery("SELECT COALESCE((SELECT org_id FROM repositories WHERE path = :path),"
                         + " (SELECT id FROM orgs WHERE name = :name AND deleted_at IS NULL))")
@@ -252,7 +255,7 @@ final class Repositories implements RegistryCatalog {
                 .findOne();
     }
 
-    /** As much of it as a decision about this manifest and this tag needs. */
+    /** Loads only the part of the state that concerns this manifest and this tag. */
     private static RepositoryState present(Handle handle, String id, @Nullable OciDigest digest, String tag) {
         Optional<OciDigest> tagged = handle.createQuery(
                         "SELECT digest FROM repository_tags WHERE repository_id = :id AND tag = :tag")

@@ -3,7 +3,7 @@ package dev.vt.control.apps.registry;
 import dev.vt.images.OciDigest;
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of a repository; names and parts are checked already. */
+/** The commands that a repository accepts. The caller has validated names and blobs. */
 sealed interface RepositoryCommand {
     /** @param tag null if the manifest was pushed by its digest */
     record Push(

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Pure: state and command in, events or a refusal out. */
+/** Decides the events or the refusal for a repository command. Pure. */
 final class RepositoryDecider {
     private RepositoryDecider() {}
 

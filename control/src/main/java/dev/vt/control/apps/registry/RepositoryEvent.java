@@ -3,19 +3,19 @@ package dev.vt.control.apps.registry;
 import dev.vt.images.OciDigest;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a repository. */
+/** The events of a repository. */
 sealed interface RepositoryEvent {
     record Created(String path) implements RepositoryEvent {}
 
     /**
-     * There is this manifest, whatever was before; so pushes at the same time need no order.
+     * The manifest exists, regardless of the previous state, so concurrent pushes need no ordering.
      *
-     * @param tag points at it now; null if no tag was given
+     * @param tag the tag that now points to it; null if none was given
      */
     record ManifestPushed(PushedManifest manifest, @Nullable String tag) implements RepositoryEvent {}
 
     record TagDeleted(String tag) implements RepositoryEvent {}
 
-    /** With all tags that point at it. */
+    /** The manifest and all tags that point to it are deleted. */
     record ManifestDeleted(OciDigest digest) implements RepositoryEvent {}
 }

@@ -11,8 +11,9 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code repository.*} → the core views {@code repositories}, {@code repository_manifests}, {@code repository_blobs} and
- * {@code repository_tags}. A deleted manifest keeps its row and blobs: releases may go on naming it.
+ * Projects {@code repository.*} events into the core views {@code repositories}, {@code repository_manifests},
+ * {@code repository_blobs} and {@code repository_tags}. A deleted manifest retains its row and blobs, because releases
+ * may still reference it.
  */
 final class RepositoryProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of("repositories", "path text COLLATE \"C\" NOT NULL")

@@ -6,7 +6,7 @@ import dev.vt.images.client.RegistryTrust;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The body of a login. */
+/** The request body of a registry login. */
 record LoginRequest(
         @Nullable String host,
         @Nullable String username,

@@ -10,7 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Objects;
 
-/** A login as the view has it, and the events that change it. */
+/** A row of the {@code registry_logins} view, and the events that change it. */
 record RegistryLogin(AggregateRow row, RegistryHost host) {
     static final String KIND = "registry_login";
     static final String CREATED = "registry_login.created";

@@ -12,7 +12,7 @@ import dev.vt.eventlog.Projection;
 import dev.vt.images.RegistryHost;
 import java.util.List;
 
-/** Registers the resource type. */
+/** Registers the endpoints, events, view and reconciler of registry logins. */
 public final class RegistryLoginFeature implements Feature {
     /** Tries a login at its registry. */
     @FunctionalInterface

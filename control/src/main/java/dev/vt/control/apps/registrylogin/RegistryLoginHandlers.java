@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** HTTP: parse, verify, store, view. */
+/** The HTTP endpoints of registry logins. */
 final class RegistryLoginHandlers {
     private static final String PATH = "/v1/orgs/{org_id}/registry-logins";
     private static final String SET = "registry_logins.set";
@@ -47,7 +47,8 @@ final class RegistryLoginHandlers {
         Access write = Access.org("secrets:write");
         return List.of(
                 Endpoint.list("registry_logins.list", PATH, Access.org("secrets:read-metadata"), Set.of(), this::list),
-                // Repeating it is safe without a key, and a key would store a hash of the body with its password.
+                // No idempotency key: the request is safe to repeat, and a key would store a hash of the body with its
+                // password.
                 Endpoint.post(SET, PATH, write, this::set).withoutKey().audited(),
                 Endpoint.delete(DELETE, PATH + "/{registry_login_id}", write, this::delete)
                         .audited());

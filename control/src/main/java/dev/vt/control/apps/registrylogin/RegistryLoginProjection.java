@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** {@code registry_login.*} → the core view {@code registry_logins}. */
+/** Projects {@code registry_login.*} events into the core view {@code registry_logins}. */
 final class RegistryLoginProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of("registry_logins", "host text COLLATE \"C\" NOT NULL")
             .indexedBy("org_id");

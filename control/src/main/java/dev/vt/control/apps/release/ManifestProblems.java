@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The validator of the command line, its findings as a problem. */
+/** Validates a manifest with the same validator as the CLI, and converts its findings to a problem. */
 public final class ManifestProblems {
     private ManifestProblems() {}
 

@@ -16,7 +16,7 @@ import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.List;
 
-/** Resolves with the registry client. Thread-safe. */
+/** Resolves image references with the registry client. Thread-safe. */
 public final class RegistryImageLookup implements ImageSource {
     private final RegistryClient registries;
     private final ImageResolver resolver;

@@ -8,7 +8,7 @@ import dev.vt.manifest.Manifest;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** A release as the view shows it. */
+/** A row of the {@code releases} view. */
 public record Release(
         AggregateRow row,
         int number,
@@ -39,7 +39,7 @@ public record Release(
         return new AggregateKey("release", id);
     }
 
-    /** Without the manifest and the image configuration, as in lists. */
+    /** Returns the form used in lists, without the manifest and the image configuration. */
     static ObjectNode summary(ResultSet row) throws SQLException {
         ObjectNode out = AggregateRow.of(row).json();
         out.put("number", row.getInt("number"))

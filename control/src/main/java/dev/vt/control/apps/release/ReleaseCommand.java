@@ -2,11 +2,11 @@ package dev.vt.control.apps.release;
 
 import dev.vt.manifest.Manifest;
 
-/** What may be asked of a release. */
+/** The commands that a release accepts. */
 sealed interface ReleaseCommand {
     /**
-     * @param imageRef as a person wrote it
-     * @param manifest valid
+     * @param imageRef the reference as the user wrote it
+     * @param manifest a validated manifest
      */
     record Create(String imageRef, ReleaseImage image, Manifest manifest) implements ReleaseCommand {}
 }

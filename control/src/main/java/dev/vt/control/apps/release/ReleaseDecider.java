@@ -3,15 +3,15 @@ package dev.vt.control.apps.release;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 
-/** Pure: state, command and facts in, events or a refusal out. */
+/** Decides the events or the refusal for a release command. Pure. */
 final class ReleaseDecider {
-    /** The whole event must stay below 256 KiB (state.md §1). */
+    /** The whole event must stay below the event log's limit of 256 KiB. */
     private static final int MAX_CONFIG_BYTES = 64 << 10;
 
     /**
-     * @param known the app's release of the same content, {@link ReleaseState.Absent} if there is none
-     * @param nextNumber of the app
-     * @param configBytes size of the image configuration
+     * @param known the app's release with the same content, or {@link ReleaseState.Absent}
+     * @param nextNumber the app's next release number
+     * @param configBytes the size of the image configuration
      */
     record Facts(ReleaseState known, int nextNumber, int configBytes) {}
 
@@ -24,7 +24,7 @@ final class ReleaseDecider {
                     yield Decision.unchanged();
                 }
                 if (!(state instanceof ReleaseState.Absent)) {
-                    yield Decision.refuse(ErrorCode.INVALID_STATE, "the release exists");
+                    yield Decision.refuse(ErrorCode.INVALID_STATE, "the release already exists");
                 }
                 if (facts.configBytes() > MAX_CONFIG_BYTES) {
                     yield Decision.refuse(

@@ -7,7 +7,7 @@ import dev.vt.kernel.Json;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What differs between two releases, by JSON pointer into image and manifest. */
+/** Lists the differences between two releases, as JSON pointers into the image and the manifest. */
 final class ReleaseDiff {
     private ReleaseDiff() {}
 

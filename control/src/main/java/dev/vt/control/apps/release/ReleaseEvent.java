@@ -2,8 +2,8 @@ package dev.vt.control.apps.release;
 
 import dev.vt.manifest.Manifest;
 
-/** What happened to a release (state.md §3). */
+/** The events of a release. */
 sealed interface ReleaseEvent {
-    /** @param number from 1, dense per app */
+    /** @param number consecutive within the app, from 1 */
     record Created(int number, String imageRef, ReleaseImage image, Manifest manifest) implements ReleaseEvent {}
 }

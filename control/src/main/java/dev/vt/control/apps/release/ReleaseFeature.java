@@ -9,7 +9,7 @@ import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
 
-/** Registers the noun. */
+/** Registers the endpoints, events and view of releases. */
 public final class ReleaseFeature implements Feature {
     private final ReleaseHandlers handlers;
 

@@ -25,9 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of releases. */
 final class ReleaseHandlers {
-    /** Body of a creation; the reference of the manifest counts if there is no other. */
+    /** The request body that creates a release. Without {@code imageRef}, the manifest's reference is used. */
     record Create(@Nullable String imageRef, @Nullable String manifest) {}
 
     private static final String PATH = "/v1/orgs/{org_id}/apps/{app_id}/releases";
@@ -84,7 +84,7 @@ final class ReleaseHandlers {
         String reference =
                 Optional.ofNullable(body.imageRef()).or(manifest::imageRef).orElse("");
         new Checks()
-                .that(!reference.isEmpty(), "/image_ref", "is required: the manifest has no image.ref either")
+                .that(!reference.isEmpty(), "/image_ref", "is required because the manifest has no image.ref")
                 .done();
         ImageOnce image = new ImageOnce(call, reference);
         return mutations.run(
@@ -114,7 +114,7 @@ final class ReleaseHandlers {
                         key, ReleaseEventCodec.type(event), app.owner(), ReleaseEventCodec.payload(event)));
         if (created) {
             draft.target(key, 0)
-                    .require(new Precondition.Alive(app.key()), ErrorCode.NOT_FOUND, "the app is gone")
+                    .require(new Precondition.Alive(app.key()), ErrorCode.NOT_FOUND, "the app is deleted")
                     .race(new Precondition.Claim(
                             "release_content:" + app.id(),
                             ReleaseContent.key(command.image(), command.manifest()),
@@ -130,7 +130,7 @@ final class ReleaseHandlers {
         return id -> releases.find(call.org(), id).map(Release::json);
     }
 
-    /** Asks the registry at the first attempt only, and not at all for a replay. */
+    /** Resolves the image lazily and once, so that retries and idempotent replays do not query the registry. */
     private final class ImageOnce {
         private final Call call;
         private final String reference;

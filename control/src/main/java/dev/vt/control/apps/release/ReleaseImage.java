@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
 /**
- * What an image reference meant when a release was made.
+ * The image that a reference resolved to when a release was created.
  *
- * @param digest what the tag named: an index, or the one manifest
- * @param platforms per platform the manifest that nodes pull; never empty
- * @param config how the image runs: entrypoint, cmd, env, working_dir, user, stop_signal, exposed_ports
+ * @param digest the digest that the tag pointed to: an index or a single manifest
+ * @param platforms the manifest that nodes pull for each platform; never empty
+ * @param config the image's runtime configuration: entrypoint, cmd, env, working_dir, user, stop_signal, exposed_ports
  */
 public record ReleaseImage(String digest, List<PlatformDigest> platforms, JsonNode config) {
     public ReleaseImage {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** {@code release.*} → the core view {@code releases}; documents are kept as RFC 8785 text. */
+/** Projects {@code release.*} events into the core view {@code releases}. JSON is stored in RFC 8785 form. */
 final class ReleaseProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "releases",

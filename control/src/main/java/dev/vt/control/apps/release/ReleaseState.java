@@ -1,6 +1,6 @@
 package dev.vt.control.apps.release;
 
-/** What a release is, by its events. */
+/** The state of a release. */
 sealed interface ReleaseState {
     record Absent() implements ReleaseState {}
 

@@ -7,7 +7,7 @@ import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.Manifest;
 import java.util.Optional;
 
-/** What other nouns may know of releases. Thread-safe. */
+/** The facade for releases. Thread-safe. */
 public final class Releases {
     private final StateReader state;
 
@@ -28,7 +28,7 @@ public final class Releases {
         return find(org, id).orElseThrow(Refusals::notFound);
     }
 
-    /** The app's release of this content: there is at most one. */
+    /** Finds the app's release with this content. There is at most one. */
     public Optional<Release> findSame(String appId, ReleaseImage image, Manifest manifest) {
         String content = ReleaseContent.key(image, manifest);
         return state.read(handle -> handle.createQuery("""

@@ -1,15 +1,16 @@
 /**
- * A release: an image pinned by digest and a manifest, together immutable (DECISIONS 2). It belongs to an app and fits all its
- * environments; a deploy brings it into one.
+ * Releases. A release is an immutable pair of a manifest and an image pinned by digest. It belongs to an app and can be
+ * deployed to any of its environments.
  *
  * <pre>
  * Absent ──Create──► Released
  * </pre>
  *
- * <p>Invariants: numbers of an app have no holes; an app has one release per (image digest, manifest hash), so creating it again
- * answers the one that is there. A release is never changed or deleted: rollbacks need it.
+ * <p>Invariants: an app's release numbers are consecutive. An app has one release per image digest and manifest hash,
+ * so creating it again returns the existing one. A release is never changed or deleted, because rollbacks need it.
  *
- * <p>The tag is resolved here, once, by {@link dev.vt.control.apps.release.ImageLookup}; what a tag points at later does not matter.
+ * <p>{@link dev.vt.control.apps.release.ImageLookup} resolves the tag once, at creation. Moving the tag later has no
+ * effect.
  */
 @NullMarked
 package dev.vt.control.apps.release;

@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Pure: facts and command in, events or a refusal out. */
+/** Decides the events or the refusal for a scale or restart command. Pure. */
 final class ScaleDecider {
     /**
-     * @param limits of the process types that shall run
-     * @param stored the scales that are set
-     * @param restartId for a restart
-     * @param single process types with volumes, which have at most one instance (storage.md ST5)
-     * @param scheduled process types that run as scheduled tasks
+     * @param limits the scaling limits of the deployed process types
+     * @param stored the scales that have been set
+     * @param restartId the id to use for a restart
+     * @param single the process types with volumes, which have at most one instance
+     * @param scheduled the process types that run as scheduled tasks
      */
     record Facts(
             SortedMap<String, Scaling> limits,
@@ -59,7 +59,7 @@ final class ScaleDecider {
             }
             if (replicas > 1 && facts.single().contains(process)) {
                 return Decision.refuse(
-                        ErrorCode.VOLUME_REPLICA_LIMIT, process + " has a volume, and so at most one instance");
+                        ErrorCode.VOLUME_REPLICA_LIMIT, process + " has a volume, so it can have at most one instance");
             }
             if (!limits.allows(replicas)) {
                 return Decision.refuse(outOfRange(process, replicas, limits));

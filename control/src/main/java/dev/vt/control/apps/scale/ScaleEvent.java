@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What happened (state.md §3); events of the environment. */
+/** The scale and restart events. They belong to the environment aggregate. */
 sealed interface ScaleEvent {
     /**
-     * @param desired by process type; only those that change
+     * @param desired the instance count of each process type that changes
      * @param source {@code api} or {@code manifest}
      */
     record ScaleSet(SortedMap<String, Integer> desired, String source) implements ScaleEvent {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Registers the noun. */
+/** Registers the endpoints, events and view of scales and restarts. */
 public final class ScaleFeature implements Feature {
     private final ScaleHandlers handlers;
 

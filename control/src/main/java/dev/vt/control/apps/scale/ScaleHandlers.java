@@ -33,15 +33,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of scales and restarts. */
 final class ScaleHandlers {
-    /** One process type of a body. */
+    /** The requested scale of one process type. */
     record ProcessScale(
             @Nullable String processType, @Nullable Integer desired) {}
 
     record ScaleBody(@Nullable List<ProcessScale> scales) {}
 
-    /** Null or empty: all process types. */
+    /** The request body of a restart. Null or empty means all process types. */
     record RestartBody(@Nullable List<String> processTypes) {}
 
     private static final String SCALE = "/v1/orgs/{org_id}/envs/{env_id}/scale";
@@ -104,7 +104,7 @@ final class ScaleHandlers {
                 id -> Optional.of(json(call.org(), id)));
     }
 
-    /** K18: the increase must fit; the scheduler asks again for each instance. */
+    /** Checks the increase against the org's quota. The scheduler checks again for each instance. */
     private void requireQuota(
             Draft draft, Env env, SortedMap<String, Integer> wanted, SortedMap<String, Integer> stored) {
         long instances = 0;
@@ -208,7 +208,7 @@ final class ScaleHandlers {
         return envs.require(call.org(), call.pathParameter("env_id"));
     }
 
-    /** What is stored, allowed and wanted of each process type that shall run. */
+    /** Returns the stored scale, the limits and the effective scale of each deployed process type. */
     private ObjectNode json(OrgScope org, String envId) {
         Env env = envs.require(org, envId);
         SortedMap<String, Integer> stored = scales.of(env.id());

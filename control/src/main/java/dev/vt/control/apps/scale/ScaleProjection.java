@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
-/** {@code env.scale_set} → the core view {@code env_scale}. */
+/** Projects {@code env.scale_set} events into the core view {@code env_scale}. */
 final class ScaleProjection implements Projection {
     @Override
     public String name() {

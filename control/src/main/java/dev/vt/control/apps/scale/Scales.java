@@ -6,7 +6,7 @@ import dev.vt.eventlog.NewEvent;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What other nouns may know of scales. Thread-safe. */
+/** The facade for scales. Thread-safe. */
 public final class Scales {
     private final StateReader state;
 
@@ -27,7 +27,7 @@ public final class Scales {
         return out;
     }
 
-    /** What a deploy appends when its manifest no longer allows some stored scales (M5). */
+    /** Returns the event that a deploy appends when its manifest no longer allows some stored scales. */
     public NewEvent clamped(Env env, SortedMap<String, Integer> allowed) {
         ScaleEvent event = new ScaleEvent.ScaleSet(allowed, "manifest");
         return new NewEvent(env.key(), ScaleEventCodec.type(event), env.owner(), ScaleEventCodec.payload(event));

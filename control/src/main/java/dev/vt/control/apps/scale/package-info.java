@@ -1,12 +1,11 @@
 /**
- * How many instances a process type shall have, and asking for a restart: the two knobs of an environment that are turned
- * between deploys.
+ * Scaling and restarts: the two changes to an environment's processes that need no deploy.
  *
- * <p>A stored scale wins over {@code scaling.min} of the manifest and stays over deploys; a deploy whose limits no longer allow
- * it clamps it and says so in its plan (manifest.md M5). Zero is always allowed.
+ * <p>A stored scale overrides the manifest's {@code scaling.min} and persists across deploys. A deploy whose limits no
+ * longer allow it clamps it, and shows that in its plan. Zero is always allowed.
  *
- * <p>Both are events of the environment. What becomes of them is the scheduler's business: a restart is a new
- * {@code group_spec_hash} and so a normal rollout.
+ * <p>Both are events of the environment, which the scheduler acts on. A restart changes the {@code group_spec_hash} and
+ * so causes a normal rollout.
  */
 @NullMarked
 package dev.vt.control.apps.scale;

@@ -21,8 +21,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Keyed hashes of secret content under a key per org, so that equal content is recognised and short values cannot be guessed
- * from what is stored (SE3). The key is wrapped in a side record, made with the org's first secret. Thread-safe.
+ * Computes fingerprints of secret content with a per-org HMAC key, so that equal content is recognized but short values
+ * cannot be guessed from stored data. The key is created with the org's first secret and stored wrapped in a side
+ * record. Thread-safe.
  */
 final class OrgFingerprints {
     private static final String KIND = "wrapped_key";
@@ -30,7 +31,7 @@ final class OrgFingerprints {
     @JsonNaming(SnakeCaseStrategy.class)
     private record WrappedKey(String masterKeyId, byte[] wrapped) {}
 
-    /** An org's key while it is in use. */
+    /** An org's unwrapped key. Closing it wipes the key. */
     static final class OrgKey implements AutoCloseable {
         private final byte[] key;
 
@@ -38,7 +39,7 @@ final class OrgFingerprints {
             this.key = key;
         }
 
-        /** {@code hmac-sha256:} and the hash in hexadecimal. */
+        /** Returns {@code hmac-sha256:} followed by the hash in hexadecimal. */
         String fingerprint(SecretBytes canonical) {
             return "hmac-sha256:" + HexFormat.of().formatHex(hmac(canonical.reveal()));
         }
@@ -72,7 +73,7 @@ final class OrgFingerprints {
         this.random = random;
     }
 
-    /** The org's key; the first use adds it to the draft. */
+    /** Returns the org's key. On first use, creates it and adds it to the draft. */
     OrgKey key(Draft draft, String orgId) {
         return find(orgId).orElseGet(() -> {
             byte[] key = new byte[Sealing.KEY_BYTES];
@@ -84,7 +85,7 @@ final class OrgFingerprints {
         });
     }
 
-    /** Empty before the org's first secret. */
+    /** Returns empty if the org has never stored a secret. */
     Optional<OrgKey> find(String orgId) {
         Optional<SideRecord> record = state.side(KIND, record(orgId));
         return record.map(found -> {

@@ -10,12 +10,15 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 
 /**
- * The content of a {@code secret_material} record: a canonical file, encrypted with a data key of its own, which the master key
- * wraps (secrets.md §3). Jackson writes byte arrays as base64.
+ * The content of a {@code secret_material} record: a canonical file, encrypted with its own data key, which the master
+ * key wraps. Jackson writes byte arrays as base64.
  */
 @JsonNaming(SnakeCaseStrategy.class)
 record SealedMaterial(String cipher, String masterKeyId, byte[] wrappedKey, byte[] ciphertext) {
-    /** What the material belongs to; all of it is authenticated, so material moved elsewhere does not open (SE6). */
+    /**
+     * Identifies the version that the material belongs to. All of it is authenticated, so material copied to another
+     * version cannot be decrypted.
+     */
     record Place(String orgId, String envId, String bundleId, String versionId, String fingerprint) {
         byte[] context() {
             return Sealing.context("vt-secrets-v1", orgId, envId, bundleId, versionId, fingerprint);
@@ -39,8 +42,8 @@ record SealedMaterial(String cipher, String masterKeyId, byte[] wrappedKey, byte
 
     /**
      * @return the canonical file; the caller closes it
-     * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if its master key is not here
-     * @throws dev.vt.control.crypto.masterkey.SealBrokenException if it is not this place's material
+     * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException if this server lacks its master key
+     * @throws dev.vt.control.crypto.masterkey.SealBrokenException if the material belongs to another version
      */
     SecretBytes open(Place place, KeyWrapper wrapper) {
         if (!cipher.equals(Sealing.CIPHER)) {

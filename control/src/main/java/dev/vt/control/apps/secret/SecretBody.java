@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a request with values, read by a streaming parser straight into {@link SecretBytes}, so that no value becomes a
- * string: {@code {"values": {"KEY": {"base64": "…"} or null}, "if_version": 3}}. One thread; the reader closes it.
+ * A request body that contains secret values: {@code {"values": {"KEY": {"base64": "…"} or null}, "if_version": 3}}. A
+ * streaming parser reads the values directly into {@link SecretBytes}, so that none becomes a string. Used by one
+ * thread, which must close it.
  */
 final class SecretBody implements AutoCloseable {
     private final Map<String, @Nullable SecretBytes> values = new TreeMap<>();
@@ -30,7 +31,10 @@ final class SecretBody implements AutoCloseable {
 
     private SecretBody() {}
 
-    /** @param known the members this request may have, of values, set, if_version, key, value, generate, show_once */
+    /**
+     * @param known the members that this request allows: a subset of values, set, if_version, key, value, generate and
+     *     show_once
+     */
     static SecretBody parse(byte[] body, Set<String> known) {
         SecretBody parsed = new SecretBody();
         try (JsonParser parser = Json.MAPPER.getFactory().createParser(body)) {
@@ -38,11 +42,11 @@ final class SecretBody implements AutoCloseable {
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
                 parsed.member(parser, known);
             }
-            expect(parser.nextToken() == null, "the body must be one JSON object");
+            expect(parser.nextToken() == null, "the body must be a single JSON object");
             return parsed;
         } catch (JsonParseException e) {
             parsed.close();
-            // Not the parser's own words: they quote the input.
+            // Do not use the parser's message, which quotes the input.
             throw malformed("the body is not JSON: line " + e.getLocation().getLineNr());
         } catch (IOException e) {
             parsed.close();
@@ -87,7 +91,7 @@ final class SecretBody implements AutoCloseable {
         return parser.getIntValue();
     }
 
-    /** {@code {"base64": "…"}}. */
+    /** Parses {@code {"base64": "…"}}. */
     private static SecretBytes secret(JsonParser parser) throws IOException {
         expect(
                 parser.currentToken() == JsonToken.START_OBJECT
@@ -109,7 +113,7 @@ final class SecretBody implements AutoCloseable {
         return secret;
     }
 
-    /** By variable; null: remove it. Wiped with this body. */
+    /** Returns the values by variable name; null means remove. They are wiped when this body is closed. */
     Map<String, @Nullable SecretBytes> values() {
         return values;
     }

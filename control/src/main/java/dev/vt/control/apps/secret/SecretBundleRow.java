@@ -6,9 +6,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * The bundle of an environment as the view shows it.
+ * A row of the {@code secret_bundles} view: the secret bundle of one environment.
  *
- * @param currentVersionId what new instances get
+ * @param currentVersionId the version that new instances receive
  */
 record SecretBundleRow(AggregateRow row, String currentVersionId) {
     static SecretBundleRow of(ResultSet row) throws SQLException {

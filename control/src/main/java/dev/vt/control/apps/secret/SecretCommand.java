@@ -2,14 +2,14 @@ package dev.vt.control.apps.secret;
 
 import java.util.List;
 
-/** What may be asked of a secret bundle; the values themselves are sealed beside the decision. */
+/** The commands that a secret bundle accepts. They carry no values; the handler encrypts those separately. */
 sealed interface SecretCommand {
     /**
-     * Makes a content current.
+     * Makes new content current.
      *
      * @param cause {@code set}, {@code unset} or {@code import}
-     * @param fingerprint of the new canonical file
-     * @param keys its names, sorted
+     * @param fingerprint the fingerprint of the new canonical file
+     * @param keys the variable names, sorted
      */
     record Write(String cause, String fingerprint, List<String> keys) implements SecretCommand {
         public Write {
@@ -17,6 +17,10 @@ sealed interface SecretCommand {
         }
     }
 
-    /** States that the environment needs no secrets. {@code fingerprint}: of the empty file. */
+    /**
+     * Confirms that the environment needs no secrets.
+     *
+     * @param fingerprint the fingerprint of the empty file
+     */
     record ConfirmNone(String fingerprint) implements SecretCommand {}
 }

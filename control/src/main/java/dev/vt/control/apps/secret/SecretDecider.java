@@ -6,14 +6,14 @@ import dev.vt.kernel.Problem;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Pure: state, command and a new version id in, events or a refusal out. */
+/** Decides the events or the refusal for a secret bundle command. Pure. */
 final class SecretDecider {
     static final String FORMAT = "platform_env_v1";
     static final String CONFIRM_NONE = "confirm_none";
 
     private SecretDecider() {}
 
-    /** @param newVersionId for the version, if there is to be one */
+    /** @param newVersionId the id to use if the command creates a version */
     static Decision<SecretEvent> decide(SecretState state, SecretCommand command, String newVersionId) {
         return switch (command) {
             case SecretCommand.Write(String cause, String fingerprint, List<String> keys) ->

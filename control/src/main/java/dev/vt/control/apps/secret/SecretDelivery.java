@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Opens material for the node plane. Whether the asking node holds an instance of this version now is the caller's check (SE4),
- * and so is the audit record. Thread-safe.
+ * Decrypts secrets for delivery to nodes. The caller must check that the requesting node currently runs an instance
+ * with this version, and must write the audit record. Thread-safe.
  */
 public final class SecretDelivery {
     private final Secrets secrets;
@@ -24,7 +24,8 @@ public final class SecretDelivery {
     }
 
     /**
-     * The canonical file of a version, to be closed after sending; empty if there is no such version or it is shredded.
+     * Returns the canonical file of a version, or empty if the version is unknown or shredded. The caller closes it
+     * after sending.
      *
      * @throws dev.vt.control.crypto.masterkey.MasterKeyUnavailableException {@code master_key_unavailable}
      * @throws dev.vt.control.crypto.masterkey.SealBrokenException {@code decrypt_failed}
@@ -38,7 +39,7 @@ public final class SecretDelivery {
             return kept(versionId).map(open);
         } catch (SecretVault.NoMaterialException e) {
             if (kept(versionId).isEmpty()) {
-                return Optional.empty(); // shredded between the two looks
+                return Optional.empty(); // shredded between the two reads
             }
             throw e;
         }
@@ -48,12 +49,12 @@ public final class SecretDelivery {
         return secrets.version(versionId).filter(version -> !version.shredded());
     }
 
-    /** The version that is current in an environment. */
+    /** Returns the id of an environment's current version. */
     public Optional<String> current(String envId) {
         return secrets.current(envId).map(SecretVersion::id);
     }
 
-    /** As {@link #open(String)}, with these variables only. */
+    /** Like {@link #open(String)}, but includes only the matching variables. */
     public Optional<SecretBytes> open(String versionId, Predicate<String> wanted) {
         return read(versionId, version -> {
             try (SecretBundle all = vault.openBundle(version)) {
@@ -66,7 +67,10 @@ public final class SecretDelivery {
         });
     }
 
-    /** The current variables of an environment, to be closed; none before the first version. */
+    /**
+     * Returns an environment's current variables, which are empty before the first version. The caller closes the
+     * result.
+     */
     public SecretBundle bundle(String envId) {
         return secrets.current(envId).map(vault::openBundle).orElseGet(SecretBundle::empty);
     }

@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Works out new contents of a bundle from old ones. Pure but for wiping. */
+/** Computes the new content of a secret bundle, and compares contents. Pure, except that it wipes temporary values. */
 final class SecretEdit {
     /** @param same names whose values are equal in both */
     record Comparison(List<String> added, List<String> removed, List<String> changed, List<String> same) {}
 
     private SecretEdit() {}
 
-    /** All of these values and nothing else. */
+    /** Returns a bundle with exactly these values. */
     static SecretBundle replaced(Map<String, @Nullable SecretBytes> values) {
         Map<String, SecretBytes> copy = new TreeMap<>();
         values.forEach((key, value) -> {
@@ -33,7 +33,7 @@ final class SecretEdit {
         return accepted(copy);
     }
 
-    /** The old values with these set and, where null, unset. */
+    /** Returns the old values with these applied; a null value removes the variable. */
     static SecretBundle patched(SecretBundle old, Map<String, @Nullable SecretBytes> values) {
         Map<String, @Nullable SecretBytes> merged = new TreeMap<>(old.values());
         merged.putAll(values);

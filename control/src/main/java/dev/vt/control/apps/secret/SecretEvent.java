@@ -2,15 +2,15 @@ package dev.vt.control.apps.secret;
 
 import java.util.List;
 
-/** What happened to a secret bundle (state.md §3). */
+/** The events of a secret bundle. */
 sealed interface SecretEvent {
     record Created(String format) implements SecretEvent {}
 
     /**
-     * @param number from 1, dense per bundle
+     * @param number consecutive within the bundle, from 1
      * @param cause {@code set}, {@code unset}, {@code import} or {@code confirm_none}
-     * @param fingerprint HMAC of the canonical file under the org's key
-     * @param keys names only, sorted
+     * @param fingerprint the HMAC of the canonical file under the org's key
+     * @param keys the variable names, sorted
      */
     record VersionSet(String versionId, int number, String cause, String fingerprint, List<String> keys)
             implements SecretEvent {

@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Registers the noun. */
+/** Registers the endpoints, events, views and reconciler of secrets. */
 public final class SecretFeature implements Feature {
     private final SecretHandlers handlers;
     private final Secrets secrets;
     private final SecretShredder shredder;
 
     /**
-     * @param used whether an instance has this version
-     * @param outcomes is told of each request to change secrets: {@code ok} or {@code refused}
+     * @param used tests whether an instance uses a version
+     * @param outcomes receives the result of each request to change secrets: {@code ok} or {@code refused}
      */
     public SecretFeature(
             Mutations mutations,

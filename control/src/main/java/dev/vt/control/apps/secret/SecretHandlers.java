@@ -47,18 +47,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** HTTP: parse, dispatch, view. Bodies of these routes hold values: they are never logged or quoted. */
+/** The HTTP endpoints of secrets. Their request bodies contain values, and are never logged or quoted. */
 final class SecretHandlers {
-    /** Body of a rollback. */
+    /** The request body of a rollback. */
     record Rollback(@Nullable Integer number) {}
 
-    /** Body of a confirmation: none. */
+    /** The empty request body of {@code confirm-none}. */
     record ConfirmNone() {}
 
     private static final Logger log = LoggerFactory.getLogger(SecretHandlers.class);
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/secrets";
 
-    /** 256 KiB of content grow by a third in base64, and names and braces come on top. */
+    /** Allows for 256 KiB of content, which grows by a third in base64, plus names and JSON syntax. */
     private static final int MAX_BODY = 512 << 10;
 
     private static final int MAX_GENERATED = 1024;
@@ -119,20 +119,22 @@ final class SecretHandlers {
                         .audited());
     }
 
-    /** SE8: without the master key everything but secrets is served. */
+    /**
+     * Turns a missing master key into an API error. Without the key, the server still serves everything except secrets.
+     */
     private static Handler guarded(Handler handler) {
         return call -> {
             try {
                 return handler.handle(call);
             } catch (MasterKeyUnavailableException e) {
-                log.warn("secrets cannot be opened reason=master_key_unavailable", e);
+                log.warn("cannot decrypt secrets reason=master_key_unavailable", e);
                 throw new ProblemException(
-                        Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "this server has not the key that seals secrets"));
+                        Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "this server does not have the master key that encrypts secrets"));
             }
         };
     }
 
-    /** One that changes secrets. */
+    /** Wraps a handler that changes secrets, and counts its outcomes. */
     private Handler counted(Handler handler) {
         Handler guarded = guarded(handler);
         return call -> {
@@ -165,8 +167,8 @@ final class SecretHandlers {
                     .that(
                             !body.values().isEmpty(),
                             "/values",
-                            "has no variables; to state that none are needed, confirm-none")
-                    .that(body.values().values().stream().noneMatch(Objects::isNull), "/values", "must not hold null")
+                            "has no variables; use confirm-none to confirm that none are needed")
+                    .that(body.values().values().stream().noneMatch(Objects::isNull), "/values", "must not contain null")
                     .done();
             return write(call, "import", body.ifVersion(), old -> SecretEdit.replaced(body.values()));
         }
@@ -207,7 +209,7 @@ final class SecretHandlers {
         }
     }
 
-    /** As many random bytes as asked for, as base64url text; empty if none were asked for. */
+    /** Generates the requested number of random bytes as base64url text; empty if none were requested. */
     private SecretBytes generate(SecretBody body) {
         Integer size = body.generate();
         new Checks()
@@ -295,7 +297,9 @@ final class SecretHandlers {
         return out;
     }
 
-    /** Two versions of the environment, or another environment's current one against this one's; by names only. */
+    /**
+     * Compares two versions of the environment, or another environment's version with this one's. Returns names only.
+     */
     private Reply diff(Call call) {
         Env env = env(call);
         Optional<Env> other = call.parameter("from_env_id").map(id -> envs.require(call.org(), id));
@@ -311,7 +315,7 @@ final class SecretHandlers {
         }
     }
 
-    /** Of one version, to be closed; 0 is what there was before the first. */
+    /** Returns the content of one version; version 0 is empty. The caller closes the result. */
     private SecretBundle content(Env env, int number) {
         if (number == 0) {
             return SecretBundle.empty();
@@ -329,7 +333,7 @@ final class SecretHandlers {
         return write(call, cause, ifVersion, edit, null);
     }
 
-    /** @param showOnce a generated value for the answer, or null */
+    /** @param showOnce a generated value to include in the response, or null */
     private Reply write(
             Call call,
             String cause,
@@ -389,7 +393,7 @@ final class SecretHandlers {
                         canonical,
                         new SealedMaterial.Place(call.org().orgId(), env.id(), bundleId, versionId, fingerprint),
                         random);
-                draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is gone")
+                draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is deleted")
                         .race(new Precondition.Claim("secret_bundle_env", env.id(), key))
                         .id("secret_version", versionId)
                         .change(Change.update(
@@ -402,7 +406,7 @@ final class SecretHandlers {
         }
     }
 
-    /** The current values, to be closed; none before the first version. */
+    /** Returns the current values, which are empty before the first version. The caller closes the result. */
     private SecretBundle content(Env env) {
         return secrets.current(env.id()).map(vault::openBundle).orElseGet(SecretBundle::empty);
     }
@@ -441,7 +445,7 @@ final class SecretHandlers {
         return out;
     }
 
-    /** Empty if the master key is not here: names are known without it. */
+    /** Returns an empty map if the master key is unavailable. Names can be listed without it. */
     private Map<String, Integer> sizes(SecretVersion version) {
         try (SecretBundle bundle = vault.openBundle(version)) {
             Map<String, Integer> sizes = new TreeMap<>();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** {@code secret_bundle.*} → the core views {@code secret_bundles} and {@code secret_versions}. */
+/** Projects {@code secret_bundle.*} events into the core views {@code secret_bundles} and {@code secret_versions}. */
 final class SecretProjection implements Projection {
     private static final AggregateTable BUNDLES = AggregateTable.of(
                     "secret_bundles",

@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Shreds the values of versions that nobody needs (secrets.md §2): all but the current one, the last ten before it, and those that an instance
- * still has. Of a deleted environment nothing is kept once its instances are gone. Names and fingerprints stay.
+ * Destroys the values of old secret versions. It retains the current version, the ten before it, and any that an
+ * instance still uses. For a deleted environment it retains only versions still in use. Names and fingerprints are
+ * never removed.
  */
 final class SecretShredder implements Reconciler {
     static final int KEPT = 10;
@@ -27,7 +28,7 @@ final class SecretShredder implements Reconciler {
     private final SecretVault vault;
     private final Predicate<String> used;
 
-    /** @param used whether an instance has this version */
+    /** @param used tests whether an instance uses a version */
     SecretShredder(
             StateReader state, SystemMutations mutations, Secrets secrets, SecretVault vault, Predicate<String> used) {
         this.state = state;

@@ -2,11 +2,11 @@ package dev.vt.control.apps.secret;
 
 import java.util.List;
 
-/** What a bundle is, by its events. */
+/** The state of a secret bundle. */
 sealed interface SecretState {
     record Absent() implements SecretState {}
 
-    /** Made, but without a version: only between two events of one batch. */
+    /** Created but without a version. This state exists only between two events of one batch. */
     record Empty() implements SecretState {}
 
     record Current(String versionId, int number, String cause, String fingerprint, List<String> keys)

@@ -12,11 +12,11 @@ import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Seals material into side records and opens it again. Thread-safe. */
+/** Encrypts secret material into side records and decrypts it. Thread-safe. */
 final class SecretVault {
     private static final String KIND = "secret_material";
 
-    /** There is nothing of a version to open. */
+    /** Thrown when a version has no stored material. */
     static final class NoMaterialException extends IllegalStateException {
         private static final long serialVersionUID = 1L;
 
@@ -33,7 +33,7 @@ final class SecretVault {
         this.wrapper = wrapper;
     }
 
-    /** @param versions finds a version by its id; of one that was shredded nothing is left to wrap */
+    /** @param versions finds a version by its id; a shredded version has no record left to rewrap */
     static SealedRecords records(Function<String, Optional<SecretVersion>> versions) {
         return new SealedRecords(
                 KIND,
@@ -42,7 +42,7 @@ final class SecretVault {
                 (id, record) -> versions.apply(id).map(version -> place(version).context()));
     }
 
-    /** @param random for the data key */
+    /** @param random generates the data key */
     void put(Draft draft, SecretBytes canonical, SealedMaterial.Place place, SecureRandom random) {
         byte[] content = SealedMaterial.seal(canonical, place, wrapper, random).bytes();
         draft.side(new SideOperation.Put(KIND, place.versionId(), content, null));
@@ -53,16 +53,16 @@ final class SecretVault {
     }
 
     /**
-     * The canonical file of a version; the caller closes it.
+     * Returns the canonical file of a version. The caller closes it.
      *
-     * @throws NoMaterialException if the material is gone: the version was shredded since it was looked up, or the log is damaged
+     * @throws NoMaterialException if the version was shredded after it was looked up, or the log is damaged
      */
     SecretBytes open(SecretVersion version) {
         SideRecord record = state.side(KIND, version.id()).orElseThrow(() -> new NoMaterialException(version.id()));
         return SealedMaterial.parse(record.content()).open(place(version), wrapper);
     }
 
-    /** The same as variables; the caller closes them. */
+    /** Like {@link #open}, but parsed into variables. The caller closes the result. */
     SecretBundle openBundle(SecretVersion version) {
         try (SecretBytes canonical = open(version)) {
             return switch (SecretBundle.parse(canonical.reveal())) {

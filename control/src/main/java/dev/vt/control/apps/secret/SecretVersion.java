@@ -9,9 +9,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * One version of a bundle as the view shows it: names, never values.
+ * A row of the {@code secret_versions} view. It has variable names, never values.
  *
- * @param shredded whether its material is gone
+ * @param shredded whether the version's values have been destroyed
  */
 public record SecretVersion(
         String id,

@@ -3,7 +3,7 @@ package dev.vt.control.apps.secret;
 import dev.vt.control.framework.resource.StateReader;
 import java.util.Optional;
 
-/** What other nouns may know of secrets: whether there are any, and by which names. Thread-safe. */
+/** The facade for secrets. It exposes versions and variable names, never values. Thread-safe. */
 public final class Secrets {
     private final StateReader state;
 
@@ -11,7 +11,9 @@ public final class Secrets {
         this.state = state;
     }
 
-    /** What new instances of the environment get; empty before anybody set or confirmed anything: the gate is closed. */
+    /**
+     * Returns the version that new instances receive. Empty until secrets are set or confirmed, which blocks deploys.
+     */
     public Optional<SecretVersion> current(String envId) {
         return state.read(handle -> handle.createQuery("""
                         SELECT v.* FROM secret_versions v JOIN secret_bundles b ON b.current_version_id = v.id

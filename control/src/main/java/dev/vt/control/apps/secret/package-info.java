@@ -1,6 +1,6 @@
 /**
- * The secret bundle of an environment: immutable versions of a set of variables, delivered to its instances as one file
- * (secrets.md). Events hold names and a fingerprint; the values are sealed into side records.
+ * Secret bundles. An environment's bundle is a series of immutable versions of a set of variables, each delivered to
+ * instances as one file. Events hold names and a fingerprint; the values are encrypted in side records.
  *
  * <pre>
  * Absent ──Set, Import, ConfirmNone──► Current(1) ──Set, Unset, Import, Rotate, Rollback, ConfirmNone──► Current(n)
@@ -9,9 +9,10 @@
  *                                          data key ─wrap(master key)─┘
  * </pre>
  *
- * <p>Invariants: a version never changes; the same content as the current version is no new one; material opens only in the row
- * it was sealed for (SE6); sealing happens in the handler, before the append (SE7). <b>Architecture Invariant:</b> nothing here
- * answers a value over HTTP (SE5), and no value is ever in an event.
+ * <p>Invariants: a version never changes. Content equal to the current version creates no new one. Material can be
+ * decrypted only for the version that it was encrypted for. The handler encrypts values before the append.
+ *
+ * <p><b>Architecture Invariant:</b> no endpoint returns a stored value, and no event contains one.
  */
 @NullMarked
 package dev.vt.control.apps.secret;

@@ -70,7 +70,10 @@ public final class LaunchFeature implements Feature {
                 .put("hostname", domain.isEmpty() ? null : label(app.name(), env.name(), env.id()) + "." + domain));
     }
 
-    /** One DNS label, so that one wildcard record covers all apps. The suffix tells equal names of different orgs apart. */
+    /**
+     * Returns a single DNS label, so that one wildcard record covers all apps. The suffix distinguishes equal names in
+     * different orgs.
+     */
     static String label(String app, String env, String envId) {
         String readable = (app + "-" + env).replaceAll("-+", "-");
         String cut =

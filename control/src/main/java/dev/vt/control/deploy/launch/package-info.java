@@ -1,4 +1,7 @@
-/** What {@code vt launch} asks before it writes a manifest: a free hostname, and the ports of an image. It stores nothing. */
+/**
+ * The queries that {@code vt launch} makes before it writes a manifest: a default hostname, and the ports of an image.
+ * Stores nothing.
+ */
 @NullMarked
 package dev.vt.control.deploy.launch;
 

@@ -18,8 +18,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Starts a rollback where a deploy failed and its manifest says {@code auto_rollback}. Never of a rollback, and never twice for one
- * deploy: only the newest deploy of an environment is looked at (scheduler.md §7). Runs on its reconciler thread only.
+ * Rolls back a failed deploy whose manifest sets {@code auto_rollback}. It considers only the newest deploy of each
+ * environment, so it never acts twice on one deploy, and it never rolls back a rollback. Runs on its reconciler thread
+ * only.
  */
 final class AutoRollback implements Reconciler {
     private static final Duration PERIOD = Duration.ofMinutes(5);
@@ -80,7 +81,7 @@ final class AutoRollback implements Reconciler {
         }
     }
 
-    /** Whether a targeted process asks for it and there is something to go back to. */
+    /** Whether a deployed process has {@code auto_rollback} set and an earlier good release exists. */
     private boolean wanted(Deploy deploy) {
         OrgScope org = new OrgScope(Objects.requireNonNull(deploy.row().orgId()));
         Optional<Env> env = envs.find(org, Objects.requireNonNull(deploy.row().envId()))

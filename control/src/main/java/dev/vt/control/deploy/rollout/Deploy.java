@@ -14,12 +14,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A deploy as the view shows it.
+ * A row of the {@code deploys} view.
  *
- * @param processTypes all it is about, those that go included; sorted
- * @param previous release by process type, where there was one
- * @param gate null: it has no release command
- * @param applied whether it has set its desired releases
+ * @param processTypes all affected process types, including removed ones; sorted
+ * @param previous the previous release of each process type that had one
+ * @param gate null if the deploy has no release command
+ * @param applied whether the deploy has set its desired releases
  */
 public record Deploy(
         AggregateRow row,
@@ -70,7 +70,7 @@ public record Deploy(
         return new AggregateKey("deploy", id);
     }
 
-    /** Whether it waits for its release command. */
+    /** Whether the deploy is waiting for its release command. */
     boolean gated() {
         return !applied && !status.isFinal();
     }

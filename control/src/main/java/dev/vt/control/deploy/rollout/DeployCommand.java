@@ -2,15 +2,15 @@ package dev.vt.control.deploy.rollout;
 
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked. */
+/** The commands that a deploy accepts. */
 sealed interface DeployCommand {
     /**
      * Applies a plan.
      *
      * @param kind {@code deploy} or {@code rollback}
-     * @param planHash the plan the caller saw, or null
-     * @param allowDestructive whether things may be removed
-     * @param gate null: the plan has no release command
+     * @param planHash the hash of the plan that the caller reviewed, or null
+     * @param allowDestructive whether the plan may remove things
+     * @param gate null if the plan has no release command
      */
     record Start(
             String kind,
@@ -21,7 +21,7 @@ sealed interface DeployCommand {
             @Nullable DeployGate gate)
             implements DeployCommand {}
 
-    /** Of the controller, and of a newer deploy. */
+    /** A status change by the deploy controller or by a newer deploy. */
     record ChangeStatus(
             DeployStatus status,
             @Nullable String reasonCode,

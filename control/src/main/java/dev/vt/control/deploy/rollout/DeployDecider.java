@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Pure: state, command and facts in, events or a refusal out. */
+/** Decides the events or the refusal for a deploy command. Pure. */
 final class DeployDecider {
-    /** What the environment's secrets are. */
+    /** The state of the environment's secrets, which gates its deploys. */
     enum Gate {
-        /** Nobody set or confirmed anything. */
+        /** Secrets are neither set nor confirmed. */
         CLOSED,
-        /** Open, without variables. */
+        /** The user has confirmed that there are no secrets. */
         CONFIRMED_NONE,
         OPEN
     }
@@ -22,7 +22,7 @@ final class DeployDecider {
     /**
      * @param guarded whether the environment is protected
      * @param admin whether the caller is an admin of the org
-     * @param retry whether the environment's last deploy failed, so that the same content is worth another one
+     * @param retry whether the environment's last deploy failed, so that the same content may be deployed again
      */
     record Facts(String envName, Gate gate, boolean guarded, boolean admin, boolean retry) {}
 
@@ -33,7 +33,7 @@ final class DeployDecider {
             case DeployCommand.Start start ->
                 switch (state) {
                     case DeployState.Absent() -> start(start, facts);
-                    case DeployState.Started started -> Decision.refuse(ErrorCode.INVALID_STATE, "the deploy exists");
+                    case DeployState.Started started -> Decision.refuse(ErrorCode.INVALID_STATE, "the deploy already exists");
                 };
             case DeployCommand.ChangeStatus(DeployStatus status, var reason, var detail, var message) ->
                 switch (state) {
@@ -46,7 +46,7 @@ final class DeployDecider {
                                                 new DeployEvent.StatusChanged(status, reason, detail, message))
                                         : Decision.refuse(
                                                 ErrorCode.INVALID_STATE,
-                                                "a deploy that is " + now.text() + " does not become " + status.text());
+                                                "a deploy that is " + now.text() + " cannot become " + status.text());
                 };
         };
     }
@@ -54,8 +54,8 @@ final class DeployDecider {
     private static Decision<DeployEvent> start(DeployCommand.Start command, Facts facts) {
         DeployPlan plan = command.plan();
         if (command.planHash() != null && !command.planHash().equals(plan.hash())) {
-            return Decision.refuse(Problem.of(ErrorCode.PLAN_STALE, "the environment changed since the plan was made")
-                    .withHint("look at the plan again")
+            return Decision.refuse(Problem.of(ErrorCode.PLAN_STALE, "the environment has changed since the plan was created")
+                    .withHint("review the plan again")
                     .withDetails(Map.of("plan_hash", plan.hash())));
         }
         if (plan.isEmpty() && !facts.retry()) {
@@ -66,7 +66,7 @@ final class DeployDecider {
         }
         if (plan.destructive() && facts.guarded() && !facts.admin()) {
             return Decision.refuse(
-                    ErrorCode.PROTECTED_ENV, "removing things from a protected environment needs an admin of the org");
+                    ErrorCode.PROTECTED_ENV, "destructive changes to a protected environment require an admin of the org");
         }
         if (!plan.weakenings().isEmpty() && facts.guarded() && !facts.admin()) {
             return Decision.refuse(
@@ -74,11 +74,11 @@ final class DeployDecider {
                     facts.envName() + " is protected: " + String.join(" and ", plan.weakenings())
                             + " needs an admin of the org");
         }
-        // A rollback passes the gate its target passed.
+        // A rollback skips this check, because its target release has passed it.
         if (facts.gate() == Gate.CLOSED && command.kind().equals("deploy")) {
             return Decision.refuse(Problem.of(
                             ErrorCode.SECRETS_UNCONFIRMED,
-                            "nobody has said yet which secrets " + facts.envName() + " needs")
+                            "secrets for environment " + facts.envName() + " are neither set nor confirmed")
                     .withHint("vt secrets set KEY --env " + facts.envName() + ", or: vt secrets confirm --none --env "
                             + facts.envName()));
         }

@@ -5,14 +5,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a deploy (state.md §3). */
+/** The events of a deploy. */
 sealed interface DeployEvent {
     /**
      * @param kind {@code deploy} or {@code rollback}
-     * @param processTypes all it is about, those that go included; sorted
+     * @param processTypes all affected process types, including removed ones; sorted
      * @param strategy {@code rolling}, {@code replace} or {@code mixed}
-     * @param previous release by process type, where there was one
-     * @param gate null: the deploy applied its plan in the same batch
+     * @param previous the previous release of each process type that had one
+     * @param gate null if the deploy applied its plan in the same batch
      */
     record Created(
             String kind,

@@ -20,7 +20,7 @@ import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
 
-/** Registers the noun. */
+/** Registers the endpoints, events, view and reconcilers of deploys. */
 public final class DeployFeature implements Feature {
     private final DeployHandlers handlers;
     private final AutoRollback autoRollback;

@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of plans, deploys and rollbacks. */
 final class DeployHandlers {
-    /** Body of a plan: a release, or a manifest with an image. */
+    /** The request body of a plan: either a release, or a manifest with an image. */
     record PlanBody(
             @Nullable String releaseId,
             @Nullable String imageRef,
@@ -43,7 +43,7 @@ final class DeployHandlers {
             @Nullable String planHash,
             @Nullable Boolean allowDestructive) {}
 
-    /** Without a release: the last that succeeded before. */
+    /** The request body of a rollback. Without a release, it targets the previous successful one. */
     record RollbackBody(
             @Nullable String releaseId,
             @Nullable String planHash,
@@ -112,7 +112,7 @@ final class DeployHandlers {
                         (body.releaseId() == null) != (body.manifest() == null),
                         "/release_id",
                         "give either release_id or manifest")
-                .that(body.releaseId() == null || body.imageRef() == null, "/image_ref", "only goes with a manifest")
+                .that(body.releaseId() == null || body.imageRef() == null, "/image_ref", "is allowed only with a manifest")
                 .done();
         Env env = env(call);
         long head = state.head();
@@ -126,7 +126,7 @@ final class DeployHandlers {
         String reference =
                 Optional.ofNullable(body.imageRef()).or(manifest::imageRef).orElse("");
         new Checks()
-                .that(!reference.isEmpty(), "/image_ref", "is required: the manifest has no image.ref either")
+                .that(!reference.isEmpty(), "/image_ref", "is required because the manifest has no image.ref")
                 .done();
         ReleaseImage image = images.resolve(call.org(), reference);
         String appId = Objects.requireNonNull(env.row().appId());
@@ -196,7 +196,7 @@ final class DeployHandlers {
                 reader(call));
     }
 
-    /** A release of another app is as unknown here as any other. */
+    /** Reports a release of another app as not found. */
     static void requireSameApp(Env env, Release release) {
         if (!Objects.equals(env.row().appId(), release.row().appId())) {
             throw Refusals.notFound();
@@ -207,7 +207,7 @@ final class DeployHandlers {
         if (given == null) {
             return Set.of();
         }
-        Checks checks = new Checks().that(!given.isEmpty(), "/process_types", "must name at least one, or be absent");
+        Checks checks = new Checks().that(!given.isEmpty(), "/process_types", "must name at least one process type, or be absent");
         for (int i = 0; i < given.size(); i++) {
             checks.shortName("/process_types/" + i, given.get(i));
         }

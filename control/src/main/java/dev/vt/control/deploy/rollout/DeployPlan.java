@@ -8,20 +8,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a deploy would do.
+ * The changes that a deploy would make.
  *
- * @param hash the same for the same changes of the same content, whoever plans them
- * @param effectiveHash of the manifest as the environment has it
- * @param changes for people, in the order of cli.md §4
- * @param sets process types that get the release; sorted
- * @param removes process types that go; sorted
- * @param clamps scales that the manifest no longer allows, as they will be
- * @param routes of the manifest
- * @param volumes and attachments of the manifest
+ * @param hash equal for the same changes to the same content, regardless of who plans them
+ * @param effectiveHash the hash of the manifest with the environment's overrides applied
+ * @param changes shown to users, in the order release, release command, processes, scales, volumes, routes
+ * @param sets the process types that get the release; sorted
+ * @param removes the process types that are removed; sorted
+ * @param clamps the new values of the scales that the manifest no longer allows
+ * @param routes the changes to the manifest's routes
+ * @param volumes the changes to the manifest's volumes and attachments
  * @param strategy {@code rolling}, {@code replace} or {@code mixed}
- * @param previous release by process type, where there is one
- * @param needsSecrets process types with {@code secrets.required}
- * @param weakenings changes that remove nothing but need an admin in a protected environment, such as {@code switching backups of data off}
+ * @param previous the current release of each process type that has one
+ * @param needsSecrets the process types with {@code secrets.required}
+ * @param weakenings changes that remove nothing but need an admin in a protected environment, such as {@code switching
+ *     backups of data off}
  */
 record DeployPlan(
         String hash,
@@ -52,7 +53,7 @@ record DeployPlan(
         return changes.stream().anyMatch(Change::destructive);
     }
 
-    /** Whether everything holds already. */
+    /** Whether the plan changes nothing. */
     boolean isEmpty() {
         return changes.stream().allMatch(change -> change.op().equals("same"));
     }

@@ -30,23 +30,28 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: what a release would change in an environment. */
+/**
+ * Computes the changes that a release would make in an environment. Pure.
+ *
+ * <p>The text of each change is part of the plan hash, which servers of different versions must agree on. Do not reword
+ * it.
+ */
 final class DeployPlanner {
     /**
-     * What is to be deployed.
+     * The content to deploy.
      *
-     * @param releaseId null for content that is no release yet
+     * @param releaseId null if the content is not a release yet
      * @param label {@code v12}, or {@code new}
      */
     record Target(@Nullable String releaseId, String label, String imageDigest, EffectiveManifest manifest) {}
 
     /**
-     * What the environment has.
+     * The current state of the environment.
      *
-     * @param desired as stored; also process types that are to be gone
-     * @param processes what shall run, by process type
-     * @param managedRoutes living routes that deploys made
-     * @param volumes and attachments
+     * @param desired the stored desired releases, including those of removed process types
+     * @param processes the desired processes, by process type
+     * @param managedRoutes the undeleted routes that deploys created
+     * @param volumes the volumes and attachments
      */
     record Present(
             String envId,
@@ -70,8 +75,9 @@ final class DeployPlanner {
     }
 
     /**
-     * @param only process types to deploy, all of them in the manifest; empty: all, with routes and removals
-     * @param back whether it is a rollback, which leaves volumes as large as they are
+     * @param only the process types to deploy, which must be in the manifest; if empty, all of them, plus routes and
+     *     removals
+     * @param rollback whether this is a rollback, which leaves volume sizes unchanged
      * @throws dev.vt.kernel.ProblemException {@code invalid_argument} if a volume would shrink
      */
     static DeployPlan plan(Target target, Present present, Set<String> only, boolean back) {
@@ -260,7 +266,7 @@ final class DeployPlanner {
                                 "same", "route", route.id(), route.definition().name(), "", false)));
         for (RouteAction action : actions) {
             Change change = shown(action);
-            // A route that is replaced by one of another kind is both: the removal comes first.
+            // A route that changes its kind is both deleted and created; list the deletion first.
             shown.put(change.name() + (action instanceof RouteAction.Create ? "+" : ""), change);
         }
         changes.addAll(shown.values());
@@ -312,7 +318,10 @@ final class DeployPlanner {
         return previous;
     }
 
-    /** Without the release's number: a plan made before the release exists is the plan of its deploy. */
+    /**
+     * Excludes the release number, so that a plan created before its release exists has the same hash as the later
+     * deploy.
+     */
     private String hash(NavigableSet<String> sets) {
         ObjectNode hashed = Json.object()
                 .put("env_id", present.envId())

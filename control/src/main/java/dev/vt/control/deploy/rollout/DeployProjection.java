@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code deploy.*} → the core view {@code deploys}. */
+/** Projects {@code deploy.*} events into the core view {@code deploys}. */
 final class DeployProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "deploys",

@@ -1,6 +1,6 @@
 package dev.vt.control.deploy.rollout;
 
-/** What a deploy is, by its events. */
+/** The state of a deploy. */
 sealed interface DeployState {
     record Absent() implements DeployState {}
 

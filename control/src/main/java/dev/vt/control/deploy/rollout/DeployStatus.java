@@ -2,7 +2,7 @@ package dev.vt.control.deploy.rollout;
 
 import java.util.Locale;
 
-/** Where a deploy stands (scheduler.md §7); the names in lower case are the contract. */
+/** The status of a deploy. The lower-case names are part of the API. */
 public enum DeployStatus {
     QUEUED,
     ROLLING,
@@ -14,12 +14,12 @@ public enum DeployStatus {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws IllegalArgumentException on another text */
+    /** @throws IllegalArgumentException if the text is not a status */
     public static DeployStatus of(String text) {
         return valueOf(text.toUpperCase(Locale.ROOT));
     }
 
-    /** Nothing comes after it. */
+    /** Whether the status is terminal. */
     public boolean isFinal() {
         return this == SUCCEEDED || this == FAILED || this == SUPERSEDED;
     }

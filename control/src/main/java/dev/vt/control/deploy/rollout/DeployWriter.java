@@ -33,13 +33,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what a plan needs, and puts a deploy into a draft: in one batch, or in two if it has a release command. Thread-safe. */
+/**
+ * Plans a deploy from the current views and adds it to a draft. A deploy takes one batch, or two if it has a release
+ * command. Thread-safe.
+ */
 final class DeployWriter {
-    /** Label keys tenants may place by (scheduler.md §3). */
+    /** The node label keys that tenants may use in placement rules. */
     private static final Set<String> TENANT_LABELS = Set.of("zone", "region", "arch");
 
     /**
-     * @param only process types; empty: all
+     * @param only the process types to deploy; all if empty
      * @param admin whether the caller is an admin of the org
      */
     record Request(String kind, Set<String> only, @Nullable String planHash, boolean allowDestructive, boolean admin) {}
@@ -76,12 +79,11 @@ final class DeployWriter {
         return plan(env, release, only, false);
     }
 
-    /** @param back whether it is a rollback */
     private DeployPlan plan(Env env, Release release, Set<String> only, boolean back) {
         return plan(env, release.id(), "v" + release.number(), release.image(), release.manifest(), only, back);
     }
 
-    /** @throws ProblemException what the manifest asks for and this server or this tenant cannot have */
+    /** @throws ProblemException if the manifest requests something that the cluster or the tenant cannot have */
     DeployPlan plan(
             Env env,
             @Nullable String releaseId,
@@ -152,7 +154,7 @@ final class DeployWriter {
         }
     }
 
-    /** The attempt of a deploy or rollback. */
+    /** Adds a deploy or rollback to the draft. */
     void start(Draft draft, Env env, Release release, Request request) {
         DeployPlan plan = plan(env, release, request.only(), request.kind().equals("rollback"));
         Optional<Deploy> newest = deploys.newest(env.id());
@@ -197,7 +199,7 @@ final class DeployWriter {
             return;
         }
         draft.expect(Deploy.key(id), 0)
-                .require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is gone")
+                .require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment is deleted")
                 .id("deploy", id)
                 .resource(id)
                 .started("deploy", id);
@@ -205,7 +207,7 @@ final class DeployWriter {
         if (gate == null) {
             apply(draft, env, release, plan, id);
         } else {
-            // What is refused already now should not cost a migration first.
+            // Dry-run the plan first, so that a deploy that would be refused does not run a migration.
             draft.rehearse(trial -> apply(trial, env, release, plan, id));
             ReleaseCommand command = release.manifest().effective(env.name()).releaseCommand();
             tasks.createRelease(draft, gate.taskId(), env, release.id(), id, Objects.requireNonNull(command));
@@ -275,7 +277,10 @@ final class DeployWriter {
                 change.op(), change.kind(), release.id(), change.name(), change.summary(), change.destructive());
     }
 
-    /** A newer deploy ends those whose process types it covers all; others go on for the rest. */
+    /**
+     * Supersedes the open deploys whose process types the new one fully covers. The others continue for their remaining
+     * process types.
+     */
     private void supersede(Draft draft, Env env, DeployPlan plan, String id) {
         Set<String> covered = new TreeSet<>(plan.sets());
         covered.addAll(plan.removes());
@@ -285,7 +290,7 @@ final class DeployWriter {
                         deploys.changeStatus(draft, old, DeployStatus.SUPERSEDED, null, "superseded by deploy " + id));
     }
 
-    /** Any newer deploy ends those that wait for a release command. A command that has started is not interrupted. */
+    /** Supersedes all deploys that are waiting for a release command. A command that has started is not interrupted. */
     private void supersedeGated(Draft draft, Env env, String id) {
         String message = "superseded by deploy " + id;
         deploys.open(env.id()).stream().filter(Deploy::gated).forEach(old -> {

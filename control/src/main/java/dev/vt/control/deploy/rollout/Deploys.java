@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What other nouns may know of deploys, and how the deploy controller reports their progress. Thread-safe. */
+/** The facade for deploys: queries, and status changes by the deploy controller. Thread-safe. */
 public final class Deploys {
     private static final DeployDecider.Facts NO_FACTS =
             new DeployDecider.Facts("", DeployDecider.Gate.OPEN, false, false, false);
@@ -34,7 +34,7 @@ public final class Deploys {
         return find(org, id).orElseThrow(Refusals::notFound);
     }
 
-    /** Those that are queued or rolling, oldest first, in all environments. */
+    /** Returns the queued and rolling deploys of all environments, oldest first. */
     public List<Deploy> open() {
         return state.read(
                 handle -> handle.createQuery("SELECT * FROM deploys WHERE status IN ('queued', 'rolling') ORDER BY id")
@@ -58,7 +58,10 @@ public final class Deploys {
                         .findOne());
     }
 
-    /** Deploys that failed after they were applied, are no rollbacks, and are the newest of their environment. */
+    /**
+     * Returns the deploys that failed after they were applied, are not rollbacks, and are the newest of their
+     * environment.
+     */
     List<Deploy> newestFailed() {
         return state.read(handle ->
                 handle.createQuery("""
@@ -67,7 +70,7 @@ public final class Deploys {
                         ORDER BY id""").map((row, context) -> Deploy.of(row)).list());
     }
 
-    /** The last that succeeded with another release than this one: what a rollback goes back to. */
+    /** Finds the latest successful deploy of another release, which is the default target of a rollback. */
     public Optional<Deploy> lastGoodBesides(String envId, String releaseId) {
         return state.read(handle -> handle.createQuery("""
                         SELECT * FROM deploys WHERE env_id = :env AND status = 'succeeded' AND release_id <> :release
@@ -79,10 +82,10 @@ public final class Deploys {
     }
 
     /**
-     * Puts a change of status into a draft; nothing if the deploy has that status.
+     * Adds a status change to the draft, unless the deploy already has that status.
      *
      * @param reasonCode for example {@code progress_timeout}
-     * @param message a sentence for people
+     * @param message an explanation for users
      */
     public void changeStatus(
             Draft draft, Deploy deploy, DeployStatus status, @Nullable String reasonCode, @Nullable String message) {

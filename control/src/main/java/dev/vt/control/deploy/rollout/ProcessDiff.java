@@ -11,7 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What differs between two forms of a process type, in words; names of variables, never their values. */
+/**
+ * Describes the differences between two specs of a process type. It shows the names of variables, never their values.
+ */
 final class ProcessDiff {
     private ProcessDiff() {}
 
@@ -39,7 +41,7 @@ final class ProcessDiff {
         return String.join(", ", parts);
     }
 
-    /** {@code 256Mi, 0.5 cpu}. */
+    /** Formats resources, for example {@code 256Mi, 0.5 cpu}. */
     static String size(Resources resources) {
         return Sizes.text(resources.memoryBytes()) + ", " + cpu(resources) + " cpu";
     }

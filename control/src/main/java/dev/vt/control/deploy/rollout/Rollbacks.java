@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Going back to a release that worked: by a person, or by the deploy controller ({@code auto_rollback}). Thread-safe. */
+/** Rolls back to an earlier release, on a user's request or for {@code auto_rollback}. Thread-safe. */
 final class Rollbacks {
     private final Deploys deploys;
     private final DeployWriter writer;
@@ -28,7 +28,7 @@ final class Rollbacks {
     }
 
     /**
-     * The attempt of an automatic rollback of a failed deploy: to the release of the last one that succeeded.
+     * Adds an automatic rollback of a failed deploy to the draft, targeting the release of the last successful deploy.
      *
      * @throws ProblemException {@code invalid_state} if there is none
      */
@@ -43,7 +43,7 @@ final class Rollbacks {
                 ? deploys.lastGoodBesides(env.id(), from.releaseId())
                         .orElseThrow(() -> new ProblemException(Problem.of(
                                         ErrorCode.INVALID_STATE,
-                                        "no other release was ever deployed to " + env.name() + " with success")
+                                        "no other release has been deployed to " + env.name() + " successfully")
                                 .withHint("vt rollback --to RELEASE")))
                         .releaseId()
                 : releaseId;

@@ -1,6 +1,6 @@
 /**
- * A deploy: bringing a release into an environment (manifest.md, scheduler.md §7). First a plan says what would change; the
- * deploy applies exactly that, in one batch: desired releases, clamped scales and the routes that the manifest manages.
+ * Deploys, which apply a release to an environment. A plan lists the changes, and the deploy applies exactly those in
+ * one batch: desired releases, clamped scales, and the volumes and routes that the manifest manages.
  *
  * <pre>
  * Absent ──Start──► queued ──first pass──► rolling ──► succeeded
@@ -8,15 +8,16 @@
  *                     └──── newer deploy ────┴──────► superseded
  * </pre>
  *
- * <p>A deploy with a release command stays queued and changes nothing until that task has succeeded; {@link
- * dev.vt.control.deploy.rollout.ReleaseGate} then applies it, or fails it.
+ * <p>A deploy with a release command stays queued and changes nothing until that task has succeeded;
+ * {@link dev.vt.control.deploy.rollout.ReleaseGate} then applies it, or fails it.
  *
- * <p>Pure parts: {@link dev.vt.control.deploy.rollout.DeployPlanner} (what differs) and {@link dev.vt.control.deploy.rollout.DeployDecider}
- * (whether it may be done). This package makes deploys and supersedes them; their progress is observed by the deploy controller of
- * the placement, which appends through {@link dev.vt.control.deploy.rollout.Deploys}.
+ * <p>{@link dev.vt.control.deploy.rollout.DeployPlanner} computes the changes and
+ * {@link dev.vt.control.deploy.rollout.DeployDecider} decides whether they are allowed; both are pure. This package
+ * creates and supersedes deploys. The deploy controller tracks their progress and records it through
+ * {@link dev.vt.control.deploy.rollout.Deploys}.
  *
- * <p>Invariants: a deploy changes what its plan showed, or is refused ({@code plan_stale}); terminal states are final; an
- * environment's secrets gate is open before its first deploy. Volumes are not supported yet and are refused, never ignored.
+ * <p>Invariants: a deploy makes the changes that its plan showed, or is refused ({@code plan_stale}). Terminal states
+ * are final. An environment's secrets must be set or confirmed before its first deploy.
  */
 @NullMarked
 package dev.vt.control.deploy.rollout;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Takes the next step of a change once nobody is awaited any more and its time has come (SC-7). */
+/** Advances a CA rotation once every member has applied the current step and the overlap period has passed. */
 final class AuthorityController implements Reconciler {
     private final StateReader state;
     private final Clusters clusters;

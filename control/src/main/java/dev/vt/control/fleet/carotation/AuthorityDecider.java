@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: how far a change is and who is awaited in, the next step or a refusal out (SC-7). */
+/** Decides the next step of a CA rotation from the current step and the members that have not applied it. Pure. */
 final class AuthorityDecider {
     private AuthorityDecider() {}
 
@@ -25,32 +25,32 @@ final class AuthorityDecider {
     static Decision<AuthorityStep> rotate(AuthorityStep now) {
         return now == AuthorityStep.SETTLED
                 ? Decision.accept(next(now))
-                : Decision.refuse(Problem.of(ErrorCode.INVALID_STATE, "the authority is being changed already")
+                : Decision.refuse(Problem.of(ErrorCode.INVALID_STATE, "a CA rotation is already in progress")
                         .withHint("vt cluster authority show"));
     }
 
     /**
-     * An operator wants the next step now.
+     * Decides an operator's request to advance immediately.
      *
-     * @param force whoever is awaited is left behind
+     * @param force advance even if some members have not applied the current step
      */
     static Decision<AuthorityStep> advance(AuthorityStep now, List<AwaitedMember> awaited, boolean force) {
         if (now == AuthorityStep.SETTLED) {
-            return Decision.refuse(Problem.of(ErrorCode.INVALID_STATE, "the authority is not being changed")
+            return Decision.refuse(Problem.of(ErrorCode.INVALID_STATE, "no CA rotation is in progress")
                     .withHint("vt cluster authority rotate"));
         }
         if (!awaited.isEmpty() && !force) {
             return Decision.refuse(Problem.of(
                             ErrorCode.INVALID_STATE,
-                            awaited.size() + " members do not go by the authorities yet, and would be cut off")
+                            awaited.size() + " members have not applied the current CA rotation step and would be cut off")
                     .withDetails(Map.of(
                             "awaited", awaited.stream().map(AwaitedMember::id).toList()))
-                    .withHint("vt cluster authority show; with --force they must join again"));
+                    .withHint("list them with vt cluster authority show; with --force they must enroll again"));
         }
         return Decision.accept(next(now));
     }
 
-    /** When the next step is taken by itself, if nobody is awaited then; null if there is none. */
+    /** Returns the earliest time at which the rotation advances automatically, or null if none is in progress. */
     static @Nullable Instant nextAt(AuthorityStep now, @Nullable Instant since, Duration overlap) {
         return now == AuthorityStep.SETTLED || since == null ? null : since.plus(overlap);
     }

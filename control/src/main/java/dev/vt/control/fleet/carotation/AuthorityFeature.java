@@ -13,7 +13,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Registers the change of the authority; its event is the cluster's. */
+/** Registers the endpoints and reconciler of CA rotation. The rotation's event belongs to the cluster aggregate. */
 public final class AuthorityFeature implements Feature {
     private final AuthorityHandlers handlers;
     private final AuthorityController controller;

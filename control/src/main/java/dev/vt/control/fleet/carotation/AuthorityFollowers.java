@@ -19,8 +19,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Who goes by the authorities in force: trusts them all, and shows a certificate of the one that issues. Of nodes and edges by their
- * heartbeats, here and, as other servers tell, there. Soft state (S4). Thread-safe.
+ * Tracks which members are up to date with the active CAs: they trust all of them and present a certificate from the
+ * issuing one. For nodes and edges this comes from their heartbeats, received here or relayed by other servers. The
+ * state is in memory only. Thread-safe.
  */
 public final class AuthorityFollowers {
     private final Servers servers;
@@ -33,8 +34,8 @@ public final class AuthorityFollowers {
     private final String self;
 
     /**
-     * @param inForce fingerprints of the authorities by which this server goes
-     * @param others what another server said last, by its id
+     * @param activeCas fingerprints of the CAs that this server uses
+     * @param others the latest report of another server, by its id
      */
     public AuthorityFollowers(
             StateReader state,
@@ -55,7 +56,7 @@ public final class AuthorityFollowers {
         this.self = self;
     }
 
-    /** Of this server, for the others. */
+    /** Returns this server's report for the other servers. */
     public Followers here() {
         List<String> authorities = inForce.get();
         Set<String> members = new HashSet<>();
@@ -70,7 +71,11 @@ public final class AuthorityFollowers {
         return new Followers(authorities, members);
     }
 
-    /** @param authorities fingerprints, the one that issues first */
+    /**
+     * Returns the members that are not up to date.
+     *
+     * @param authorities CA fingerprints, the issuing CA first
+     */
     List<AwaitedMember> awaited(List<String> authorities) {
         Set<String> there = new HashSet<>();
         List<AwaitedMember> out = new ArrayList<>();
@@ -84,7 +89,7 @@ public final class AuthorityFollowers {
             }
         }
         for (Node node : nodes.all()) {
-            // One that never came has what it was given when it enrolled.
+            // A node that has never connected still has the CAs that it received at enrollment.
             boolean counts =
                     node.state() != NodeState.Admission.REVOKED && node.state() != NodeState.Admission.ENROLLED;
             if (counts && !there.contains(node.id()) && !isNodeHere(node.id(), authorities)) {

@@ -29,9 +29,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: the authority and its change, for operators. */
+/** The operator endpoints that show, start and advance a CA rotation. */
 final class AuthorityHandlers {
-    /** Body of the next step. */
+    /** The request body of {@code advance}. */
     record Advance(@Nullable Boolean force) {}
 
     private static final String PATH = "/v1/cluster/authority";

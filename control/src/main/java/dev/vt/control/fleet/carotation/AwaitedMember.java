@@ -1,7 +1,7 @@
 package dev.vt.control.fleet.carotation;
 
 /**
- * A member that does not go by the authorities in force yet.
+ * A member that is not yet up to date with the active CAs.
  *
  * @param kind {@code server}, {@code node} or {@code edge}
  */

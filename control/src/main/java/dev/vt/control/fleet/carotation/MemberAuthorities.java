@@ -4,18 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What nodes and edges say of their authorities with each heartbeat, {@code identity} of what they observe. */
+/** Reads the CA fingerprints that nodes and edges report in the {@code identity} field of each heartbeat. */
 public final class MemberAuthorities {
     private MemberAuthorities() {}
 
-    /** Fingerprints; empty from one that does not say. */
+    /** Returns the fingerprints of the trusted CAs, or an empty list if the member does not report them. */
     public static List<String> trusted(JsonNode observed) {
         List<String> out = new ArrayList<>();
         observed.path("identity").path("authorities").forEach(each -> out.add(each.asText()));
         return out;
     }
 
-    /** The fingerprint of the one that signed the member's certificate. */
+    /** Returns the fingerprint of the CA that signed the member's certificate. */
     static String issuer(JsonNode observed) {
         return observed.path("identity").path("issuer").asText();
     }

@@ -1,18 +1,19 @@
 /**
- * The change of the cluster's certificate authority (security.md SC-7, ADR 92). Keys and certificates are {@link dev.vt.control.ca}'s;
- * here is who must go by them before the next step is taken.
+ * Rotation of the cluster's certificate authority (ADR 92). Keys and certificates belong to
+ * {@link dev.vt.control.crypto.ca}; this package tracks which members must apply a step before the next one starts.
  *
  * <pre>
  * settled ── rotate ──► trusting ────────────► issuing ────────────► settled
- *                       both are trusted,      the new one issues,   the old one is trusted no more
- *                       the old one issues     the old key is gone
+ *                       both CAs are trusted,  the new CA issues,    the old CA is no longer trusted
+ *                       the old CA issues      the old key is deleted
  * </pre>
  *
- * <p>A step is taken by itself once everybody goes by the last one and {@code certificates.overlap_hours} have passed, which is time for
- * people to give their tools the new certificate; an operator may take it earlier, and without those who cannot be reached.
+ * <p>The rotation advances automatically once every member has applied the current step and
+ * {@code certificates.overlap_hours} have passed, which gives users time to install the new certificate in their tools.
+ * An operator may advance earlier, and may leave unreachable members behind.
  *
- * <p>Nobody is called: a node or edge says with each heartbeat which authorities it knows, and is sent those in force while they differ.
- * Servers read them in the log, and tell each other with each comparison whom they hear.
+ * <p>A node or edge reports its CAs in each heartbeat and is sent the active ones for as long as they differ. Servers
+ * read the CAs from the event log, and tell each other which members are up to date whenever they compare state.
  */
 @NullMarked
 package dev.vt.control.fleet.carotation;

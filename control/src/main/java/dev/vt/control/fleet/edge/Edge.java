@@ -12,11 +12,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An edge as the view shows it.
+ * A row of the {@code edges} view.
  *
  * @param state {@code enrolled}, {@code active}, {@code draining}, {@code disabled} or {@code revoked}
- * @param addresses where clients reach it
- * @param rejectedReason why it refused its newest table, until it accepts one
+ * @param addresses the addresses that clients connect to
+ * @param rejectedReason why the edge rejected its latest routing table; cleared when it accepts one
  */
 public record Edge(
         AggregateRow row,
@@ -51,17 +51,17 @@ public record Edge(
         return state.equals(EdgeState.Admission.REVOKED.wire());
     }
 
-    /** Whether it has enrolled, and has not come yet (SC-4). */
+    /** Whether the edge has enrolled but has never connected. */
     boolean isAwaited() {
         return state.equals(EdgeState.Admission.ENROLLED.wire());
     }
 
-    /** Whether clients are to come to it. */
+    /** Whether the edge accepts new clients. */
     public boolean serves() {
         return state.equals(EdgeState.Admission.ACTIVE.wire());
     }
 
-    /** Whether it serves only until its clients are elsewhere (C6). */
+    /** Whether the edge serves only until its clients have moved to other edges. */
     public boolean isDraining() {
         return state.equals(EdgeState.Admission.DRAINING.wire());
     }

@@ -2,17 +2,17 @@ package dev.vt.control.fleet.edge;
 
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of an edge. */
+/** The commands that an edge accepts. */
 sealed interface EdgeCommand {
     record Enroll(EdgeEvent.Enrolled enrolled) implements EdgeCommand {}
 
-    /** Another certificate for the edge's next key; the caller has proven that the edge asks. */
+    /** Records a certificate for the edge's next key. The caller has authenticated the edge. */
     record Renew(EdgeEvent.CertificateRenewed renewed) implements EdgeCommand {}
 
-    /** Its first stream. */
+    /** The edge has connected for the first time. */
     record Confirm() implements EdgeCommand {}
 
-    /** It never came (SC-4). */
+    /** The edge enrolled but did not connect in time. */
     record GiveUp() implements EdgeCommand {}
 
     record Admit(EdgeState.Admission wanted, @Nullable String reason) implements EdgeCommand {}

@@ -4,7 +4,7 @@ import dev.vt.control.fleet.edge.EdgeState.Admission;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 
-/** Pure: state and command in, events or a refusal out. */
+/** Decides the events or the refusal for an edge command. Pure. */
 final class EdgeDecider {
     static final String STUCK = "enrolment_stuck";
 
@@ -15,7 +15,7 @@ final class EdgeDecider {
             case EdgeCommand.Enroll(EdgeEvent.Enrolled enrolled) ->
                 state instanceof EdgeState.Absent
                         ? Decision.accept(enrolled)
-                        : Decision.refuse(ErrorCode.KEY_ENROLLED, "the edge is enrolled");
+                        : Decision.refuse(ErrorCode.KEY_ENROLLED, "the edge is already enrolled");
             case EdgeCommand.Renew(EdgeEvent.CertificateRenewed renewed) ->
                 switch (state) {
                     case EdgeState.Absent() -> Decision.refuse(ErrorCode.NOT_FOUND, "there is no such edge");

@@ -4,9 +4,11 @@ import dev.vt.control.crypto.ca.RenewedCertificate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to an edge (state.md §3). */
+/** The events of an edge. */
 sealed interface EdgeEvent {
-    /** @param awaited whether it counts only once it has come; absent from the log of older programs */
+    /**
+     * @param awaited whether the edge becomes active only on its first connection; absent in events of older versions
+     */
     record Enrolled(String name, List<String> addresses, String certFingerprint, boolean awaited) implements EdgeEvent {
         public Enrolled {
             addresses = List.copyOf(addresses);

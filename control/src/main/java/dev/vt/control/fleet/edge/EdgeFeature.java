@@ -10,7 +10,7 @@ import dev.vt.eventlog.Projection;
 import java.time.Clock;
 import java.util.List;
 
-/** Registers the noun. */
+/** Registers the endpoints, events, view and reconciler of edges. */
 public final class EdgeFeature implements Feature {
     private final EdgeHandlers handlers;
     private final EdgeMonitor monitor;

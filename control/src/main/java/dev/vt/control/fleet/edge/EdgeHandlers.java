@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of edges. */
 final class EdgeHandlers {
-    /** Body of a change of state. */
+    /** The request body of a state change. */
     record Act(@Nullable String reason, @Nullable Boolean force) {}
 
     private static final String PATH = "/v1/edges";
@@ -90,7 +90,7 @@ final class EdgeHandlers {
         return edges.find(call.pathParameter("edge_id")).orElseThrow(Refusals::notFound);
     }
 
-    /** The row and, with its time, what the edge said last (S4). */
+    /** Returns the edge's row together with its latest heartbeat, which is held in memory only. */
     private ObjectNode show(Edge edge) {
         ObjectNode out = edge.json();
         EdgePresence.Last last = presence.last(edge.id()).orElse(null);

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Gives up machines that enrolled as edges and never came (SC-4), by the log's time of their enrolment. */
+/** Revokes edges that enrolled but never connected. The timeout counts from the time of the enrollment event. */
 final class EdgeMonitor implements Reconciler {
     private static final Duration STUCK_AFTER = Duration.ofMinutes(10);
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
@@ -31,7 +31,7 @@ final class EdgeMonitor implements Reconciler {
         return Duration.ofMinutes(1);
     }
 
-    /** Whether it has a certificate, and has not used it for so long that it is worth a look. */
+    /** Whether the edge enrolled so long ago without connecting that an operator should investigate. */
     static boolean isStuck(Edge edge, Instant now) {
         return waited(edge, STUCK_AFTER, now);
     }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Which edges have a stream to this server and what they last said: soft state (S4). Thread-safe. */
+/** Tracks in memory which edges are connected to this server, and their latest heartbeats. Thread-safe. */
 public final class EdgePresence {
-    /** @param revision of the table in force there */
+    /** @param revision the revision of the edge's active routing table */
     public record Last(Instant at, boolean connected, long revision, JsonNode observed) {}
 
     private final Clock clock;

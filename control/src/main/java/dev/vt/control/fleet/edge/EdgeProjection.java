@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code edge.*} → the core views {@code edges} and {@code route_edges}. */
+/** Projects {@code edge.*} events into the core views {@code edges} and {@code route_edges}. */
 final class EdgeProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "edges",
@@ -96,7 +96,7 @@ final class EdgeProjection implements Projection {
                         .bind("reason", reason)
                         .bind("event", event.eventId())
                         .add();
-                // A route that is tried proves that the table was accepted.
+                // A route status proves that the edge accepted the table.
                 Map<String, @Nullable Object> row = new TreeMap<>();
                 row.put("rejected_reason", null);
                 TABLE.update(tx, event, row);

@@ -2,14 +2,14 @@ package dev.vt.control.fleet.edge;
 
 import java.util.Locale;
 
-/** What an edge is, by its events. */
+/** The state of an edge. */
 sealed interface EdgeState {
     record Absent() implements EdgeState {}
 
     record Member(Admission admission) implements EdgeState {}
 
     enum Admission {
-        /** It has its certificate, and has not come with it yet (SC-4). */
+        /** The edge has its certificate but has never connected. */
         ENROLLED,
         ACTIVE,
         DRAINING,

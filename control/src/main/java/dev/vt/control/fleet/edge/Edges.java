@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** What other nouns may know of edges, and what edges report. Thread-safe. */
+/** The facade for edges: queries, and the recording of their reports. Thread-safe. */
 public final class Edges {
     private final StateReader state;
     private final SystemMutations mutations;
@@ -42,21 +42,21 @@ public final class Edges {
     }
 
     /**
-     * What an edge made of a route.
+     * The status of a route on one edge.
      *
      * @param status {@code bound} or {@code failed}
      */
     public record RouteOnEdge(
             String edgeId, String status, @Nullable String reasonCode) {}
 
-    /** The edges that clients are to come to, by id; within the caller's read. */
+    /** Returns the edges that accept new clients, ordered by id, within the caller's transaction. */
     public static List<Edge> serving(Handle handle) {
         return handle.createQuery("SELECT * FROM edges ORDER BY id").map((row, context) -> Edge.of(row)).list().stream()
                 .filter(Edge::serves)
                 .toList();
     }
 
-    /** What edges made of one route; within the caller's read. */
+    /** Returns the status of a route on each edge, within the caller's transaction. */
     public static List<RouteOnEdge> of(Handle handle, String routeId) {
         return handle.createQuery("SELECT * FROM route_edges WHERE route_id = :route ORDER BY edge_id")
                 .bind("route", routeId)
@@ -65,7 +65,7 @@ public final class Edges {
                 .list();
     }
 
-    /** Puts a new edge into the draft; the caller consumes the token in the same draft. */
+    /** Adds a new edge to the draft. The caller consumes the enrollment token in the same draft. */
     public void enroll(Draft draft, String edgeId, String name, List<String> addresses, String certFingerprint) {
         draft.expect(Edge.key(edgeId), 0)
                 .require(
@@ -80,9 +80,9 @@ public final class Edges {
     }
 
     /**
-     * Another certificate for an edge that has proven to be it.
+     * Records a renewed certificate for an authenticated edge.
      *
-     * @param renewal given the certificate that this very batch replaces; may add to the draft
+     * @param renewal receives the certificate that this batch replaces; may add to the draft
      */
     public SystemMutations.Outcome renew(
             String edgeId, BiFunction<Draft, KnownCertificate, RenewedCertificate> renewal) {
@@ -95,7 +95,7 @@ public final class Edges {
         });
     }
 
-    /** The edge's first stream: {@code enrolled} becomes {@code active} (SC-4). */
+    /** Changes {@code enrolled} to {@code active} when the edge first connects. */
     public SystemMutations.Outcome confirm(String edgeId) {
         return mutations.run(new Actor("edge", edgeId), draft -> decide(draft, edgeId, new EdgeCommand.Confirm()));
     }
@@ -110,7 +110,7 @@ public final class Edges {
         draft.decided(EdgeDecider.decide(edge.status(), command), event -> encode(edgeId, event));
     }
 
-    /** Whether a route could be bound; appended once per change. */
+    /** Records whether an edge could bind a route. Appends an event only if the status changed. */
     public SystemMutations.Outcome routeStatus(
             String edgeId, String routeId, String status, @Nullable String reasonCode) {
         return mutations.run(new Actor("edge", edgeId), draft -> {
@@ -130,7 +130,10 @@ public final class Edges {
         });
     }
 
-    /** The edge refused a whole table and goes on with the one it has (ingress.md C2); appended once per reason. */
+    /**
+     * Records that the edge rejected a routing table and continues with its previous one. Appends an event only if the
+     * reason changed.
+     */
     public SystemMutations.Outcome configRejected(String edgeId, String reasonCode) {
         return mutations.run(new Actor("edge", edgeId), draft -> {
             Edge edge = find(edgeId).orElseThrow();

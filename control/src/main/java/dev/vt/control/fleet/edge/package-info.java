@@ -1,9 +1,10 @@
 /**
- * An edge: a host that runs ingress. What it serves comes from routes and ready instances; what it reports is whether it could.
+ * Edges: the hosts that run ingress. An edge serves routes and their ready instances, and reports whether it could bind
+ * each route.
  *
  * <pre>enrolled → active ⇄ draining → disabled → active;  any → revoked (final)</pre>
  *
- * <p>An edge is active from its first stream; one that has not come an hour after it enrolled is revoked (SC-4).
+ * <p>An edge becomes active when it first connects. One that has not connected an hour after enrollment is revoked.
  */
 @NullMarked
 package dev.vt.control.fleet.edge;

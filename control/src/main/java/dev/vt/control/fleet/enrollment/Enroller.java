@@ -33,19 +33,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Admits machines (security.md §4): token, certificate, id and address in one batch with the token's consumption, or nothing. Who
- * did not hear the answer asks again and gets it again. Thread-safe.
+ * Enrolls machines. The certificate, id and address are committed in one batch with the consumption of the token. A
+ * machine that missed the response can repeat its request and receives the same response. Thread-safe.
  */
 public final class Enroller {
     private static final Logger log = LoggerFactory.getLogger(Enroller.class);
-    /** Of two machines that enroll at once one loses the address that both picked, and picks the next. */
+    /** Concurrent enrollments can pick the same address; the loser retries with the next one. */
     private static final int ADDRESS_TRIES = 16;
 
     /**
-     * The new member.
+     * The identity of a new member.
      *
-     * @param authorities whom it is to trust, the one that signed its certificate first
-     * @param overlayIpv6 of a node; null for an edge
+     * @param authorities the CAs to trust, starting with the one that signed the certificate
+     * @param overlayIpv6 the overlay address of a node; null for an edge
      */
     public record Membership(
             String id,
@@ -86,8 +86,8 @@ public final class Enroller {
     }
 
     /**
-     * @throws ProblemException {@code token_invalid}; {@code invalid_argument}, {@code name_taken}, {@code forbidden} (the token stays open);
-     *     {@code key_enrolled} (the token is used up, SC-2)
+     * @throws ProblemException {@code token_invalid}; {@code invalid_argument}, {@code name_taken} or
+     *     {@code forbidden}, which leave the token open; {@code key_enrolled}, which consumes it
      */
     public Membership enroll(EnrollmentRequest request) {
         EnrollmentToken token = tokens.findBySecret(request.token())
@@ -124,17 +124,17 @@ public final class Enroller {
                     }
                 }
                 case SystemMutations.Outcome.Unchanged unchanged ->
-                    throw new IllegalStateException("an enrollment without events");
+                    throw new IllegalStateException("an enrollment produced no events");
             }
         }
     }
 
-    /** What this machine was answered before, if it was; perhaps by another server, or a moment ago. */
+    /** Returns the response that this machine was given earlier, possibly by another server or a concurrent call. */
     private Membership again(EnrollmentToken token, EnrollmentRequest request, Problem otherwise) {
         EnrollmentAnswers.Answer answer =
                 answers.find(token, request.certificateRequest()).orElseThrow(() -> new ProblemException(otherwise));
         log.info(
-                "a member is answered again id={} token={}",
+                "enrollment response repeated id={} token={}",
                 answer.id(),
                 token.row().id());
         return new Membership(
@@ -188,7 +188,7 @@ public final class Enroller {
     private static NodeEvent.Enrolled node(
             EnrollmentRequest request, EnrollmentToken token, String fingerprint, String overlay) {
         Map<String, String> labels = new TreeMap<>(request.labels());
-        // What the operator wrote into the token is stronger than what the machine says of itself.
+        // The operator's labels in the token override those that the machine reports.
         labels.putAll(token.labels());
         ObjectNode inventory = request.inventory();
         if (inventory == null) {
@@ -206,11 +206,14 @@ public final class Enroller {
                 request.agentVersion());
     }
 
-    /** SC-11: a server that cannot open what the cluster has sealed would get a vote, and could not lead. The token stays open. */
+    /**
+     * Refuses a server without the cluster's master key: it would get a vote but could not decrypt the state, and so
+     * could not lead. The token stays open.
+     */
     private void refuseWithoutMasterKey(EnrollmentRequest request) {
         if (request.kind() == MemberKind.SERVER && !request.masterKey().isValid(keys, request.certificateRequest())) {
-            throw new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "the master key is not this cluster's")
-                    .withHint("copy master.key from the data directory of a server that runs"));
+            throw new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "the master key does not belong to this cluster")
+                    .withHint("copy master.key from the data directory of a running server"));
         }
     }
 
@@ -223,7 +226,7 @@ public final class Enroller {
                 tokens.consume(draft, token, request.kind(), owner.get().id());
             });
             throw new ProblemException(
-                    Problem.of(ErrorCode.KEY_ENROLLED, "the WireGuard key belongs to a node already"));
+                    Problem.of(ErrorCode.KEY_ENROLLED, "the WireGuard key already belongs to a node"));
         }
     }
 }

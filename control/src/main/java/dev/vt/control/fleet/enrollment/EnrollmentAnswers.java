@@ -20,12 +20,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What machines were answered, kept beside the token's consumption: one that died, or whose answer was lost, asks again with the same
- * token and the same key, and gets it again (V1). Whoever has only the token gets nothing. Thread-safe.
+ * Stores enrollment responses together with the consumption of the token. A machine that crashed or missed the response
+ * repeats its request with the same token and key, and receives the same response. The token alone is not enough.
+ * Thread-safe.
  */
 final class EnrollmentAnswers {
     private static final String KIND = "enrollment_answer";
-    /** As long as a node or an edge is awaited that has enrolled (SC-4). */
+    /** Matches the time that an enrolled node or edge has to connect. */
     private static final Duration KEPT = Duration.ofHours(1);
 
     record Answer(
@@ -48,11 +49,11 @@ final class EnrollmentAnswers {
             draft.side(new SideOperation.Put(
                     KIND, token.row().id(), Json.bytes(content), draft.now().plus(KEPT)));
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate that was just made cannot be encoded", e);
+            throw new IllegalStateException("cannot encode a newly issued certificate", e);
         }
     }
 
-    /** @param certificateRequest of whoever asks; signed by the key, so it proves that they have it */
+    /** @param certificateRequest the caller's request, whose signature proves possession of the key */
     Optional<Answer> find(EnrollmentToken token, byte[] certificateRequest) {
         return state.side(KIND, token.row().id())
                 .map(record -> read(Json.parse(record.content())))
@@ -63,7 +64,7 @@ final class EnrollmentAnswers {
         try {
             return CertificateAuthority.requestedKey(certificateRequest).equals(key);
         } catch (InvalidRequestException e) {
-            // Whoever has a token that was used learns nothing of what is wrong with the rest.
+            // Do not reveal to the holder of a used token what else is wrong with the request.
             return false;
         }
     }
@@ -77,7 +78,7 @@ final class EnrollmentAnswers {
                                     content.required("certificate").binaryValue())),
                     content.path("overlay_ipv6").textValue());
         } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("a kept answer cannot be read", e);
+            throw new IllegalStateException("cannot read a stored enrollment response", e);
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.vt.control.fleet.enrollment;
 import java.time.Instant;
 import java.util.Map;
 
-/** What may be asked of an enrollment token. */
+/** The commands that an enrollment token accepts. */
 sealed interface EnrollmentCommand {
     record Create(MemberKind kind, Instant expiresAt, Map<String, String> labels) implements EnrollmentCommand {
         public Create {
@@ -11,7 +11,7 @@ sealed interface EnrollmentCommand {
         }
     }
 
-    /** @param byId the new member, or the one that tried and was known already */
+    /** @param byId the new member, or the existing member whose key was presented again */
     record Consume(MemberKind kind, String byId) implements EnrollmentCommand {}
 
     record Revoke() implements EnrollmentCommand {}

@@ -6,7 +6,10 @@ import dev.vt.kernel.Problem;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Pure: a token works once, for one kind, for a while. */
+/**
+ * Decides the events or the refusal for an enrollment token command. A token is valid once, for one kind of member,
+ * until it expires. Pure.
+ */
 final class EnrollmentDecider {
     static final Duration MIN_LIFE = Duration.ofMinutes(5);
     static final Duration MAX_LIFE = Duration.ofHours(24);
@@ -31,7 +34,7 @@ final class EnrollmentDecider {
     private static Decision<EnrollmentEvent> create(EnrollmentCommand.Create create, Instant now) {
         Duration life = Duration.between(now, create.expiresAt());
         return life.compareTo(MIN_LIFE) < 0 || life.compareTo(MAX_LIFE) > 0
-                ? Decision.refuse(ErrorCode.INVALID_ARGUMENT, "a token lives from five minutes to 24 hours")
+                ? Decision.refuse(ErrorCode.INVALID_ARGUMENT, "the lifetime of a token must be between 5 minutes and 24 hours")
                 : Decision.accept(new EnrollmentEvent.Created(create.kind(), create.expiresAt(), create.labels()));
     }
 
@@ -43,7 +46,10 @@ final class EnrollmentDecider {
         return fits ? Decision.accept(new EnrollmentEvent.Consumed(consume.byId())) : Decision.refuse(invalid());
     }
 
-    /** Wrong, expired, used, for another kind: one answer (SC-1). */
+    /**
+     * The single refusal for a token that is unknown, expired, used or of another kind, so that callers cannot tell
+     * which.
+     */
     static Problem invalid() {
         return Problem.of(ErrorCode.TOKEN_INVALID, "the enrollment token is not valid")
                 .withHint("ask an operator for a new one: vt tokens create");

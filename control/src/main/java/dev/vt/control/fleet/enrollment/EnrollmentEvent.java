@@ -3,7 +3,7 @@ package dev.vt.control.fleet.enrollment;
 import java.time.Instant;
 import java.util.Map;
 
-/** What happened to an enrollment token (state.md §3). */
+/** The events of an enrollment token. */
 sealed interface EnrollmentEvent {
     record Created(MemberKind kind, Instant expiresAt, Map<String, String> labels) implements EnrollmentEvent {
         public Created {

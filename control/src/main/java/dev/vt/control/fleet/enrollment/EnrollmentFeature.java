@@ -10,7 +10,7 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 
-/** Registers the noun. */
+/** Registers the endpoints, events and view of enrollment tokens. */
 public final class EnrollmentFeature implements Feature {
     private final EnrollmentHandlers handlers;
 

@@ -25,9 +25,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of enrollment tokens. */
 final class EnrollmentHandlers {
-    /** Body of a creation. */
+    /** The request body that creates a token. */
     record Create(
             @Nullable String kind,
             @Nullable Long expiresInSeconds,
@@ -79,7 +79,7 @@ final class EnrollmentHandlers {
         Create body = call.body(Create.class);
         if ("server".equals(body.kind()) && !raft) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.NOT_SUPPORTED, "this server keeps its log alone, in direct mode")
+                    Problem.of(ErrorCode.NOT_SUPPORTED, "this server runs in direct mode, so other servers cannot join it")
                             .withHint("start it with --mode raft"));
         }
         Map<String, String> labels = Objects.requireNonNullElse(body.labels(), Map.of());

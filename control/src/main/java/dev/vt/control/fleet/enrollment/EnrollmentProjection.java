@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** {@code enrollment_token.*} → the core view {@code enrollment_tokens}; a revoked token is a deleted row. */
+/**
+ * Projects {@code enrollment_token.*} events into the core view {@code enrollment_tokens}. A revoked token is a deleted
+ * row.
+ */
 final class EnrollmentProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
             "enrollment_tokens",

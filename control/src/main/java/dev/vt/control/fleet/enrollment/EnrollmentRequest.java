@@ -15,12 +15,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine's wish to join, checked for form.
+ * A machine's request to join the cluster, with its syntax validated.
  *
  * @param certificateRequest PKCS#10, DER
- * @param inventory of a node, in the form of {@link Inventory}
- * @param masterKey of a server
- * @param addresses underlay addresses of a node, public ones of an edge, {@link ServerAddresses} of a server
+ * @param inventory for a node, its {@link Inventory} as JSON
+ * @param masterKey for a server, proof that it holds the master key
+ * @param addresses a node's underlay addresses, an edge's public addresses, or a server's {@link ServerAddresses}
  */
 public record EnrollmentRequest(
         MemberKind kind,
@@ -41,7 +41,7 @@ public record EnrollmentRequest(
         labels = Map.copyOf(labels);
     }
 
-    /** @throws ProblemException {@code invalid_argument} with everything that is wrong */
+    /** @throws ProblemException {@code invalid_argument}, listing every invalid field */
     public static EnrollmentRequest of(
             String kind,
             String token,
@@ -71,7 +71,7 @@ public record EnrollmentRequest(
                                 ? ServerAddresses.parse(addresses).isPresent()
                                 : addresses.stream().allMatch(EnrollmentRequest::isAddress),
                         "addresses",
-                        "must be IP addresses; of a server one http, one grpc and one raft URL");
+                        "must be IP addresses or, for a server, one http, one grpc and one raft URL");
         NodeLabels.check(checks, "labels", labels);
         ObjectNode inventory = null;
         if (kind.equals(MemberKind.NODE.wire())) {

@@ -2,7 +2,7 @@ package dev.vt.control.fleet.enrollment;
 
 import java.time.Instant;
 
-/** What an enrollment token is, by its events. */
+/** The state of an enrollment token. */
 sealed interface EnrollmentState {
     record Absent() implements EnrollmentState {}
 

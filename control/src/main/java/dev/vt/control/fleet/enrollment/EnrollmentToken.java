@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An enrollment token as the view shows it: everything but the token.
+ * A row of the {@code enrollment_tokens} view. It does not contain the secret.
  *
- * @param byId the member that used it
+ * @param byId the member that used the token
  */
 record EnrollmentToken(
         AggregateRow row,
@@ -55,7 +55,7 @@ record EnrollmentToken(
         return byId == null ? new EnrollmentState.Open(kind, expiresAt) : new EnrollmentState.Consumed(byId);
     }
 
-    /** @param now to tell an open token from an expired one */
+    /** @param now distinguishes an open token from an expired one */
     ObjectNode json(Instant now) {
         String status = switch (state()) {
             case EnrollmentState.Absent absent -> "absent";

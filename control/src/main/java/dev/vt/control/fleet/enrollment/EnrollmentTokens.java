@@ -12,11 +12,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Reads tokens and puts their changes into drafts. Thread-safe. */
+/** Reads enrollment tokens and adds their changes to drafts. Thread-safe. */
 final class EnrollmentTokens {
     static final String PREFIX = "vt_enr_";
 
-    /** State.md §5. */
+    /** How long the hash of a token's secret is retained after the token expires. */
     private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(30);
 
     private final StateReader state;
@@ -34,7 +34,7 @@ final class EnrollmentTokens {
                 .findOne());
     }
 
-    /** The token of this secret, whatever its state. */
+    /** Finds the token with this secret, in any state. */
     Optional<EnrollmentToken> findBySecret(String secret) {
         if (!secret.startsWith(PREFIX) || !TokenSecrets.isWellFormed(secret)) {
             return Optional.empty();
@@ -58,7 +58,7 @@ final class EnrollmentTokens {
                 .secret(secret);
     }
 
-    /** Uses the token up; a refusal is {@code token_invalid}. */
+    /** Consumes the token, or refuses with {@code token_invalid}. */
     boolean consume(Draft draft, EnrollmentToken token, MemberKind kind, String byId) {
         draft.expect(token.key(), token.row().resourceVersion());
         return draft.decided(

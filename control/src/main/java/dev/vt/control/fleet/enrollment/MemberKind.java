@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a token lets a machine become. */
+/** The kind of member that an enrollment token admits. */
 public enum MemberKind {
     NODE,
     EDGE,
@@ -14,7 +14,6 @@ public enum MemberKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Of the ids of this kind. */
     String idPrefix() {
         return this == SERVER ? "srv" : wire();
     }

@@ -40,15 +40,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews the certificates of nodes and edges (SC-6): who holds the key of the one in force gets the next, for another key. Thread-safe.
+ * Renews the certificates of nodes and edges. The holder of the current certificate's key receives a certificate for a
+ * new key. Thread-safe.
  *
- * <p>The certificate is kept beside its event, so that a member whose answer was lost gets the same again, whenever it asks; what it
- * needs for that is the new key, which signs the request.
+ * <p>The certificate is stored with its event, so a member that missed the response can repeat the request at any time.
+ * For that it needs the new key, which signs the request.
  */
 public final class Renewer {
     private static final Logger log = LoggerFactory.getLogger(Renewer.class);
     private static final String KIND = "member_certificate";
-    /** After the end of a certificate; longer, and it may be anybody who found the disk. */
+    /**
+     * How long an expired certificate can still be renewed. After that, the caller could be anyone who found the disk.
+     */
     private static final Duration GRACE = Duration.ofDays(7);
 
     private static final byte[] PROOF = "vt-renew-v1\0".getBytes(StandardCharsets.US_ASCII);
@@ -62,7 +65,7 @@ public final class Renewer {
     private final RenewalObserver observer;
     private final Clock clock;
 
-    /** @param overlap for which the old certificate is taken beside the new one, asked each time (SC-6) */
+    /** @param overlap how long the old certificate stays valid alongside the new one; read on each renewal */
     public Renewer(
             StateReader state,
             Clusters clusters,
@@ -83,22 +86,23 @@ public final class Renewer {
     }
 
     /**
-     * @param certificateDer the certificate in force
-     * @param requestDer PKCS#10 for the next key
-     * @param proof of the old key, over the request
-     * @throws ProblemException {@code invalid_argument}; {@code unauthorized} if the certificate is not the member's, or too old;
-     *     {@code forbidden} if the member is revoked; {@code invalid_state} if it is too early; {@code no_leader}
+     * @param certificateDer the current certificate
+     * @param requestDer the PKCS#10 request for the new key
+     * @param proof the old key's signature over the request
+     * @throws ProblemException {@code invalid_argument}; {@code unauthorized} if the certificate is not the member's,
+     *     or is too old; {@code forbidden} if the member is revoked; {@code invalid_state} if it is too early;
+     *     {@code no_leader}
      */
     public X509Certificate renew(byte[] certificateDer, byte[] requestDer, byte[] proof) {
         String kind = "unknown";
         try {
             X509Certificate presented = parse(certificateDer)
                     .filter(certificate -> authorities.get().signed(certificate))
-                    .orElseThrow(() -> unauthorized("the certificate is not of this cluster"));
+                    .orElseThrow(() -> unauthorized("the certificate was not issued by this cluster"));
             MemberIdentity member = MemberIdentity.of(presented)
                     .filter(identity ->
                             identity.kind().equals("node") || identity.kind().equals("edge"))
-                    .orElseThrow(() -> unauthorized("the certificate is no node's and no edge's"));
+                    .orElseThrow(() -> unauthorized("the certificate does not belong to a node or an edge"));
             PublicKey next = requestedKey(requestDer);
             if (!proves(presented.getPublicKey(), requestDer, proof)) {
                 throw unauthorized("the request is not signed by the certificate's key");
@@ -126,7 +130,7 @@ public final class Renewer {
         checkTime(presented, known);
         if (presented.getPublicKey().equals(next)) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.INVALID_ARGUMENT, "csr_der: the next key must be another one"));
+                    Problem.of(ErrorCode.INVALID_ARGUMENT, "csr_der: the new key must differ from the current key"));
         }
         AtomicReference<@Nullable X509Certificate> made = new AtomicReference<>();
         SystemMutations.Outcome outcome = member.kind().equals("node")
@@ -149,9 +153,9 @@ public final class Renewer {
             KnownCertificate replaced,
             byte[] requestDer,
             AtomicReference<@Nullable X509Certificate> made) {
-        // Of two requests at once the second finds another certificate in force.
+        // The second of two concurrent requests finds that the certificate has changed.
         if (!replaced.equals(before)) {
-            throw unauthorized("the certificate was renewed meanwhile");
+            throw unauthorized("the certificate was renewed concurrently");
         }
         X509Certificate certificate = authorities
                 .get()
@@ -188,23 +192,23 @@ public final class Renewer {
     private void checkTime(X509Certificate presented, KnownCertificate known) {
         Instant now = clock.instant();
         if (!CertificateAuthority.fingerprint(presented).equals(known.fingerprint())) {
-            throw unauthorized("another certificate of this member is in force");
+            throw unauthorized("the certificate is not the member's current certificate");
         }
         Instant from = presented.getNotBefore().toInstant();
         Instant ends = presented.getNotAfter().toInstant();
         if (now.isAfter(ends.plus(GRACE))) {
             throw new ProblemException(Problem.of(
                             ErrorCode.UNAUTHORIZED,
-                            "the certificate ended more than " + GRACE.toDays()
-                                    + " days ago; the machine must enrol again")
-                    .withHint("make a token with vt tokens create, and enroll again"));
+                            "the certificate expired more than " + GRACE.toDays()
+                                    + " days ago; the machine must enroll again")
+                    .withHint("create a token with vt tokens create, and enroll again"));
         }
-        // So that who has a key cannot fill the log with it. One of an authority that does not issue any more is
-        // replaced once.
+        // Limits renewals so that a key holder cannot flood the event log. A certificate from a CA that no longer
+        // issues can be replaced early, once.
         if (authorities.get().issuer().signed(presented)
                 && now.isBefore(from.plus(Duration.between(from, ends).dividedBy(2)))) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.INVALID_STATE, "half of the certificate's life is not over yet"));
+                    Problem.of(ErrorCode.INVALID_STATE, "the certificate cannot be renewed before half of its lifetime has passed"));
         }
     }
 
@@ -221,7 +225,7 @@ public final class Renewer {
             return Optional.of((X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der)));
         } catch (GeneralSecurityException e) {
-            // Hostile bytes; the caller refuses what is no certificate as it refuses a foreign one.
+            // Untrusted input: the caller refuses a malformed certificate as it refuses a foreign one.
             return Optional.empty();
         }
     }
@@ -230,7 +234,7 @@ public final class Renewer {
         try {
             return certificate.getEncoded();
         } catch (CertificateEncodingException e) {
-            throw new IllegalStateException("a certificate that was just made cannot be encoded", e);
+            throw new IllegalStateException("cannot encode a newly issued certificate", e);
         }
     }
 
@@ -250,7 +254,7 @@ public final class Renewer {
             signature.update(requestDer);
             return signature.verify(proof);
         } catch (GeneralSecurityException e) {
-            // Bytes that are no signature prove nothing.
+            // A malformed signature is an invalid proof.
             return false;
         }
     }

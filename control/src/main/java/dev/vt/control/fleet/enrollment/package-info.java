@@ -1,6 +1,6 @@
 /**
- * How a machine becomes a node or an edge (security.md §4): an operator makes a single-use token, the machine makes its key and
- * trades token and certificate request for an identity.
+ * Enrollment of machines into the cluster. An operator creates a single-use token. The machine generates its key, and
+ * exchanges the token and a certificate request for an identity.
  *
  * <pre>
  * POST /v1/enrollment-tokens ─► open ─► consumed (with node.enrolled or edge.enrolled, in one batch)
@@ -9,11 +9,11 @@
  * Enrollment.Renew  (the same)                    ─► Renewer ─► next certificate, with node. or edge.certificate_renewed
  * </pre>
  *
- * <p>Whether a token is still open is decided by the log: its consumption expects the sequence that was read, so of two machines
- * with one token exactly one gets in. Expiry is compared with the proposer's clock. Only the token's SHA-256 is kept.
+ * <p>Consuming a token is conditional on the version that was read, so exactly one of two machines with the same token
+ * succeeds. Expiry is checked against the proposer's clock. Only the token's SHA-256 hash is stored.
  *
- * <p>A machine keeps its key before it asks, and the servers keep for an hour what they answered: whatever breaks off, the same command
- * goes on (ADR 112).
+ * <p>A machine saves its key before it sends the request, and the servers retain the response for an hour, so running
+ * the same command again resumes an interrupted enrollment (ADR 112).
  */
 @NullMarked
 package dev.vt.control.fleet.enrollment;

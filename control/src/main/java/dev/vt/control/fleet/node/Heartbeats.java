@@ -14,15 +14,15 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * What each node last said: soft state of this server (S4, K4). Every server hears every agent, so a new leader knows as much
- * as the old one. Thread-safe.
+ * The latest heartbeat of each node, held in this server's memory. Agents connect to every server, so a new leader has
+ * the same information as the old one. Thread-safe.
  */
 public final class Heartbeats {
     /**
      * @param count heartbeats since the last long silence
-     * @param clockOffset how far the node's clock is ahead of ours, either sign
-     * @param cursorEventId of the plan in force there
-     * @param observed phases per instance, usage, conditions
+     * @param clockOffset how far the node's clock is ahead of this server's; may be negative
+     * @param cursorEventId the cursor of the node's active plan
+     * @param observed instance phases, usage and conditions
      */
     public record Last(Instant at, int count, Duration clockOffset, long cursorEventId, JsonNode observed) {}
 
@@ -31,14 +31,14 @@ public final class Heartbeats {
     private final Instant since;
     private final Map<String, Last> last = new ConcurrentHashMap<>();
 
-    /** @param config a silence longer than {@code suspectAfter} starts the count of heartbeats anew */
+    /** @param config a silence longer than {@code suspectAfter} resets the heartbeat count */
     public Heartbeats(Clock clock, Supplier<ClusterConfig.Detection> config) {
         this.clock = clock;
         this.config = config;
         this.since = clock.instant();
     }
 
-    /** Something arrived that is not a heartbeat; it proves life all the same. */
+    /** Records a message other than a heartbeat, which also shows that the node is alive. */
     public void heard(String nodeId) {
         Instant now = clock.instant();
         last.merge(
@@ -62,7 +62,7 @@ public final class Heartbeats {
         return Optional.ofNullable(last.get(nodeId));
     }
 
-    /** Ids of nodes that are not silent. */
+    /** Returns the ids of the nodes that sent a message within {@code suspectAfter}. */
     public Set<String> heardNow() {
         Instant after = clock.instant().minus(config.get().suspectAfter());
         return last.entrySet().stream()
@@ -71,7 +71,7 @@ public final class Heartbeats {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** How long the node has been silent; a node never heard counts from the start of this server. */
+    /** Returns the time since the node's last message, or since this server started if there was none. */
     Duration silence(String nodeId) {
         Last known = last.get(nodeId);
         return Duration.between(known == null ? since : known.at(), clock.instant());

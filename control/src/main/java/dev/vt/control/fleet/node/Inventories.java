@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Inventories as agents send them, bounded and in one form. */
+/** Validates, bounds and normalizes the inventories that agents send. */
 public final class Inventories {
     private static final int MAX_BYTES = 32 * 1024;
     private static final int MAX_DRIVERS = 8;
@@ -18,13 +18,13 @@ public final class Inventories {
     private Inventories() {}
 
     /**
-     * The inventory with its known fields only, long texts cut, so that equal inventories are equal documents.
+     * Drops unknown fields and truncates long strings, so that equal inventories give equal documents.
      *
-     * @throws IllegalArgumentException if it is too large, malformed or out of range
+     * @throws IllegalArgumentException if the inventory is too large, malformed or out of range
      */
     public static ObjectNode parse(byte[] json) {
         if (json.length > MAX_BYTES) {
-            throw new IllegalArgumentException("an inventory of " + json.length + " bytes");
+            throw new IllegalArgumentException("the inventory is too large: " + json.length + " bytes");
         }
         Inventory said = Json.read(json, Inventory.class);
         Inventory kept = new Inventory(
@@ -43,15 +43,15 @@ public final class Inventories {
                 || kept.pools().size() > MAX_POOLS
                 || kept.pools().stream().map(Inventory.Pool::name).distinct().count()
                         != kept.pools().size()) {
-            throw new IllegalArgumentException("an inventory out of range");
+            throw new IllegalArgumentException("the inventory has a value out of range");
         }
-        // Through text: numbers of a tree made from a record differ in type from the ones the view gives.
+        // Round-trip through text, so that numbers have the same node types as those read from the view.
         return (ObjectNode) Json.parse(Json.bytes(kept));
     }
 
     private static Inventory.Driver driver(Inventory.Driver said) {
         if (!isName(said.name(), 32) || said.overheadBytes() < 0 || said.maxDisks() < 0) {
-            throw new IllegalArgumentException("a driver out of range");
+            throw new IllegalArgumentException("a driver has a value out of range");
         }
         List<String> capabilities = said.capabilities();
         return new Inventory.Driver(
@@ -75,7 +75,7 @@ public final class Inventories {
                 || !isName(said.kind(), 16)
                 || !isName(said.method(), 16)
                 || said.capacityBytes() < 0) {
-            throw new IllegalArgumentException("a pool out of range");
+            throw new IllegalArgumentException("a pool has a value out of range");
         }
         return new Inventory.Pool(
                 said.name(), said.kind(), said.method(), said.capacityBytes(), cut(said.degraded(), 256));

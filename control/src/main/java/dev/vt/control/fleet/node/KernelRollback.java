@@ -15,7 +15,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sets the cluster's kernel bundle back when nodes say that too many guests do not boot with it (RT18, ADR 160). Runs on its reconciler thread only. */
+/**
+ * Rolls the cluster's kernel bundle back to the fallback when nodes report too many boot failures (ADR 160). Runs on
+ * its reconciler thread only.
+ */
 public final class KernelRollback implements Feature, Reconciler {
     private static final Logger log = LoggerFactory.getLogger(KernelRollback.class);
 
@@ -52,7 +55,7 @@ public final class KernelRollback implements Feature, Reconciler {
                 .toList();
         return switch (system.asSystem("kernel", draft -> config.edit(draft, now -> plan(now.kernel(), said)))) {
             case SystemMutations.Outcome.Applied(long eventId) -> {
-                log.error("guests did not boot, kernel bundle set back event={}", eventId);
+                log.error("kernel bundle rolled back after boot failures event={}", eventId);
                 yield new ReconcileReport(said.size(), 1, List.of());
             }
             case SystemMutations.Outcome.Unchanged() -> new ReconcileReport(said.size(), 0, List.of());
@@ -61,7 +64,7 @@ public final class KernelRollback implements Feature, Reconciler {
         };
     }
 
-    /** Pure. The fallback stays what it is, so that nothing goes back and forth. */
+    /** Pure. Leaves the fallback unchanged, so that the setting cannot oscillate. */
     static Optional<Edit> plan(ClusterConfig.Kernel kernel, List<JsonNode> said) {
         List<JsonNode> ofDefault = said.stream()
                 .filter(node -> node.path("wanted").asText().equals(kernel.bundle()))

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Asks nodes whose WireGuard key is old for another, one at a time, and makes the keys valid that nodes say they have made (O12).
- * Nodes say it with each heartbeat, so nothing is lost between them and a new leader.
+ * Rotates old WireGuard keys one node at a time, and activates the new keys that nodes report. Nodes repeat the new key
+ * in every heartbeat, so a failover loses nothing.
  */
 final class KeyRotator implements Reconciler {
-    /** Long enough for plans to reach every node that can be reached (O9). */
+    /** The delay before a new key becomes active: long enough for plans to reach every reachable node. */
     static final Duration NOTICE = Duration.ofSeconds(5);
 
     private final Nodes nodes;
@@ -68,7 +68,7 @@ final class KeyRotator implements Reconciler {
         return node.overlayKey().since().plus(config.get().keyRotation()).isBefore(now);
     }
 
-    /** The public half of the key that the node has made; what is none is not heard. */
+    /** Returns the new public key that the node reports. Ignores a malformed key. */
     private Optional<String> made(Node node) {
         return heartbeats
                 .last(node.id())

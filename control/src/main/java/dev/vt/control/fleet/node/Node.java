@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as the view shows it.
+ * A row of the {@code nodes} view.
  *
- * @param drainForced the drain under way stops what cannot move, too
- * @param fenced proven to run nothing, and not heard since (cluster.md H3)
- * @param inventory as the agent measured it
+ * @param drainForced whether the current drain also stops workloads that cannot move
+ * @param fenced whether the node is confirmed to run nothing and has not reported since
+ * @param inventoryJson the inventory that the agent reported
  */
 public record Node(
         AggregateRow row,
@@ -89,12 +89,12 @@ public record Node(
         return key(row.id());
     }
 
-    /** What the machine has; drivers in order of preference. */
+    /** Returns the node's hardware and drivers, the drivers in order of preference. */
     public Inventory inventory() {
         return Json.convert(inventoryJson, Inventory.class);
     }
 
-    /** The /80 of its instances (network.md A2). */
+    /** Returns the /80 prefix of the node's instances. */
     public String addressBlock() {
         return OverlayAddresses.block(overlayIpv6);
     }

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 
 /**
- * What of a node may be given out (cluster.md D6).
+ * The resources of a node that workloads can be allocated.
  *
- * @param memoryBytes physical − 512 MiB − 5 %, never negative
+ * @param memoryBytes physical memory − 512 MiB − 5 %, never negative
  */
 public record NodeCapacity(long cpuMillis, long memoryBytes, long diskBytes) {
     private static final long HOST_MEMORY = 512L << 20;

@@ -6,34 +6,34 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What may be asked of a node. */
+/** The commands that a node accepts. */
 sealed interface NodeCommand {
     record Enroll(NodeEvent.Enrolled enrolled) implements NodeCommand {}
 
     /**
-     * By a person: activate, drain, disable, revoke.
+     * An operator's state change: activate, drain, disable or revoke.
      *
-     * @param forced a drain that also stops what cannot move
+     * @param forced whether a drain also stops workloads that cannot move
      */
     record Admit(NodeState.Admission wanted, @Nullable String reason, boolean forced) implements NodeCommand {}
 
-    /** By the monitor. */
+    /** A health change that the monitor detected. */
     record Observe(NodeState.Health health, String reasonCode, ObjectNode signals) implements NodeCommand {}
 
     /**
-     * By the monitor, of a machine that has enrolled and does not come.
+     * The monitor's report that an enrolled machine has not connected.
      *
-     * @param abandoned it is waited for no longer
+     * @param abandoned whether the timeout has expired and the node is to be revoked
      */
     record Await(boolean abandoned, String reasonCode) implements NodeCommand {}
 
-    /** The agent opened its first stream with its certificate: enrollment is complete (security.md §4). */
+    /** Completes the enrollment when the agent first connects with its certificate. */
     record Confirm() implements NodeCommand {}
 
-    /** What the agent says it has and is. */
+    /** The inventory and version that the agent reports. */
     record Describe(ObjectNode inventory, String agentVersion) implements NodeCommand {}
 
-    /** Another certificate for the node's next key; the caller has proven that the node asks. */
+    /** Records a certificate for the node's next key. The caller has authenticated the node. */
     record Renew(NodeEvent.CertificateRenewed renewed) implements NodeCommand {}
 
     record SetLabels(Map<String, String> labels) implements NodeCommand {
@@ -42,18 +42,18 @@ sealed interface NodeCommand {
         }
     }
 
-    /** Another WireGuard key, please (network.md O12). */
+    /** Asks the node to generate a new WireGuard key. */
     record RotateKey(Instant now) implements NodeCommand {}
 
-    /** The node says that it has made the key it was asked for. */
+    /** Activates the WireGuard key that the node generated on request. */
     record ActivateKey(String publicKey, Instant activateAt) implements NodeCommand {}
 
     record Fence(String confirmedBy) implements NodeCommand {}
 
     /**
-     * Takes the node out of the cluster (cluster.md D5).
+     * Removes the node from the cluster.
      *
-     * @param users instances and volumes on it, by id
+     * @param users the ids of the instances and volumes on the node
      */
     record Delete(List<String> users, boolean forced) implements NodeCommand {
         public Delete {

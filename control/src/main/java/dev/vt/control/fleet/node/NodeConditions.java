@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * What placement must know beyond a node's state and health (cluster.md D3, D4, D7). Soft state of the leader: written by the
- * monitor, read by anybody.
+ * The node conditions that placement needs in addition to state and health: mass suspicion, flapping and clock skew.
+ * Held in the leader's memory, written by the monitor and read by any thread.
  */
 public final class NodeConditions {
     private static final class Flaps {
@@ -34,18 +34,24 @@ public final class NodeConditions {
         this.config = config;
     }
 
-    /** More nodes than {@code massSuspicionPercent} are silent at once: rather our network than theirs; nobody is evicted for silence (D3). */
+    /**
+     * Whether more than {@code massSuspicionPercent} of the nodes are silent together. The server's own network is then
+     * the likelier cause, so no node is evicted for silence.
+     */
     public boolean massSuspicion() {
         return massSuspicion;
     }
 
-    /** Changed health too often and has not been stable since, for a time that doubles (D4). */
+    /**
+     * Whether the node's health changed too often and it has not been stable since. The required stable period doubles
+     * each time.
+     */
     public synchronized boolean flapping(String nodeId) {
         Flaps known = flaps.get(nodeId);
         return known != null && clock.instant().isBefore(known.until);
     }
 
-    /** Its clock is off by more than {@code clockSkewMax} (D7). */
+    /** Whether the node's clock is off by more than {@code clockSkewMax}. */
     public boolean clockSkew(String nodeId) {
         return heartbeats
                 .last(nodeId)
@@ -53,7 +59,7 @@ public final class NodeConditions {
                 .orElse(false);
     }
 
-    /** @param silent of the nodes that count, whether each is silent */
+    /** @param silent for each monitored node, whether it is silent */
     void observed(Collection<Boolean> silent) {
         long count = silent.stream().filter(Boolean::booleanValue).count();
         massSuspicion =

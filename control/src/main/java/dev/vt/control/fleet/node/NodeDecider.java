@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Pure: state and command in, events or a refusal out. */
+/** Decides the events or the refusal for a node command. Pure. */
 final class NodeDecider {
     private static final int MAX_LISTED = 20;
 
@@ -35,7 +35,7 @@ final class NodeDecider {
 
     private static Decision<NodeEvent> decide(NodeState.Member member, NodeCommand command) {
         return switch (command) {
-            case NodeCommand.Enroll enroll -> Decision.refuse(ErrorCode.KEY_ENROLLED, "the node is enrolled");
+            case NodeCommand.Enroll enroll -> Decision.refuse(ErrorCode.KEY_ENROLLED, "the node is already enrolled");
             case NodeCommand.Admit admit -> admit(member, admit);
             case NodeCommand.Observe(Health health, String reason, ObjectNode signals) ->
                 member.health() == health || member.admission() == Admission.REVOKED
@@ -51,8 +51,8 @@ final class NodeDecider {
                                 Json.object(),
                                 reason,
                                 abandoned
-                                        ? "its agent never came; delete it, and enrol the machine again"
-                                        : "it has its certificate, but its agent has not come: vt agent run"));
+                                        ? "the agent never connected; delete the node and enroll the machine again"
+                                        : "the node is enrolled, but its agent has not connected; start it with vt agent run"));
             case NodeCommand.Confirm() ->
                 member.admission() == Admission.ENROLLED
                         ? Decision.accept(new NodeEvent.StateChanged(
@@ -80,7 +80,10 @@ final class NodeDecider {
         };
     }
 
-    /** D5. With force only once the machine is silent: what runs there would be started a second time elsewhere (H1). */
+    /**
+     * A forced delete requires the node to be offline; otherwise its workloads would also start elsewhere and run
+     * twice.
+     */
     private static Decision<NodeEvent> delete(NodeState.Member member, NodeCommand.Delete delete) {
         if (delete.users().isEmpty()) {
             return Decision.accept(new NodeEvent.Deleted(false));
@@ -97,7 +100,7 @@ final class NodeDecider {
         return member.health() == Health.OFFLINE
                 ? Decision.accept(new NodeEvent.Deleted(true))
                 : Decision.refuse(
-                        Problem.of(ErrorCode.INVALID_STATE, "a node that has instances and is heard cannot be deleted")
+                        Problem.of(ErrorCode.INVALID_STATE, "a node that has instances cannot be deleted until it is offline")
                                 .withHint("switch the machine off, or drain it first: vt nodes drain"));
     }
 
@@ -139,14 +142,14 @@ final class NodeDecider {
         return Decision.accept(events);
     }
 
-    /** O12: one valid key at a time, so one change at a time. */
+    /** A node has one valid key at a time, so rotations cannot overlap. */
     private static Decision<NodeEvent> rotate(NodeState.Member member, Instant now) {
         OverlayKey key = member.overlayKey();
         if (key.publicKey() == null || member.admission() == Admission.REVOKED) {
-            return Decision.refuse(ErrorCode.INVALID_STATE, "the node has no part in the overlay");
+            return Decision.refuse(ErrorCode.INVALID_STATE, "the node is not part of the overlay network");
         }
         return key.isChanging(now)
-                ? Decision.refuse(Problem.of(ErrorCode.ROTATION_IN_PROGRESS, "the node's key is being changed already")
+                ? Decision.refuse(Problem.of(ErrorCode.ROTATION_IN_PROGRESS, "a key rotation is already in progress on this node")
                         .withHint("vt overlay matrix"))
                 : Decision.accept(new NodeEvent.OverlayKeyRequested(Math.addExact(key.generation(), 1)));
     }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to a node (state.md §3). */
+/** The events of a node. */
 public sealed interface NodeEvent {
     /**
-     * @param overlayIpv6 the node's own address; its last group is its ordinal (network.md A2)
-     * @param underlay addresses by which peers may reach it
-     * @param inventory as {@link dev.vt.api.node.Inventory} in JSON
+     * @param overlayIpv6 the node's own address, whose last group is the node's ordinal
+     * @param underlay the addresses at which peers can reach the node
+     * @param inventory a {@link dev.vt.api.node.Inventory} as JSON
      */
     record Enrolled(
             String name,
@@ -32,8 +32,8 @@ public sealed interface NodeEvent {
     }
 
     /**
-     * @param signals evidence, for people: {@code silent_s}, {@code link}, {@code forced}
-     * @param detail a person's reason
+     * @param signals evidence for operators: {@code silent_s}, {@code link}, {@code forced}
+     * @param detail the reason, as free text
      */
     record StateChanged(
             NodeState.Admission state,
@@ -51,19 +51,19 @@ public sealed interface NodeEvent {
         }
     }
 
-    /** @param confirmedBy who says that the machine runs nothing */
+    /** @param confirmedBy the actor who confirmed that the machine runs nothing */
     record Fenced(String confirmedBy) implements NodeEvent {}
 
     record CertificateRenewed(RenewedCertificate certificate) implements NodeEvent {}
 
     record Upgraded(String agentVersion) implements NodeEvent {}
 
-    /** The node shall make another WireGuard key (network.md O12). */
+    /** The node is asked to generate a new WireGuard key. */
     record OverlayKeyRequested(int generation) implements NodeEvent {}
 
-    /** The node has made it; everybody uses it from this moment on. */
+    /** The node has generated the key, and all peers use it from {@code activateAt} on. */
     record OverlayKeyActivated(String publicKey, int generation, Instant activateAt) implements NodeEvent {}
 
-    /** @param forced although it had instances or volumes: they are lost */
+    /** @param forced whether the node still had instances or volumes, which are lost */
     record Deleted(boolean forced) implements NodeEvent {}
 }

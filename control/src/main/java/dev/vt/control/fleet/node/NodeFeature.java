@@ -13,15 +13,15 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Registers the noun. */
+/** Registers the endpoints, events, view and reconcilers of nodes. */
 public final class NodeFeature implements Feature {
     private final NodeHandlers handlers;
     private final NodeMonitor monitor;
     private final KeyRotator keys;
 
     /**
-     * @param connected whether a node has a stream to this server ({@code plane.NodeLinks::isConnected})
-     * @param elsewhere whether another server hears it
+     * @param connected tests whether a node is connected to this server
+     * @param elsewhere tests whether another server receives the node's heartbeats
      */
     public NodeFeature(
             Mutations mutations,

@@ -25,12 +25,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of nodes. */
 final class NodeHandlers {
-    /** Body of a change of state. */
+    /** The request body of a state change. */
     record Act(@Nullable String reason, @Nullable Boolean force) {}
 
-    /** Body of an update: JSON Merge Patch, so null removes a label. */
+    /** The request body of an update: a JSON Merge Patch, so null removes a label. */
     record Update(@Nullable Map<String, @Nullable String> labels) {}
 
     private static final String PATH = "/v1/nodes";
@@ -103,7 +103,7 @@ final class NodeHandlers {
         return Reply.resource(show(node));
     }
 
-    /** D5. Its name and its keys are free for another machine; its certificate is worth nothing from the same moment on. */
+    /** Deletes a node. This releases its name and keys, and invalidates its certificate in the same batch. */
     private Reply delete(Call call) {
         boolean forced = call.flag("force");
         return mutations.run(
@@ -159,7 +159,7 @@ final class NodeHandlers {
                             .resource(node.id());
                     if (decided(draft, node, new NodeCommand.RotateKey(draft.now()))) {
                         Audit.allowed(draft, call, "nodes.rotate_key", node.id());
-                        draft.change(Change.update("node", node.id(), node.name(), "makes another overlay key"));
+                        draft.change(Change.update("node", node.id(), node.name(), "rotates its overlay key"));
                     }
                 },
                 id -> nodes.find(id).map(this::show));
@@ -215,7 +215,7 @@ final class NodeHandlers {
         return nodes.find(call.pathParameter("node_id")).orElseThrow(Refusals::notFound);
     }
 
-    /** The row and, with its time, what the node said last (S4). */
+    /** Returns the node's row together with its latest heartbeat, which is held in memory only. */
     private ObjectNode show(Node node) {
         ObjectNode out = node.json();
         out.put("connected", connected.test(node.id()));

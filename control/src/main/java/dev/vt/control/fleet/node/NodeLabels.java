@@ -4,7 +4,7 @@ import dev.vt.control.framework.http.Checks;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What labels of nodes look like. */
+/** Validates node labels. */
 public final class NodeLabels {
     private static final int MAX = 64;
     private static final Pattern KEY = Pattern.compile("[a-z0-9]([a-z0-9._/-]{0,61}[a-z0-9])?");
@@ -12,7 +12,7 @@ public final class NodeLabels {
 
     private NodeLabels() {}
 
-    /** Adds what is wrong with them. */
+    /** Adds an error to {@code checks} for each violation. */
     public static void check(Checks checks, String path, Map<String, String> labels) {
         checks.that(labels.size() <= MAX, path, "may be at most " + MAX);
         labels.forEach((key, value) -> {

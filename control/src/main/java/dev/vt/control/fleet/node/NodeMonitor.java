@@ -18,12 +18,14 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Turns silence and heartbeats into changes of health (cluster.md D1 to D4). Runs on the leader. One silence makes a node suspect; for
- * {@code offline} its stream must be down as well, and no other server may hear it (ADR 65). Also gives up machines that enrolled and
- * never came (SC-4).
+ * Derives node health from heartbeats. Runs on the leader. Silence alone makes a node {@code suspect}; it becomes
+ * {@code offline} only if it is also disconnected and no other server receives its heartbeats (ADR 65). Also revokes
+ * nodes that enrolled but never connected.
  */
 final class NodeMonitor implements Reconciler {
-    /** SC-4: after these a machine that has its certificate, and does not use it, is worth a look, and is revoked. */
+    /**
+     * An enrolled node that has not connected is flagged after this time, and revoked after {@link #ABANDONED_AFTER}.
+     */
     private static final Duration STUCK_AFTER = Duration.ofMinutes(10);
 
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
@@ -38,8 +40,8 @@ final class NodeMonitor implements Reconciler {
     private final Clock clock;
 
     /**
-     * @param connected whether a node has a stream to this server
-     * @param elsewhere whether another server hears it
+     * @param connected tests whether a node is connected to this server
+     * @param elsewhere tests whether another server receives the node's heartbeats
      */
     NodeMonitor(
             Nodes nodes,
@@ -99,7 +101,9 @@ final class NodeMonitor implements Reconciler {
         return new ReconcileReport(watched.size(), changed, problems);
     }
 
-    /** By the log's time of its enrolment; whether something was written. */
+    /**
+     * Flags or revokes a node that has not connected since its enrollment event. Returns whether an event was appended.
+     */
     private boolean awaited(Node node) {
         if (node.state() != Admission.ENROLLED) {
             return false;
@@ -141,7 +145,7 @@ final class NodeMonitor implements Reconciler {
 
     private Health alive(Node node) {
         int count = heartbeats.last(node.id()).map(Heartbeats.Last::count).orElse(0);
-        // Not heard yet, or not often enough: this server has just started, or the node has just come back.
+        // Too few heartbeats so far: this server has just started, or the node has just returned.
         if (count == 0 || node.health() != Health.ONLINE && count < config.get().heartbeatsToReturn()) {
             return node.health();
         }

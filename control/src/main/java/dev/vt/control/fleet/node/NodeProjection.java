@@ -15,7 +15,10 @@ import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** {@code node.*} → the core view {@code nodes}. Documents are kept in RFC 8785 form, so that equal ones are equal bytes. */
+/**
+ * Projects {@code node.*} events into the core view {@code nodes}. JSON is stored in RFC 8785 form, so that equal
+ * documents have equal bytes.
+ */
 final class NodeProjection implements Projection {
     private static final Set<String> TYPES = Set.of(
             NodeEventCodec.ENROLLED,
@@ -121,7 +124,7 @@ final class NodeProjection implements Projection {
                 row.put("overlay_key_since", event.occurredAt());
             }
             case NodeEvent.Deleted deleted -> {
-                // Whoever asks whether a certificate is good asks for this.
+                // Certificate checks read the state column, so a deleted node must count as revoked.
                 row.put("state", NodeState.Admission.REVOKED.wire());
                 row.put("health", NodeState.Health.OFFLINE.wire());
                 row.put("deleted_at", event.occurredAt());

@@ -4,16 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 import java.util.Map;
 
-/** What a node is, by its events. */
+/** The state of a node. */
 public sealed interface NodeState {
     record Absent() implements NodeState {}
 
-    /** Deleted; its id, its address and its ordinal are never used again. */
+    /** A deleted node. Its id, address and ordinal are never reused. */
     record Gone() implements NodeState {}
 
     /**
-     * @param inventory the last one reported
-     * @param fenced proven to run nothing, and not heard since
+     * @param inventory the latest reported inventory
+     * @param fenced whether the node is confirmed to run nothing and has not reported since
      */
     record Member(
             Admission admission,
@@ -54,7 +54,7 @@ public sealed interface NodeState {
         }
     }
 
-    /** What people decided. */
+    /** The administrative state, which operators set. */
     enum Admission {
         ENROLLED,
         ACTIVE,
@@ -71,7 +71,7 @@ public sealed interface NodeState {
         }
     }
 
-    /** What was detected. */
+    /** The health, which the monitor detects. */
     enum Health {
         ONLINE,
         SUSPECT,

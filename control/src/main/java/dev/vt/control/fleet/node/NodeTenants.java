@@ -3,11 +3,17 @@ package dev.vt.control.fleet.node;
 import dev.vt.control.framework.resource.Draft;
 import java.util.List;
 
-/** What is on a node and would be lost with it; the noun that places it knows. Thread-safe. */
+/**
+ * The workloads of one kind that occupy a node and would be lost with it. Implemented by the package that places them.
+ * Thread-safe.
+ */
 public interface NodeTenants {
-    /** Ids of what is there now, at most as many as one batch can end; the draft gets what keeps others from coming meanwhile. */
+    /**
+     * Returns the ids of the workloads on the node, at most as many as one batch can end. Adds preconditions to the
+     * draft that prevent concurrent placements.
+     */
     List<String> on(Draft draft, String nodeId);
 
-    /** Puts into the draft that all of it is gone for good, because the node is. */
+    /** Adds events to the draft that mark all workloads on the deleted node as permanently lost. */
     void lose(Draft draft, String nodeId);
 }

@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
-/** What other nouns may know of nodes, and how they change them. Thread-safe. */
+/** The facade for nodes: queries and system-initiated changes. Thread-safe. */
 public final class Nodes {
     private final StateReader state;
     private final SystemMutations mutations;
@@ -42,7 +42,7 @@ public final class Nodes {
         return state.read(Nodes::all);
     }
 
-    /** By which VMs can be run now, on whatever node. */
+    /** Returns the hypervisor drivers that at least one active node offers. */
     public Set<String> drivers() {
         return all().stream()
                 .filter(node -> node.state() == NodeState.Admission.ACTIVE)
@@ -59,14 +59,14 @@ public final class Nodes {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** As {@link #all()}, within a transaction of the caller's. */
+    /** Like {@link #all()}, within the caller's transaction. */
     public static List<Node> all(Handle handle) {
         return handle.createQuery("SELECT * FROM nodes WHERE deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> Node.of(row))
                 .list();
     }
 
-    /** Who of those in the cluster has this WireGuard key. */
+    /** Finds the undeleted node with this WireGuard key. */
     public Optional<Node> findByWireguardKey(String publicKey) {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM nodes WHERE wireguard_public_key = :key AND deleted_at IS NULL")
@@ -75,7 +75,10 @@ public final class Nodes {
                 .findFirst());
     }
 
-    /** The next ordinal that no node ever had, deleted ones included; the claim of its address decides a race. */
+    /**
+     * Returns the next ordinal that no node has ever had, including deleted nodes. The claim on the address resolves
+     * races.
+     */
     public int nextOrdinal() {
         List<String> taken = state.read(handle -> handle.createQuery("SELECT overlay_ipv6 FROM nodes")
                 .mapTo(String.class)
@@ -83,7 +86,7 @@ public final class Nodes {
         return taken.stream().mapToInt(OverlayAddresses::ordinal).max().orElse(0) + 1;
     }
 
-    /** Puts a new node into the draft; the caller consumes the token in the same draft. */
+    /** Adds a new node to the draft. The caller consumes the enrollment token in the same draft. */
     public void enroll(Draft draft, String nodeId, NodeEvent.Enrolled enrolled) {
         draft.expect(Node.key(nodeId), 0)
                 .require(
@@ -93,7 +96,7 @@ public final class Nodes {
                 .require(
                         new Precondition.Claim("overlay_address", enrolled.overlayIpv6(), Node.key(nodeId)),
                         ErrorCode.ADDRESS_IN_USE,
-                        "the address was taken meanwhile");
+                        "the overlay address was allocated concurrently");
         String key = enrolled.wireguardPublicKey();
         if (key != null) {
             draft.require(
@@ -106,12 +109,12 @@ public final class Nodes {
                 event -> encode(nodeId, event));
     }
 
-    /** The agent's first stream: {@code enrolled} becomes {@code active}. */
+    /** Changes {@code enrolled} to {@code active} when the agent first connects. */
     public SystemMutations.Outcome confirm(String nodeId) {
         return mutations.asSystem("node-monitor", draft -> decide(draft, nodeId, new NodeCommand.Confirm()));
     }
 
-    /** What the agent says it has and is; appended only if it is news. */
+    /** Records the agent's inventory and version if they changed. */
     public SystemMutations.Outcome describe(String nodeId, ObjectNode inventory, String agentVersion) {
         return mutations.run(
                 new Actor("node", nodeId),
@@ -119,9 +122,9 @@ public final class Nodes {
     }
 
     /**
-     * Another certificate for a node that has proven to be it.
+     * Records a renewed certificate for an authenticated node.
      *
-     * @param renewal given the certificate that this very batch replaces; may add to the draft
+     * @param renewal receives the certificate that this batch replaces; may add to the draft
      */
     public SystemMutations.Outcome renew(
             String nodeId, BiFunction<Draft, KnownCertificate, RenewedCertificate> renewal) {
@@ -134,17 +137,17 @@ public final class Nodes {
         });
     }
 
-    /** What the monitor saw. */
+    /** Records an observation of the monitor. */
     SystemMutations.Outcome observe(String nodeId, NodeCommand observation) {
         return mutations.asSystem("node-monitor", draft -> decide(draft, nodeId, observation));
     }
 
-    /** Asks for another WireGuard key (network.md O12). */
+    /** Asks the node to generate a new WireGuard key. */
     SystemMutations.Outcome requestKey(String nodeId, Instant now) {
         return mutations.asSystem("overlay-keys", draft -> decide(draft, nodeId, new NodeCommand.RotateKey(now)));
     }
 
-    /** The node has made the key that it was asked for. */
+    /** Activates the WireGuard key that the node generated on request. */
     SystemMutations.Outcome activateKey(String nodeId, String publicKey, Instant activateAt) {
         return mutations.asSystem("overlay-keys", draft -> {
             Node node = find(nodeId).orElseThrow(Refusals::notFound);

@@ -6,11 +6,11 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * How the first /64 of the cluster's prefix is divided (network.md A2): {@code S:0::/80} nodes, {@code S:100::/80} to
- * {@code S:fdff::/80} one block per node. Pure.
+ * Computes node addresses within the first /64 of the cluster's prefix. {@code S:0::/80} holds the nodes' own
+ * addresses, and {@code S:100::/80} to {@code S:fdff::/80} are the instance blocks, one per node. Pure.
  */
 public final class OverlayAddresses {
-    /** Node ordinals are 1 to this: one block each. */
+    /** Node ordinals range from 1 to this value, one for each block. */
     public static final int MAX_ORDINAL = 0xfdff - 0x100;
 
     private static final int FIRST_BLOCK = 0x100;
@@ -19,7 +19,7 @@ public final class OverlayAddresses {
     private OverlayAddresses() {}
 
     /**
-     * @param prefix the cluster's, for example {@code fd12:3456:789a::/48}
+     * @param prefix the cluster's prefix, for example {@code fd12:3456:789a::/48}
      * @param ordinal 1 to {@link #MAX_ORDINAL}
      * @return the node's own /128, in the form of RFC 5952
      */

@@ -4,14 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's WireGuard key as the cluster knows it (network.md O12, ADR 84).
+ * A node's WireGuard key and the state of its rotation (ADR 84).
  *
- * @param publicKey base64, valid from {@code switchAt} on; null: the node has no part in the mesh
- * @param generation of it; 1 is the one of the enrolment
- * @param wantedGeneration more than {@code generation}: the node was asked for another
+ * @param publicKey base64, valid from {@code switchAt} on; null if the node is not part of the mesh
+ * @param generation the key's generation; the enrollment key is 1
+ * @param wantedGeneration greater than {@code generation} while a new key is requested
  * @param previousKey valid until {@code switchAt}
- * @param switchAt null: the key was never changed
- * @param since when the cluster learned of it
+ * @param switchAt null if the key was never rotated
+ * @param since when the key was recorded
  */
 public record OverlayKey(
         @Nullable String publicKey,
@@ -20,14 +20,14 @@ public record OverlayKey(
         @Nullable String previousKey,
         @Nullable Instant switchAt,
         Instant since) {
-    /** Of a node that has none. */
+    /** The value for a node without a key. */
     static final OverlayKey NONE = new OverlayKey(null, 1, 1, null, null, Instant.EPOCH);
 
     boolean isWanted() {
         return wantedGeneration > generation;
     }
 
-    /** Whether a second rotation would meet the first. */
+    /** Whether a rotation is in progress. */
     boolean isChanging(Instant now) {
         return isWanted() || (switchAt != null && now.isBefore(switchAt));
     }

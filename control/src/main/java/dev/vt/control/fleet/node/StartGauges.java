@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Reads how VMs began from what nodes said last (runtime.md RT37). Thread-safe. */
+/** Updates the gauges that count VM starts by kind, from the latest node heartbeats. Thread-safe. */
 public final class StartGauges implements Runnable {
-    /** As agents call them. */
+    /** The counter names that agents report. */
     private static final List<String> STARTS =
             List.of("cold", "restored", "restore_failures", "standby", "standby_failures");
 

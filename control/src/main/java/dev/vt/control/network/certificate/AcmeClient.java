@@ -50,7 +50,7 @@ final class AcmeClient implements AutoCloseable {
     private static final Duration MAX_POLL = Duration.ofSeconds(4);
     private static final Set<Status> IN_PROGRESS = Set.of(Status.PENDING, Status.PROCESSING);
 
-    /** Makes the answer to a challenge available, and returns when the CA may ask for it. */
+    /** Publishes the response to a challenge, and returns when the CA can fetch it. */
     @FunctionalInterface
     interface Responder {
         void publish(ChallengePublished challenge) throws IssuanceException, InterruptedException;
@@ -71,7 +71,7 @@ final class AcmeClient implements AutoCloseable {
                 .build();
     }
 
-    /** A certificate for the hostname, with a new key. */
+    /** Orders a certificate for the hostname, with a new key. */
     Identity order(String hostname, Responder responder) throws IssuanceException, InterruptedException {
         try {
             Order order = login().newOrder().domain(hostname).create();

@@ -16,10 +16,10 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A certificate as the view stores it.
+ * A row of the {@code certificates} view.
  *
- * @param revision the last event that changed what edges must have of it
- * @param firstRevision the event from which it has had a certificate without a gap; 0 while it has none
+ * @param revision the last event that changed what edges must serve
+ * @param firstRevision the event since which the hostname has had a certificate without a gap; 0 while it has none
  */
 record Certificate(AggregateRow row, String hostname, CertificateState state, long revision, long firstRevision) {
     static Certificate of(ResultSet row) throws SQLException {
@@ -31,7 +31,7 @@ record Certificate(AggregateRow row, String hostname, CertificateState state, lo
                 row.getLong("first_revision"));
     }
 
-    /** Oldest first. */
+    /** Returns all certificates, oldest first. */
     static List<Certificate> all(Handle handle) {
         return handle.createQuery("SELECT * FROM certificates WHERE deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> of(row))

@@ -6,7 +6,7 @@ import dev.vt.kernel.Problem;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Pure: whether a user's request for a new certificate is accepted. */
+/** Decides whether a user's request for a new certificate is accepted. Pure. */
 final class CertificateDecider {
     private CertificateDecider() {}
 

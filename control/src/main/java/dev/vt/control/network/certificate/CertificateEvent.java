@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** What happened to a certificate. Each record is also the payload of its event. */
+/** The events of a certificate. Each record is also the payload of its event. */
 sealed interface CertificateEvent {
     enum Source {
         ACME,
@@ -64,7 +64,7 @@ sealed interface CertificateEvent {
         }
     }
 
-    /** The answer to an HTTP-01 challenge, which edges serve to any client. */
+    /** The response to an HTTP-01 challenge, which edges serve to any client. */
     record ChallengePublished(String token, String keyAuthorization) implements CertificateEvent {}
 
     /** @param settings identifies the ACME configuration of the attempt; with another one the backoff does not apply */
@@ -84,7 +84,7 @@ sealed interface CertificateEvent {
     /** Also returns an uploaded certificate to automatic management. */
     record RenewalRequested() implements CertificateEvent {}
 
-    /** The certificate and its key were taken from the edges. */
+    /** The certificate and its key were removed from the edges. */
     record Withdrawn() implements CertificateEvent {}
 
     record Deleted() implements CertificateEvent {}

@@ -35,13 +35,13 @@ import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. A certificate is addressed by its environment and hostname. */
+/** The HTTP endpoints of certificates. A certificate is addressed by its environment and hostname. */
 final class CertificateHandlers {
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/certificates";
     private static final String ITEM = PATH + "/{hostname}";
     private static final int MAX_UPLOAD_BYTES = 64 << 10;
 
-    /** Both in PEM form. */
+    /** The request body of an upload, with both fields in PEM form. */
     record Upload(@Nullable String certificate, @Nullable String privateKey) {
         @Override
         public String toString() {

@@ -10,7 +10,7 @@ import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 
-/** Key pairs of certificates. */
+/** Generates and checks the key pairs of certificates. */
 final class CertificateKeys {
     private CertificateKeys() {}
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: when a certificate is requested next. */
+/** Computes when a certificate is requested next. Pure. */
 final class CertificatePlanner {
     private static final Duration HOUR = Duration.ofHours(1);
 
@@ -43,9 +43,9 @@ final class CertificatePlanner {
     }
 
     /**
-     * The end of the backoff after a failure.
+     * Returns the end of the backoff after a failure.
      *
-     * @param retryAfter as the CA asked, if it did
+     * @param retryAfter the time that the CA requested, if any
      */
     static Instant retryAt(CertificateState state, Reason reason, @Nullable Instant retryAfter, Instant now) {
         int failures = state.attempts().failuresWith(reason);

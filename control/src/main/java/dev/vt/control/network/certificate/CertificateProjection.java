@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
-/** {@code certificate.*} → the core view {@code certificates}. */
+/** Projects {@code certificate.*} events into the core view {@code certificates}. */
 final class CertificateProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
                     "certificates",

@@ -24,7 +24,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one certificate for each hostname with an HTTP route, and issues those of local names. It waits for no network. */
+/**
+ * Maintains one certificate for each hostname with an HTTP route, and issues those of local names. It makes no network
+ * calls.
+ */
 final class CertificateReconciler implements Reconciler {
     private record Name(@Nullable String envId, @Nullable String hostname) {}
 

@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a certificate is, by its events.
+ * The state of a certificate.
  *
  * @param managed false from an upload until the user returns to automatic management
- * @param current what edges serve
+ * @param current the certificate that edges serve
  * @param renewAt when a managed certificate is replaced; null if that is due now
  * @param attempts the failures since the last success
- * @param challenge of the order in progress
+ * @param challenge the challenge of the order in progress
  * @param dns the last result of the DNS check
  * @param issuedAt times of the most recent ACME certificates, oldest first
  */
@@ -76,7 +76,7 @@ record CertificateState(
         issuedAt = List.copyOf(issuedAt);
     }
 
-    /** Pure. */
+    /** Applies an event. Pure. */
     CertificateState evolve(CertificateEvent event, Instant at) {
         return switch (event) {
             case CertificateEvent.Created _ -> NEW;

@@ -72,7 +72,7 @@ final class CertificateVault {
         draft.side(new SideOperation.Delete(KIND, certificate.id()));
     }
 
-    /** The stored form of all keys, by certificate id; within the caller's read. */
+    /** Returns the encrypted form of all keys by certificate id, within the caller's transaction. */
     static Map<String, byte[]> sealed(Handle handle) {
         return handle.createQuery("SELECT key, content FROM log.side_records WHERE kind = :kind")
                 .bind("kind", KIND)

@@ -22,7 +22,7 @@ record DnsAdvice(
     enum Status {
         OK,
         MISSING,
-        /** A record has an address that is no edge's. */
+        /** A record has an address that does not belong to an edge. */
         WRONG,
         /** The records are right, but cover only one of the edges' address families. */
         INCOMPLETE,

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds what edges receive of certificates, and records what each edge has acknowledged. Acknowledgements are side records, so
- * every server knows them, whichever server the edge follows. Thread-safe.
+ * Builds the certificate set that edges receive, and records what each edge has acknowledged. Acknowledgements are side
+ * records, so every server knows them, whichever server the edge follows. Thread-safe.
  */
 public final class EdgeDelivery implements Sources.Certificates {
     private static final Logger log = LoggerFactory.getLogger(EdgeDelivery.class);
@@ -111,7 +111,10 @@ public final class EdgeDelivery implements Sources.Certificates {
         });
     }
 
-    /** Within the caller's read. An edge that never acknowledged certificates does not serve HTTP and is left out. */
+    /**
+     * Returns the edges that should serve the certificate, within the caller's transaction. An edge that never
+     * acknowledged certificates does not serve HTTP and is left out.
+     */
     static List<Recipient> recipients(Handle handle, Certificate certificate) {
         List<Edges.RouteOnEdge> reports = Routes.http(handle, certificate.envId(), certificate.hostname()).stream()
                 .flatMap(route -> Edges.of(handle, route.id()).stream())

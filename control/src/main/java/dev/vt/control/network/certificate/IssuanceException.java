@@ -15,7 +15,7 @@ final class IssuanceException extends Exception {
         this(reason, message, null, null);
     }
 
-    /** @param retryAfter as the CA asked, if it did */
+    /** @param retryAfter the time that the CA requested, if any */
     IssuanceException(Reason reason, String message, @Nullable Instant retryAfter, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 
-/** Where the managed certificate of a hostname comes from. */
+/** The source of a hostname's managed certificate. */
 sealed interface Issuer {
     /** @param fingerprint of the CA that currently signs; it changes when the CA is rotated */
     record ClusterCa(String fingerprint) implements Issuer {}

@@ -24,8 +24,8 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /**
- * Finds certificates and private keys in text as people have it: with any line endings, indented, on one line, with escaped line
- * breaks, or among other text. Messages never quote the input.
+ * Finds certificates and private keys in loosely formatted text: with any line endings, indented, on one line, with
+ * escaped line breaks, or among other text. Messages never quote the input.
  */
 final class PemBlocks {
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");

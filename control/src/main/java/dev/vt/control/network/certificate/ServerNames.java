@@ -82,7 +82,7 @@ public final class ServerNames {
         }
     }
 
-    /** The published and the advertised names of all servers, in normal form; within the caller's read. */
+    /** Returns the normalized published and advertised names of all servers, within the caller's transaction. */
     Set<String> all(Handle handle) {
         Set<String> names = new HashSet<>(own);
         handle.createQuery("""

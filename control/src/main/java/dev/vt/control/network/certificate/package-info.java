@@ -1,5 +1,6 @@
 /**
- * Certificates of HTTP routes: one per environment and hostname, created with the first route and deleted with the last.
+ * Certificates of HTTP routes: one per environment and hostname, created with the first route and deleted with the
+ * last.
  *
  * <pre>
  * route ──► CertificateReconciler ──► created ──┬─ local name ──► the cluster's CA ─────────────┐
@@ -7,14 +8,14 @@
  *                                               └─ upload ──────► UploadedCertificate (checks) ─┘
  * </pre>
  *
- * <p>{@link dev.vt.control.network.certificate.CertificatePlanner} decides when the next attempt is due. A DNS check never delays an attempt:
- * it explains failures, and brings a retry forward once the records are right.
+ * <p>{@link dev.vt.control.network.certificate.CertificatePlanner} decides when the next attempt is due. A DNS check
+ * never delays an attempt: it explains failures, and brings a retry forward once the records are right.
  *
- * <p>Invariants: private keys are side records under the master key, and in no event, log or API response. A challenge is
- * published by an event, and validation starts after the edges have acknowledged it (ADR 178). A development server never
- * contacts the default ACME directory.
+ * <p>Invariants: private keys are side records under the master key, and in no event, log or API response. A challenge
+ * is published by an event, and validation starts after the edges have acknowledged it (ADR 178). A development server
+ * never contacts the default ACME directory.
  *
- * <p>Certificates of servers, nodes and edges belong to {@link dev.vt.control.ca}.
+ * <p>Certificates of servers, nodes and edges belong to {@link dev.vt.control.crypto.ca}.
  */
 @NullMarked
 package dev.vt.control.network.certificate;

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where instances may go (E1). A value; equal ones are the same permission.
+ * The outside destinations that instances may reach. Equal values grant the same access.
  *
- * @param destinations of mode {@code LIST}, sorted, each once; otherwise none
- * @param ipv4 whether they reach IPv4 addresses too, by translation on their node (E3)
+ * @param destinations sorted and distinct; empty unless the mode is {@code LIST}
+ * @param ipv4 whether IPv4 addresses are also reachable, through NAT64 on the node
  */
 public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
-    /** In words, as people set it. */
+    /** The egress mode that users set. */
     public enum Mode {
         INTERNET,
         LIST,
@@ -39,7 +39,7 @@ public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
     static final String NAT64 = "nat64";
     static final String OFF = "off";
 
-    /** What an environment has that says nothing. */
+    /** The default for an environment. */
     public static final Egress INTERNET = new Egress(Mode.INTERNET, List.of(), false);
 
     private static final Egress NONE = new Egress(Mode.NONE, List.of(), false);
@@ -51,7 +51,7 @@ public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
                 .toList();
     }
 
-    /** The most that any environment of the cluster may have. */
+    /** Returns the cluster's limit, which no environment can exceed. */
     public static Egress most(ClusterConfig.Network config) {
         return new Egress(
                 Mode.of(config.egress()),
@@ -61,14 +61,14 @@ public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
                 true);
     }
 
-    /** {@code [cidr]:port}; its form was checked when it was configured. */
+    /** Parses {@code [cidr]:port}, which was validated when the configuration was set. */
     private static Destination destination(String text) {
         int end = text.lastIndexOf("]:");
         return new Destination(
                 Ipv6Prefix.parse(text.substring(1, end)).toString(), Integer.parseInt(text.substring(end + 2)));
     }
 
-    /** What both allow: two prefixes are apart, or one is in the other. */
+    /** Returns the intersection with a limit. Two prefixes are always either disjoint or nested. */
     public Egress within(Egress most) {
         if (mode == Mode.NONE || most.mode == Mode.NONE) {
             return NONE;

@@ -11,7 +11,7 @@ import dev.vt.eventlog.Projection;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Registers the noun. */
+/** Registers the endpoints, event and view of egress rules. */
 public final class EgressFeature implements Feature {
     private final EgressHandlers handlers;
 

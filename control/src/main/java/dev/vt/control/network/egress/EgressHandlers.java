@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, dispatch, view. */
+/** The HTTP endpoints of egress rules. */
 final class EgressHandlers {
     record Body(
             @Nullable String mode,
@@ -100,7 +100,7 @@ final class EgressHandlers {
                 .oneOf("/mode", body.mode(), Set.of("internet", "list", "none"))
                 .oneOf("/ipv4", ipv4, Set.of(Egress.OFF, Egress.NAT64))
                 .that(rules.size() <= MAX_RULES, "/rules", "must be at most " + MAX_RULES)
-                .that(lists || rules.isEmpty(), "/rules", "are for mode list");
+                .that(lists || rules.isEmpty(), "/rules", "are allowed only with mode list");
         List<Destination> destinations = new ArrayList<>();
         for (int i = 0; i < rules.size(); i++) {
             Rule rule = rules.get(i);
@@ -132,7 +132,7 @@ final class EgressHandlers {
         return state.read(handle -> Egresses.of(handle, List.of(env.id())).getOrDefault(env.id(), Egress.INTERNET));
     }
 
-    /** What was asked for, and what holds within the cluster's limits. */
+    /** Returns the requested egress, and the effective egress within the cluster's limit. */
     private ObjectNode json(Env env) {
         Egress egress = of(env);
         ObjectNode out = Json.object()

@@ -7,7 +7,7 @@ import dev.vt.kernel.CanonicalJson;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
-/** {@code env.egress_set} → the core view {@code env_egress}. */
+/** Projects {@code env.egress_set} events into the core view {@code env_egress}. */
 final class EgressProjection implements Projection {
     static final String SET = "env.egress_set";
 

@@ -7,7 +7,7 @@ import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.kernel.Json;
 
-/** What nodes said last of an environment's traffic with the outside (E4). Thread-safe. */
+/** Reads an environment's egress traffic counters from the latest node heartbeats. Thread-safe. */
 public final class EgressTraffic {
     private final Nodes nodes;
     private final Heartbeats heartbeats;
@@ -17,7 +17,7 @@ public final class EgressTraffic {
         this.heartbeats = heartbeats;
     }
 
-    /** Over all nodes, since their agents started. */
+    /** Returns the totals over all nodes since their agents started. */
     ObjectNode of(String envId) {
         long sent = 0;
         long received = 0;

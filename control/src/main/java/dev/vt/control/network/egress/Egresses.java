@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
-/** What other nouns may know of egress. */
+/** The facade for egress rules. */
 public final class Egresses {
     private Egresses() {}
 
-    /** By environment, of those that said something; within the caller's read. */
+    /** Returns the egress of those environments that have set one, by id, within the caller's transaction. */
     public static Map<String, Egress> of(Handle handle, List<String> envIds) {
         Map<String, Egress> out = new TreeMap<>();
         if (!envIds.isEmpty()) {

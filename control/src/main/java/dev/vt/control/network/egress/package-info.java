@@ -1,9 +1,10 @@
 /**
- * Where instances of an environment may go outside of the cluster (network.md §8): everywhere, to what it lists, or nowhere.
+ * Egress rules, which limit what an environment's instances may reach outside the cluster: everything, a list of
+ * destinations, or nothing.
  *
- * <p>An environment says what it wants; the cluster's configuration ({@code network.egress}) is the most that any may have, so what
- * holds is what both allow. It is an event of the environment, and travels in the plan of each node that has instances of it; what
- * is taken away ends at once, open connections too.
+ * <p>The cluster's configuration ({@code network.egress}) is an upper limit, so the effective egress is what both it
+ * and the environment allow. The setting is an event of the environment, and is sent in the plan of each node that runs
+ * its instances. Revoked access ends immediately, including open connections.
  */
 @NullMarked
 package dev.vt.control.network.egress;

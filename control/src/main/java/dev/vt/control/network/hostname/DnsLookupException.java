@@ -1,6 +1,6 @@
 package dev.vt.control.network.hostname;
 
-/** The DNS could not be asked; another time it may be. */
+/** A DNS lookup failed. A later attempt may succeed. */
 public final class DnsLookupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -13,7 +13,10 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.Attributes;
 import javax.naming.directory.InitialDirContext;
 
-/** By the DNS provider of the JDK (module {@code jdk.naming.dns}): UDP, TCP for long answers, at most 7 s for one name. */
+/**
+ * Resolves names with the JDK's DNS provider (module {@code jdk.naming.dns}). It uses UDP, or TCP for long responses,
+ * and takes at most 7 s per lookup.
+ */
 public final class DnsResolver {
     private static final Pattern NAME = Pattern.compile("[a-z0-9_.-]{1,253}");
     private static final String TXT = "TXT";
@@ -27,12 +30,12 @@ public final class DnsResolver {
         this.url = url;
     }
 
-    /** Of the name servers in {@code /etc/resolv.conf}. */
+    /** Uses the name servers in {@code /etc/resolv.conf}. */
     public static DnsResolver ofSystem() {
         return new DnsResolver("dns:");
     }
 
-    /** Of one name server, given as {@code HOST}, {@code HOST:PORT} or {@code [IPV6]:PORT}. */
+    /** Uses one name server, given as {@code HOST}, {@code HOST:PORT} or {@code [IPV6]:PORT}. */
     public static DnsResolver ofServer(String address) {
         return new DnsResolver("dns://" + address);
     }
@@ -51,18 +54,17 @@ public final class DnsResolver {
                 .toList();
     }
 
-    // Attributes of the DNS provider are strings; nothing is made from what a server sends. A name with a scheme would
-    // choose
-    // another provider, and is no name.
+    // The DNS provider returns only strings and deserializes no objects. A name with a URL scheme would select another
+    // provider, and is rejected.
     @SuppressWarnings("BanJNDI")
     private List<String> records(String name, String type) {
         if (!NAME.matcher(name).matches()) {
-            throw new IllegalArgumentException("not a name of the DNS: " + name);
+            throw new IllegalArgumentException("not a DNS name: " + name);
         }
         try {
             InitialDirContext dns = new InitialDirContext(environment());
             try {
-                // The final dot: no search domain is tried.
+                // The trailing dot disables search domains.
                 return values(dns.getAttributes(name + ".", new String[] {type}), type);
             } finally {
                 dns.close();
@@ -74,7 +76,7 @@ public final class DnsResolver {
         }
     }
 
-    @SuppressWarnings("JdkObsolete") // JNDI takes no other map.
+    @SuppressWarnings("JdkObsolete") // JNDI requires a Hashtable.
     private Hashtable<String, String> environment() {
         Hashtable<String, String> environment = new Hashtable<>();
         environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
@@ -96,7 +98,7 @@ public final class DnsResolver {
         return out;
     }
 
-    /** The provider puts what has blanks in it into quotes. */
+    /** The provider quotes values that contain spaces. */
     private static String unquoted(String text) {
         return text.length() >= 2 && text.startsWith("\"") && text.endsWith("\"")
                 ? text.substring(1, text.length() - 1)

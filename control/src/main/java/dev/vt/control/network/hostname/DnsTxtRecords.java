@@ -2,9 +2,9 @@ package dev.vt.control.network.hostname;
 
 import java.util.List;
 
-/** TXT records from a name server. */
+/** Looks up TXT records with a {@link DnsResolver}. */
 public record DnsTxtRecords(DnsResolver resolver) implements TxtRecords {
-    /** Of the name servers in {@code /etc/resolv.conf}. */
+    /** Uses the name servers in {@code /etc/resolv.conf}. */
     public static DnsTxtRecords ofSystem() {
         return new DnsTxtRecords(DnsResolver.ofSystem());
     }

@@ -11,7 +11,7 @@ import dev.vt.eventlog.EventSchemas;
 import java.time.Clock;
 import java.util.List;
 
-/** Registers reservations and proofs of hostnames. */
+/** Registers hostname reservations and hostname verification. */
 public final class HostnameFeature implements Feature {
     private final ReservationHandlers handlers;
     private final HostnameProver prover;

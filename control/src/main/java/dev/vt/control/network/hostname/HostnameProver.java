@@ -21,10 +21,10 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Looks for the challenges of routes that await one (R2). A name is looked up at most every quarter of the time that its route
- * has waited, at first every 10 s, at last every hour: people who make the record now see it soon, and names that nobody
- * proves cost next to nothing. At most {@link #MAX_LOOKUPS} names in a run; who was not asked is first in the next. A route that waited
- * for {@link #PATIENCE} goes, so that nobody keeps a name from its owner.
+ * Verifies pending routes by looking up their TXT challenges. The interval between lookups of a name is a quarter of
+ * its route's age, at least 10 s and at most an hour, so a prompt record is seen quickly and an abandoned name costs
+ * little. Each run looks up at most {@link #MAX_LOOKUPS} names, the least recently checked first. A route that is still
+ * pending after {@link #PROOF_TIMEOUT} is deleted, so that it cannot block the name's real owner.
  */
 final class HostnameProver implements Reconciler {
     static final int MAX_LOOKUPS = 20;
@@ -40,7 +40,7 @@ final class HostnameProver implements Reconciler {
     private final TxtRecords dns;
     private final SystemMutations system;
     private final Clock clock;
-    /** When a name was asked for last; only names that are pending. Another leader begins anew. */
+    /** The time of the last lookup of each pending name. A new leader starts empty. */
     private final Map<Name, Instant> asked = new HashMap<>();
 
     HostnameProver(Routes routes, Envs envs, TxtRecords dns, SystemMutations system, Clock clock) {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** HTTP: reservations of hostnames and their lifting, for operators. */
+/** The operator endpoints that list and lift hostname reservations. */
 final class ReservationHandlers {
     private static final String PATH = "/v1/hostname-reservations";
     private static final String ITEM = PATH + "/{hostname}";
@@ -58,7 +58,7 @@ final class ReservationHandlers {
                         page.cursorAfter(found.get(page.limit() - 1).path("id").textValue()));
     }
 
-    /** What is not reserved is free already: lifting again changes nothing (A9). */
+    /** Idempotent: lifting a hostname that is not reserved changes nothing. */
     private Reply lift(Call call) {
         String given = call.pathParameter("hostname");
         String hostname = Hostnames.normalize(given).orElse(given);

@@ -2,13 +2,13 @@ package dev.vt.control.network.hostname;
 
 import java.util.List;
 
-/** Asks the DNS for TXT records (RFC 1035 §3.3.14). May block for seconds; thread-safe. */
+/** Looks up TXT records (RFC 1035 §3.3.14). May block for seconds. Thread-safe. */
 @FunctionalInterface
 public interface TxtRecords {
     /**
-     * The texts of a name; none if there is no such name or record.
+     * Returns the TXT records of a name, or an empty list if the name or record does not exist.
      *
-     * @throws DnsLookupException if nobody answered, or not with an answer
+     * @throws DnsLookupException if no name server gave a usable response
      */
     List<String> of(String name);
 }

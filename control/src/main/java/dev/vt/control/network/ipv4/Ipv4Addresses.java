@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
-/** What other nouns may know of IPv4 addresses. Thread-safe. */
+/** The facade for IPv4 addresses. Thread-safe. */
 public final class Ipv4Addresses {
     private final StateReader state;
 
@@ -23,7 +23,11 @@ public final class Ipv4Addresses {
         this.state = state;
     }
 
-    /** @param lastEventId of the row that says so */
+    /**
+     * An address that an environment holds.
+     *
+     * @param lastEventId the version of the address's row
+     */
     record Allocation(String id, String address, Instant allocatedAt, long lastEventId) {
         static Allocation of(ResultSet row) throws SQLException {
             return new Allocation(
@@ -42,12 +46,15 @@ public final class Ipv4Addresses {
                         .findOne());
     }
 
-    /** That the environment has its address still; empty if it has none. For who depends on it (ingress.md R5). */
+    /**
+     * Returns a precondition that the environment still holds its address, for changes that depend on it; empty if it
+     * has none.
+     */
     public Optional<Precondition> held(String envId) {
         return of(envId).map(found -> new Precondition.Row("ipv4_addresses", found.address(), found.lastEventId()));
     }
 
-    /** By environment; within the caller's read. */
+    /** Returns the allocated addresses by environment id, within the caller's transaction. */
     public static Map<String, String> byEnv(Handle handle) {
         Map<String, String> out = new TreeMap<>();
         handle.createQuery("SELECT env_id, address FROM ipv4_addresses WHERE released_at IS NULL")
@@ -56,7 +63,7 @@ public final class Ipv4Addresses {
         return out;
     }
 
-    /** Those that somebody has, or had a short while ago (A6). */
+    /** Returns the addresses that are allocated or in cooldown. */
     Set<String> taken(Instant now) {
         return state.read(handle -> new HashSet<>(handle.createQuery(
                         "SELECT address FROM ipv4_addresses WHERE released_at IS NULL OR cooldown_until > :now")
@@ -65,7 +72,7 @@ public final class Ipv4Addresses {
                 .list()));
     }
 
-    /** Which part of the pool is taken or cools down, 0 to 1; 0 if there is none (A9). */
+    /** Returns the share of the pool that is allocated or in cooldown, from 0 to 1; 0 if there is no pool. */
     public double used(ClusterConfig.Network config, Instant now) {
         Ipv4Pool pool = Ipv4Pool.of(config.ipv4Pool(), config.ipv4Excluded());
         long size = pool.addresses().count();
@@ -73,7 +80,7 @@ public final class Ipv4Addresses {
         return size == 0 ? 0 : (double) pool.addresses().filter(taken::contains).count() / size;
     }
 
-    /** What the proposer read of an address: nobody may have taken it since (A5). */
+    /** Returns the version of an address's row, for the precondition that it has not been allocated since. */
     long lastEvent(String address) {
         return state.read(
                 handle -> handle.createQuery("SELECT last_event_id FROM ipv4_addresses WHERE address = :address")

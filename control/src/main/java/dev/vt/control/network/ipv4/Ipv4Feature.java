@@ -11,7 +11,7 @@ import dev.vt.eventlog.Projection;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Registers the noun. */
+/** Registers the endpoints, events and view of IPv4 addresses. */
 public final class Ipv4Feature implements Feature {
     private final Ipv4Handlers handlers;
 

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** HTTP: parse, decide, dispatch, view. */
+/** The HTTP endpoints that allocate and release an environment's IPv4 address. */
 final class Ipv4Handlers {
     private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/ipv4";
 
@@ -81,7 +81,7 @@ final class Ipv4Handlers {
                 id -> Optional.of(json(env(call))));
     }
 
-    /** The row of the address is the claim: whoever was faster has changed it (A5). */
+    /** The address's row acts as the claim: a concurrent allocation changes it and fails the precondition. */
     private void take(Draft draft, Env env, String address) {
         draft.race(new Precondition.Row("ipv4_addresses", address, addresses.lastEvent(address)))
                 .require(Quotas.one(Objects.requireNonNull(env.row().orgId()), Dimension.MAX_IPV4_ALLOCATIONS))
@@ -95,10 +95,10 @@ final class Ipv4Handlers {
 
     private static Problem exhausted(Ipv4Pool pool) {
         return pool.ranges().isEmpty()
-                ? Problem.of(ErrorCode.IPV4_POOL_EXHAUSTED, "the cluster has no IPv4 addresses to give")
-                        .withHint("an operator lists them in network.ipv4_pool of the configuration")
-                : Problem.of(ErrorCode.IPV4_POOL_EXHAUSTED, "every IPv4 address of the pool is taken or cools down")
-                        .withHint("an operator adds some to network.ipv4_pool");
+                ? Problem.of(ErrorCode.IPV4_POOL_EXHAUSTED, "the cluster has no IPv4 address pool")
+                        .withHint("ask an operator to set network.ipv4_pool in the cluster configuration")
+                : Problem.of(ErrorCode.IPV4_POOL_EXHAUSTED, "every IPv4 address in the pool is allocated or in cooldown")
+                        .withHint("ask an operator to add addresses to network.ipv4_pool");
     }
 
     private Reply disable(Call call) {
@@ -130,7 +130,7 @@ final class Ipv4Handlers {
                                             .put("allocation_id", held.id())
                                             .put("ipv4_address", held.address())
                                             .put("forced", forced && !users.isEmpty())))
-                            .change(Change.update("ipv4", env.id(), env.name(), held.address() + " is given back"));
+                            .change(Change.update("ipv4", env.id(), env.name(), held.address() + " is released"));
                     Audit.allowed(draft, call, "ipv4.disable", env.id());
                 },
                 id -> Optional.of(json(env(call))));

@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Which addresses there are to give (A7). Pure.
+ * The pool of IPv4 addresses that can be allocated. Pure.
  *
- * @param ranges the operator's, in order
- * @param excluded what is in them and not given
+ * @param ranges the configured ranges, in order
+ * @param excluded the parts of those ranges that are never allocated
  */
 record Ipv4Pool(List<Ipv4Range> ranges, List<Ipv4Range> excluded) {
     Ipv4Pool {
@@ -24,12 +24,12 @@ record Ipv4Pool(List<Ipv4Range> ranges, List<Ipv4Range> excluded) {
                 excluded.stream().map(Ipv4Range::parse).toList());
     }
 
-    /** The first that nobody has and that does not cool down. */
+    /** Returns the first address that is neither allocated nor in cooldown. */
     Optional<String> free(Set<String> taken) {
         return addresses().filter(address -> !taken.contains(address)).findFirst();
     }
 
-    /** All that may be given, in order. */
+    /** Returns all allocatable addresses, in order. */
     Stream<String> addresses() {
         return ranges.stream()
                 .flatMap(Ipv4Range::addresses)

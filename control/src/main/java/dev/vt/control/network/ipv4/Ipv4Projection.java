@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
-/** {@code env.ipv4_*} → the core view {@code ipv4_addresses}: who has an address, or had it last. Goes with its environment. */
+/**
+ * Projects {@code env.ipv4_*} events into the core view {@code ipv4_addresses}, which holds each address's current or
+ * last owner. Deleting an environment releases its address.
+ */
 final class Ipv4Projection implements Projection {
     static final String ENABLED = "env.ipv4_enabled";
     static final String DISABLED = "env.ipv4_disabled";

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What an operator should look at (network.md O11, O15, A9). Pure. */
+/** Derives the network warnings for operators: partitions, an oversized mesh and a low IPv4 pool. Pure. */
 final class NetworkConditions {
     static final String PARTITION = "overlay_partition";
     static final String LARGE = "mesh_large";
     static final String POOL_LOW = "ipam_low";
-    /** In metrics there is a series for each. */
+    /** Each code has its own metric series. */
     static final List<String> CODES = List.of(PARTITION, LARGE, POOL_LOW);
 
     private static final int MAX_NODES = 50;
@@ -24,9 +24,9 @@ final class NetworkConditions {
     record Condition(String code, String detail) {}
 
     /**
-     * @param relays in force
-     * @param nodes in the mesh
-     * @param ipv4Used of the pool, 0 to 1
+     * @param relays the active relays
+     * @param nodes the number of nodes in the mesh
+     * @param ipv4Used the used share of the pool, 0 to 1
      */
     static List<Condition> of(Sights sights, Collection<Relay> relays, int nodes, double ipv4Used) {
         List<Condition> out = new ArrayList<>();
@@ -34,19 +34,19 @@ final class NetworkConditions {
                 .map(relay -> Pair.of(relay.nodeId(), relay.otherNodeId()))
                 .collect(Collectors.toSet());
         for (Pair pair : sights.cut()) {
-            // One that has a way around is about to get it.
+            // A pair with a possible relay is about to get one.
             if (!relayed.contains(pair) && sights.via(pair, relayed).isEmpty()) {
                 out.add(new Condition(
                         PARTITION,
-                        pair.one() + " and " + pair.two() + " do not reach each other, nor by a third node"));
+                        pair.one() + " and " + pair.two() + " cannot reach each other, directly or through a third node"));
             }
         }
         if (nodes > MAX_NODES) {
-            out.add(new Condition(LARGE, nodes + " nodes are in one mesh; it is made for " + MAX_NODES));
+            out.add(new Condition(LARGE, nodes + " nodes are in one mesh, which is designed for at most " + MAX_NODES));
         }
         if (ipv4Used > MAX_USED_SHARE) {
             out.add(new Condition(
-                    POOL_LOW, "%.0f %% of the IPv4 pool is taken or cools down".formatted(100 * ipv4Used)));
+                    POOL_LOW, "%.0f %% of the IPv4 pool is allocated or in cooldown".formatted(100 * ipv4Used)));
         }
         return out;
     }

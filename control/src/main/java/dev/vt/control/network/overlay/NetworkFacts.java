@@ -7,17 +7,17 @@ import dev.vt.control.network.egress.Egress;
 import java.util.List;
 
 /**
- * What the planner decides from, of one moment.
+ * The input of {@link NetworkPlanner}, from one snapshot of the views.
  *
- * @param prefix the cluster's
- * @param nodes all that have not left, by id
- * @param environments that have an instance on the node, and those that a policy connects with them, by id
- * @param instances of these environments, unfinished, by id
- * @param targets of the living routes of these environments
- * @param allowances of these environments (P8)
- * @param relays in force (O11)
- * @param underlay addresses of hosts, IPv6 or IPv4
- * @param segments networks that VMs of the node are in, by id
+ * @param prefix the cluster's IPv6 prefix
+ * @param nodes all undeleted nodes, by id
+ * @param environments those with an instance on the node, and those that a policy connects to them, by id
+ * @param instances the unfinished instances of these environments, by id
+ * @param targets the targets of these environments' routes
+ * @param allowances the traffic that network policies allow for these environments
+ * @param relays the active relays
+ * @param underlay the IPv6 and IPv4 addresses of hosts
+ * @param segments the networks of the node's VMs, by id
  */
 record NetworkFacts(
         String prefix,
@@ -41,10 +41,10 @@ record NetworkFacts(
     }
 
     /**
-     * @param inMesh active or draining (O13)
-     * @param key of WireGuard
-     * @param nat behind an address translator: keeps its way open by itself (O8)
-     * @param guests addresses of VMs that moved there from the block of another node
+     * @param inMesh whether the node is active or draining
+     * @param key the WireGuard key
+     * @param nat whether the node is behind NAT and must send keepalives
+     * @param guests the addresses of VMs that migrated here from another node's block
      */
     record Host(
             String nodeId,
@@ -74,13 +74,13 @@ record NetworkFacts(
 
     /**
      * @param label {@code <env>.<app>.<org>}
-     * @param egress as it asked for
+     * @param egress the requested egress, before the cluster's limit is applied
      */
     record Env(String envId, String label, Egress egress) {}
 
-    /** Two nodes that do not reach each other, and the one that reaches both. */
+    /** Two nodes that cannot reach each other, and a third that relays between them. */
     record Relay(String nodeId, String otherNodeId, String viaNodeId) {
-        /** Whether it is in force between these two. */
+        /** Whether this relay connects these two nodes, in either order. */
         boolean isBetween(String one, String two) {
             return (nodeId.equals(one) && otherNodeId.equals(two)) || (nodeId.equals(two) && otherNodeId.equals(one));
         }

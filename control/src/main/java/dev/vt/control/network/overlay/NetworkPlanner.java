@@ -26,14 +26,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** From facts to one node's network. Pure: equal facts give equal networks. */
+/** Computes one node's network configuration. Pure: equal facts give equal results. */
 final class NetworkPlanner {
-    /** Between nodes that a third one relays for: they notice at once that they reach each other again (O11). */
+    /** The keepalive between relayed nodes. It is short so that they quickly notice when the direct path returns. */
     private static final int RELAYED_KEEPALIVE_S = 5;
 
     private NetworkPlanner() {}
 
-    /** Empty if there is no such node. */
+    /** Returns empty if there is no such node. */
     static Optional<NodeNetwork> plan(String nodeId, NetworkFacts facts, ClusterConfig.Network config) {
         return facts.nodes().stream()
                 .filter(node -> node.nodeId().equals(nodeId))
@@ -88,7 +88,7 @@ final class NetworkPlanner {
                 .toList();
     }
 
-    /** Who is reached by whom instead (O11); a relay that is no member any more relays nothing. */
+    /** Maps each relayed peer to its relay node. Ignores relay nodes that have left the mesh. */
     private static Map<String, String> relayed(Host self, List<Host> others, List<Relay> relays) {
         Set<String> members = others.stream().map(Host::nodeId).collect(Collectors.toSet());
         Map<String, String> out = new TreeMap<>();
@@ -101,7 +101,10 @@ final class NetworkPlanner {
         return out;
     }
 
-    /** O4: its own prefixes, unless another node has them now, and those of whom it relays for. */
+    /**
+     * Returns a peer's allowed IPs: its own prefixes, unless it is reached through a relay, and those of the peers that
+     * it relays.
+     */
     private static List<String> allowed(Host node, List<Host> others, Map<String, String> relayed) {
         return others.stream()
                 .filter(each ->
@@ -135,7 +138,7 @@ final class NetworkPlanner {
         return node.inMesh() && node.key().publicKey() != null;
     }
 
-    /** IPv6 first (O8). */
+    /** Lists IPv6 endpoints first. */
     private static List<String> endpoints(Host node, int port) {
         List<String> out = new ArrayList<>();
         node.underlay().stream()
@@ -181,7 +184,8 @@ final class NetworkPlanner {
             for (Placed instance : facts.instances()) {
                 if (instance.envId().equals(target.envId())
                         && instance.processType().equals(target.processType())) {
-                    // One route that injects the header is enough: without it the workload would believe any header.
+                    // One route that injects the PROXY header is enough to restrict the port; otherwise the workload
+                    // would trust forged headers.
                     proxied.merge(
                             new RoutedPort(instance.address(), target.port(), false),
                             target.proxied(),

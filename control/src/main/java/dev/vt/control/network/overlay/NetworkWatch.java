@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Reads what {@link NetworkConditions} decides from. Thread-safe. */
+/** Collects the input of {@link NetworkConditions} and evaluates it. Thread-safe. */
 public final class NetworkWatch {
     private final StateReader state;
     private final Nodes nodes;
@@ -39,7 +39,7 @@ public final class NetworkWatch {
         this.clock = clock;
     }
 
-    /** Of the pool of IPv4 addresses, 0 to 1; 0 without one. */
+    /** Returns the used share of the IPv4 pool, from 0 to 1; 0 if there is no pool. */
     double ipv4Used() {
         return ipv4.used(config.get(), clock.instant());
     }

@@ -35,10 +35,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
-/** Reads the facts and plans. Thread-safe. */
+/** Supplies each node's network configuration: reads the facts and runs {@link NetworkPlanner}. Thread-safe. */
 public final class NodeNetworks implements Sources.Networks {
     private static final String NAT_LABEL = "nat";
-    /** VMs that people own are to the network as the instances of one environment: {@code <name>.vm}. */
+    /** The network treats standalone VMs as the instances of one environment, named {@code <name>.vm}. */
     private static final NetworkFacts.Env VMS = new NetworkFacts.Env("vms", VmPlans.DOMAIN, Egress.INTERNET);
 
     private static final Set<String> EVERYBODYS =
@@ -50,7 +50,7 @@ public final class NodeNetworks implements Sources.Networks {
     private final EnvMembers members;
     private final Supplier<ClusterConfig.Network> config;
 
-    /** @param config asked for each plan */
+    /** @param config read for each plan */
     public NodeNetworks(
             StateReader state,
             Clusters clusters,
@@ -94,7 +94,7 @@ public final class NodeNetworks implements Sources.Networks {
         };
     }
 
-    /** Whoever has instances of the same environment, or of one that a policy connects with it. */
+    /** Returns the nodes with instances of the same environment, or of one that a policy connects to it. */
     private Set<String> nodesAround(String instanceId) {
         return state.read(handle -> {
             Set<String> envs = new TreeSet<>();

@@ -15,7 +15,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Registers what people may ask about the network, and who mends it. */
+/** Registers the overlay's diagnostic endpoints, and the events, view and reconciler of relays. */
 public final class OverlayFeature implements Feature {
     private final OverlayHandlers handlers;
     private final RelayKeeper relays;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads the network's gauges from what nodes said last (network.md §9). Thread-safe. */
+/** Updates the network gauges from the latest node heartbeats. Thread-safe. */
 public final class OverlayGauges implements Runnable {
     private final ServerMetrics metrics;
     private final StateReader state;

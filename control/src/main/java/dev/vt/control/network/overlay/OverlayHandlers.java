@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP: parse, ask, view. Changes nothing. */
+/** The read-only HTTP endpoints that diagnose the overlay: the peer matrix and path explanations. */
 final class OverlayHandlers {
     private static final String EDGE = "edge";
     private static final Pattern IPV4 = Pattern.compile("[0-9.]+");
@@ -44,7 +44,7 @@ final class OverlayHandlers {
     private final NodeNetworks networks;
     private final NetworkWatch watch;
 
-    /** @param nodeId whose plan decided */
+    /** @param nodeId the node whose plan decided */
     private record Verdict(Rule rule, String nodeId) {}
 
     OverlayHandlers(
@@ -88,7 +88,7 @@ final class OverlayHandlers {
             ArrayNode peers = row.putArray("peers");
             for (JsonNode peer : said.path("peers")) {
                 String id = peer.path("node_id").asText();
-                // A peer that left since is not shown.
+                // Omit peers that have since left the cluster.
                 if (names.containsKey(id)) {
                     ObjectNode cell = peers.addObject();
                     cell.put("node_id", id).put("name", names.get(id));
@@ -111,9 +111,9 @@ final class OverlayHandlers {
         String from = call.parameter("from").orElse("");
         String to = call.parameter("to").orElse("");
         new Checks()
-                .that(!from.isEmpty(), "/from", "says an instance, or edge")
-                .that(!to.isEmpty(), "/to", "says an instance, or an address")
-                .that(call.parameter("port").isPresent(), "/port", "says a port")
+                .that(!from.isEmpty(), "/from", "is required: an instance id, or edge")
+                .that(!to.isEmpty(), "/to", "is required: an instance id or an address")
+                .that(call.parameter("port").isPresent(), "/port", "is required")
                 .done();
         int port = Math.toIntExact(call.number("port", 0, 1, 65535));
         Optional<Ipv6Prefix> address = literal(to);
@@ -137,7 +137,7 @@ final class OverlayHandlers {
         return Reply.ok(out);
     }
 
-    /** Both nodes decide: the source's first, and the target's about what that one lets pass. */
+    /** Evaluates the source node's rules and, if they allow the traffic, the target node's. */
     private Verdict between(Instance source, Instance target, int port) {
         Ipv6Prefix from = Ipv6Prefix.parse(source.overlayIpv6());
         Ipv6Prefix to = Ipv6Prefix.parse(target.overlayIpv6());
@@ -150,7 +150,10 @@ final class OverlayHandlers {
                 new Paths(networks.of(nodeId).orElseThrow(Refusals::notFound)).decide(from, to, port), nodeId);
     }
 
-    /** Empty for what is no address: an id. IPv4 is what instances see of it (E3). */
+    /**
+     * Returns empty if the text is an id and not an address. An IPv4 address is mapped to the NAT64 address that
+     * instances use.
+     */
     private static Optional<Ipv6Prefix> literal(String text) {
         return text.indexOf(':') < 0 && !IPV4.matcher(text).matches() ? Optional.empty() : parsed(text);
     }
@@ -160,7 +163,7 @@ final class OverlayHandlers {
             return Optional.of(Translation.prefix(text).truncated(128));
         } catch (IllegalArgumentException e) {
             new Checks()
-                    .error("/to", "invalid", "must be an instance, or an address")
+                    .error("/to", "invalid", "must be an instance id or an address")
                     .done();
             return Optional.empty();
         }

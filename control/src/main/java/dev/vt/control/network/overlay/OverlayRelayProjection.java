@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** {@code overlay_relay.*} → the core view {@code overlay_relays}. */
+/** Projects {@code overlay_relay.*} events into the core view {@code overlay_relays}. */
 final class OverlayRelayProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
             "overlay_relays",

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Which nodes reach each other by a third one (O11), and the events that say so. They are events because every server makes plans,
- * and all must make the same (ADR 86).
+ * The queries and events of relays, which connect two nodes through a third. Relays are recorded as events because
+ * every server builds node plans and all must build the same ones (ADR 86).
  */
 final class OverlayRelays {
     static final String CREATED = "overlay_relay.created";
@@ -21,10 +21,14 @@ final class OverlayRelays {
 
     private OverlayRelays() {}
 
-    /** @param version of the aggregate */
+    /**
+     * A stored relay.
+     *
+     * @param version the version of the aggregate
+     */
     record Known(String id, int version, Instant since, Relay relay) {}
 
-    /** By id; within the caller's read. */
+    /** Returns the active relays ordered by id, within the caller's transaction. */
     static List<Known> known(Handle handle) {
         return handle.createQuery("SELECT * FROM overlay_relays WHERE deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> new Known(

@@ -13,11 +13,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * When a third node begins to relay between two, and when it ends (O11). Knows since when something has been so, which is its own
- * memory and nobody's state; reads no clock. Used by one thread.
+ * Decides when to start and stop relaying between two nodes. Tracks in memory how long each link has been down or
+ * healed, and reads no clock. Used by one thread.
  */
 final class RelayDecisions {
-    /** With the 30 s until a peer counts as down, and until its node says so, packets flow again within 75 s. */
+    /**
+     * Together with the 30 s until a peer counts as down and the delay of the next heartbeat, this restores traffic
+     * within 75 s.
+     */
     static final Duration CUT_FOR = Duration.ofSeconds(25);
 
     static final Duration HEALED_FOR = Duration.ofSeconds(60);
@@ -25,7 +28,7 @@ final class RelayDecisions {
     private final Map<Pair, Instant> cutSince = new HashMap<>();
     private final Map<String, Instant> healedSince = new HashMap<>();
 
-    /** What shall happen. */
+    /** A change to the set of relays. */
     sealed interface Step {
         record Begin(Relay relay) implements Step {}
 
@@ -34,8 +37,8 @@ final class RelayDecisions {
     }
 
     /**
-     * @param known relays in force
-     * @param on whether there shall be any
+     * @param known the active relays
+     * @param on whether relaying is enabled
      */
     List<Step> next(Sights sights, List<Known> known, boolean on, Instant now) {
         List<Step> out = new ArrayList<>();
@@ -61,7 +64,7 @@ final class RelayDecisions {
         return out;
     }
 
-    /** Why a relay ends now; empty: it goes on. */
+    /** Returns the reason to stop a relay now, or an empty string if it continues. */
     private String end(Known relay, Sights sights, Instant now) {
         if (sights.isHealed(relay.relay(), relay.since(), now)) {
             Instant since = healedSince.computeIfAbsent(relay.id(), first -> now);

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Lets a third node relay between two that do not reach each other, and ends it when they do again (O11). How long something has
- * been so is this leader's memory; another one waits anew.
+ * Starts a relay between two nodes that cannot reach each other, and stops it when they can again. The timers are in
+ * the leader's memory and restart after a failover.
  */
 final class RelayKeeper implements Reconciler {
     private final StateReader state;

@@ -13,16 +13,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How nodes see each other at one moment, by what each said last (O10). Immutable and pure; whoever was not heard for a while has
- * no say.
- */
+/** A snapshot of the links between nodes, from their latest heartbeats. Stale heartbeats are ignored. Immutable. */
 final class Sights {
     private static final Duration STALE = Duration.ofSeconds(20);
 
     private final Map<String, Map<String, Sight>> seen = new TreeMap<>();
 
-    /** @param handshakeAt when the two last agreed on keys; null: never */
+    /**
+     * One node's view of a peer.
+     *
+     * @param handshakeAt the time of the last WireGuard handshake; null if there was none
+     */
     record Sight(String state, @Nullable Instant handshakeAt) {}
 
     /** Two nodes, the lower id first. */
@@ -49,7 +50,7 @@ final class Sights {
         });
     }
 
-    /** Pairs of which each says that the other is down. */
+    /** Returns the pairs in which each node reports the other as down. */
     Set<Pair> cut() {
         Set<Pair> out = new TreeSet<>((a, b) -> a.toString().compareTo(b.toString()));
         seen.forEach((node, peers) -> peers.keySet().forEach(peer -> {
@@ -60,7 +61,7 @@ final class Sights {
         return out;
     }
 
-    /** The lowest node that both reach, and that reaches both. */
+    /** Returns the node with the lowest id that has a working link to both. */
     Optional<String> via(Pair pair, Collection<Pair> relayed) {
         return seen.keySet().stream()
                 .filter(node -> !node.equals(pair.one()) && !node.equals(pair.two()))
@@ -68,17 +69,17 @@ final class Sights {
                 .findFirst();
     }
 
-    /** One hop: a link that is relayed itself is none. */
+    /** Whether the link is up in both directions. A relayed link does not count, so a relay is always one hop. */
     private boolean isLink(String a, String b, Collection<Pair> relayed) {
         return is(a, b, "up") && is(b, a, "up") && !relayed.contains(Pair.of(a, b));
     }
 
-    /** Whether the relaying node still reaches both. */
+    /** Whether the relay node still reaches both ends. */
     boolean holds(Relay relay) {
         return is(relay.viaNodeId(), relay.nodeId(), "up") && is(relay.viaNodeId(), relay.otherNodeId(), "up");
     }
 
-    /** Whether the two have agreed on keys since, without help, and lately. */
+    /** Whether the two ends have completed a direct handshake after {@code since}, and recently. */
     boolean isHealed(Relay relay, Instant since, Instant now) {
         return isFresh(relay.nodeId(), relay.otherNodeId(), since, now)
                 && isFresh(relay.otherNodeId(), relay.nodeId(), since, now);
@@ -87,7 +88,7 @@ final class Sights {
     private boolean isFresh(String node, String peer, Instant since, Instant now) {
         Sight sight = seen.getOrDefault(node, Map.of()).get(peer);
         Instant at = sight == null ? null : sight.handshakeAt();
-        // Keys are agreed on again every two minutes while something is sent (WireGuard §6.2).
+        // WireGuard repeats the handshake every two minutes while there is traffic (whitepaper, section 6.2).
         return at != null && at.isAfter(since) && at.plusSeconds(150).isAfter(now);
     }
 

@@ -1,13 +1,13 @@
 /**
- * What each node must know of the network (network.md §2, §4, §6): its peers, the environments of its instances, the ports that
- * routes target. Nothing here is stored: it follows from nodes, instances and routes, and travels in the node plan.
+ * The overlay network configuration of each node: its peers, the environments of its instances, and the ports that
+ * routes target. The configuration is not stored. It is derived from nodes, instances and routes, and sent in the node
+ * plan.
  *
  * <pre>
- * NodeNetworks: one snapshot of the views ─► NetworkFacts ─► NetworkPlanner, pure ─► NodeNetwork ─► plan of the node
+ * NodeNetworks: one snapshot of the views ─► NetworkFacts ─► NetworkPlanner, pure ─► NodeNetwork ─► node plan
  * </pre>
  *
- * <p>Every instance has an address of its own node's block (A5), so a node's block and its own address are all that its peers
- * need to know of it (O4).
+ * <p>Every instance has an address in its node's block, so peers need to know only a node's block and its own address.
  */
 @NullMarked
 package dev.vt.control.network.overlay;

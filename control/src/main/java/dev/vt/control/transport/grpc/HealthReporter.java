@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * The standard health service ({@code grpc.health.v1}): what {@code /readyz} says, for the server and for each service. One
- * virtual thread looks once a second.
+ * The standard health service ({@code grpc.health.v1}). Reports the result of {@code /readyz} for the server and for
+ * each service. One virtual thread polls once a second.
  */
 public final class HealthReporter implements AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(1);
@@ -55,7 +55,7 @@ public final class HealthReporter implements AutoCloseable {
         names.forEach(name -> manager.setStatus(name, status));
     }
 
-    /** Tells who watches that nothing is served any more, before the server goes. */
+    /** Notifies watchers that the server has stopped serving. Call before shutting the server down. */
     @Override
     public void close() {
         closing.countDown();

@@ -19,15 +19,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Messages as the JSON of the HTTP API and back, by the rules that {@code options.proto} gives to clients. Not the JSON mapping of
- * protobuf, which writes 64-bit numbers as text and names in camel case. Pure.
+ * Converts between protobuf messages and the JSON of the HTTP API, by the rules in {@code options.proto}. This is not
+ * protobuf's standard JSON mapping, which writes 64-bit numbers as strings and names in camel case. Pure.
  */
 final class ProtoJson {
     private static final String JSON_SUFFIX = "_json";
 
     private ProtoJson() {}
 
-    /** The name of a field's member: its own, or that of the value whose JSON it holds. */
+    /** Returns the JSON member name of a field: its own name, without the {@code _json} suffix if it holds JSON. */
     static String member(FieldDescriptor field) {
         String name = field.getName();
         return holdsJson(field) ? name.substring(0, name.length() - JSON_SUFFIX.length()) : name;
@@ -37,7 +37,7 @@ final class ProtoJson {
         return field.getType() == FieldDescriptor.Type.BYTES && field.getName().endsWith(JSON_SUFFIX);
     }
 
-    /** What is set; a field that cannot be unset is set if it differs from its default. */
+    /** Whether a field is set. A field without presence counts as set if it differs from its default. */
     static boolean isSet(MessageOrBuilder message, FieldDescriptor field) {
         if (field.isRepeated()) {
             return message.getRepeatedFieldCount(field) > 0;
@@ -46,9 +46,9 @@ final class ProtoJson {
     }
 
     /**
-     * Puts a field that is set into an object.
+     * Writes a set field to a JSON object.
      *
-     * @throws ProblemException {@code malformed_body} if a field holds no JSON
+     * @throws ProblemException {@code malformed_body} if a {@code _json} field is not valid JSON
      */
     static void write(MessageOrBuilder message, FieldDescriptor field, ObjectNode out) {
         if (field.isMapField()) {
@@ -68,7 +68,7 @@ final class ProtoJson {
         }
     }
 
-    /** Everything that is set. */
+    /** Converts all set fields to a JSON object. */
     static ObjectNode write(MessageOrBuilder message) {
         ObjectNode out = Json.object();
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
@@ -103,15 +103,15 @@ final class ProtoJson {
             return Json.parse(json.toByteArray());
         } catch (IllegalArgumentException e) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.MALFORMED_BODY, field.getName() + " is not one JSON document"));
+                    Problem.of(ErrorCode.MALFORMED_BODY, field.getName() + " is not a single JSON document"));
         }
     }
 
     /**
-     * Fills a message from an object. Members without a field are left out: that there are none, a test holds against the OpenAPI
-     * document.
+     * Fills a message from a JSON object. Members without a field are ignored; a test against the OpenAPI document
+     * checks that there are none.
      *
-     * @throws IllegalStateException if a member is not what its field is
+     * @throws IllegalStateException if a member's type does not match its field
      */
     static void read(JsonNode object, Message.Builder out) {
         for (FieldDescriptor field : out.getDescriptorForType().getFields()) {
@@ -170,7 +170,7 @@ final class ProtoJson {
                     .setNanos(at.getNano())
                     .build();
         } catch (DateTimeException e) {
-            throw new IllegalStateException("no time in " + field.getFullName(), e);
+            throw new IllegalStateException("invalid timestamp in " + field.getFullName(), e);
         }
     }
 
@@ -182,6 +182,6 @@ final class ProtoJson {
     }
 
     private static IllegalStateException notOurs(FieldDescriptor field) {
-        return new IllegalStateException("the API has no fields of this type: " + field.getFullName());
+        return new IllegalStateException("unsupported field type in " + field.getFullName());
     }
 }

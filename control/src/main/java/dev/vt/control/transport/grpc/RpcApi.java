@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The services of {@code vt.cluster.v1}, each method bound to the operation that it names. Thread-safe. */
+/** The gRPC services of {@code vt.cluster.v1}, with each method bound to its HTTP operation. Thread-safe. */
 public final class RpcApi {
     private static final List<ServiceDescriptor> SERVICES = List.of(
             ClusterServiceGrpc.getServiceDescriptor(),
@@ -44,9 +44,9 @@ public final class RpcApi {
             OperationServiceGrpc.getServiceDescriptor());
 
     /**
-     * What every call needs.
+     * The dependencies shared by all calls.
      *
-     * @param patience with a client that does not read its stream
+     * @param stallTimeout how long to wait for a client that does not read its stream
      */
     record Wiring(Dispatcher dispatcher, IdSource ids, Duration patience, RpcObserver observer) {}
 
@@ -54,8 +54,8 @@ public final class RpcApi {
     private final List<ServerServiceDefinition> services = new ArrayList<>();
 
     /**
-     * @param patience with a client that does not read its stream
-     * @throws IllegalArgumentException if a method does not fit the operation that it names
+     * @param stallTimeout how long to wait for a client that does not read its stream
+     * @throws IllegalArgumentException if a method does not match its operation
      */
     public RpcApi(
             List<Endpoint> endpoints, Dispatcher dispatcher, IdSource ids, Duration patience, RpcObserver observer) {
@@ -69,19 +69,19 @@ public final class RpcApi {
         byName.values().forEach(service -> services.add(service.build()));
     }
 
-    /** To be added to a server whose calls run on virtual threads. */
+    /** Returns the services. The server must run their calls on virtual threads. */
     public List<ServerServiceDefinition> services() {
         return List.copyOf(services);
     }
 
-    /** Every method with its operation. */
+    /** Binds every method to its operation. */
     static List<RpcMethod> methods(List<Endpoint> endpoints) {
         Map<String, Endpoint> byOperation = new HashMap<>();
         endpoints.forEach(endpoint -> byOperation.put(endpoint.operation(), endpoint));
         List<RpcMethod> out = new ArrayList<>();
         for (ServiceDescriptor service : SERVICES) {
             for (MethodDescriptor<?, ?> method : service.getMethods()) {
-                @SuppressWarnings("unchecked") // The messages of generated methods are messages.
+                @SuppressWarnings("unchecked") // Generated methods always use protobuf messages.
                 MethodDescriptor<Message, Message> generated = (MethodDescriptor<Message, Message>) method;
                 out.add(new RpcMethod(generated, byOperation));
             }
@@ -98,7 +98,7 @@ public final class RpcApi {
 
         @Override
         public ServerCall.Listener<Message> startCall(ServerCall<Message, Message> call, Metadata headers) {
-            // One more than it may be, so that the second is noticed.
+            // Request two messages so that an unexpected second one is detected.
             call.request(2);
             return new RpcCall(method, call, headers, wiring);
         }

@@ -34,12 +34,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call. The transport's callbacks run on a virtual thread, one after the other: a single answer is made there; a stream has a
- * thread of its own, because it must hear of its client meanwhile.
+ * One call of the public gRPC API. The transport's callbacks run sequentially on a virtual thread. A unary call is
+ * answered there; a streaming call gets its own thread, because it must keep receiving callbacks.
  */
 final class RpcCall extends ServerCall.Listener<Message> {
     private static final Logger log = LoggerFactory.getLogger(RpcCall.class);
-    /** What is passed on of a call's metadata: no cookie, so no session of a browser. */
+    /** The metadata keys that are passed on as headers. Cookies are excluded, so browser sessions cannot be used. */
     private static final List<String> METADATA =
             List.of("authorization", "idempotency-key", "if-match", "vt-consistency", "vt-min-event-id", "user-agent");
 
@@ -54,7 +54,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
     private final RpcApi.Wiring wiring;
     private final Map<String, String> headers = new HashMap<>();
     private final String requestId;
-    /** Of the answer, whatever it is. */
+    /** The metadata of the response, on success or failure. */
     private final Metadata answered = new Metadata();
 
     private final boolean streams;
@@ -74,7 +74,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
                 headers.put(name, value);
             }
         });
-        // What the leader reads, if the request is taken to it over HTTP.
+        // Needed when the request is forwarded to the leader over HTTP.
         headers.put("content-type", "application/json");
         String given = metadata.get(key("x-request-id"));
         this.requestId = given != null && Dispatcher.isRequestId(given)
@@ -138,7 +138,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
     private void run(Message received) {
         try {
             if (Context.current().isCancelled()) {
-                // Its deadline passed while it waited for a thread.
+                // The deadline passed while the call waited for a thread.
                 call.close(Status.DEADLINE_EXCEEDED, new Metadata());
                 return;
             }
@@ -147,7 +147,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
         } catch (ProblemException e) {
             close(e.problem());
         } catch (UncheckedIOException e) {
-            log.debug("client went away request={}", requestId, e);
+            log.debug("client disconnected request={}", requestId, e);
             wiring.observer().called(method.name(), "cancelled");
             call.close(Status.CANCELLED, new Metadata());
         } catch (InterruptedException e) {
@@ -155,7 +155,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
             close(Problem.of(ErrorCode.UNAVAILABLE, "the server is stopping"));
         } catch (RuntimeException e) {
             log.error("call failed request={} method={}", requestId, method.name(), e);
-            close(Problem.of(ErrorCode.INTERNAL, "something went wrong in the server; its log has the request id"));
+            close(Problem.of(ErrorCode.INTERNAL, "internal server error; search the server log for the request id"));
         }
     }
 
@@ -185,7 +185,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
             }
             case Dispatcher.Outcome.Replied(Reply.Stream stream, Gate.Knock knock) -> stream(stream, knock);
             case Dispatcher.Outcome.Replied(Reply.Bytes bytes, Gate.Knock knock) ->
-                throw new IllegalStateException(method.name() + " names an operation that does not answer JSON");
+                throw new IllegalStateException(method.name() + " is bound to an operation that does not return JSON");
             case Dispatcher.Outcome.ByLeader(HttpResponse<InputStream> leaders) -> pass(leaders);
         }
     }
@@ -216,7 +216,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
         try (StreamLife life = wiring.dispatcher().streamLife(knock)) {
             RpcSink writing = new RpcSink(method, call, life, wiring.patience());
             sink = writing;
-            // It may have left before the sink was there to be told.
+            // The client may have cancelled before the sink was set.
             wake();
             call.sendHeaders(answered);
             stream.body().run(writing);
@@ -227,17 +227,17 @@ final class RpcCall extends ServerCall.Listener<Message> {
         }
     }
 
-    /** The leader was asked over HTTP, as any request is taken to it. */
+    /** Relays the response to a request that was forwarded to the leader over HTTP. */
     private void pass(HttpResponse<InputStream> leaders) {
         JsonNode document;
         try (InputStream in = leaders.body()) {
             document = Json.parse(in.readNBytes(MAX_ANSWER));
         } catch (IOException | IllegalArgumentException e) {
-            log.warn("the leader's answer broke off request={}", requestId, e);
+            log.warn("response from the leader was interrupted request={}", requestId, e);
             boolean read = method.endpoint().method() == HttpMethod.GET;
             throw new ProblemException(Problem.of(
                             read ? ErrorCode.UNAVAILABLE : ErrorCode.COMMIT_UNKNOWN,
-                            "the leader was lost while it answered")
+                            "the connection to the leader was lost during its response")
                     .withHint("retry with the same idempotency-key to learn the outcome"));
         }
         FROM_LEADER.forEach(

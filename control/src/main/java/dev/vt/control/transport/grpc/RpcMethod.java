@@ -24,10 +24,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A method of the public API and the operation that answers it. Immutable. */
+/** A method of the public gRPC API and the HTTP operation that implements it. Immutable. */
 final class RpcMethod {
     /**
-     * Where a request goes, as HTTP would have it.
+     * The HTTP path and query that correspond to a request.
      *
      * @param path percent-encoded, as are its parameters
      */
@@ -43,7 +43,8 @@ final class RpcMethod {
 
     /**
      * @param endpoints by operation
-     * @throws IllegalArgumentException if the method names no operation, or its request does not fit it
+     * @throws IllegalArgumentException if the method's operation is unknown, or its request message does not match the
+     *     operation
      */
     RpcMethod(MethodDescriptor<Message, Message> descriptor, Map<String, Endpoint> endpoints) {
         this.descriptor = descriptor;
@@ -51,7 +52,7 @@ final class RpcMethod {
         String operation = proto.getOptions().getExtension(OptionsProto.operation);
         Endpoint found = endpoints.get(operation);
         if (found == null) {
-            throw new IllegalArgumentException(name() + " names no operation of this server: " + operation);
+            throw new IllegalArgumentException(name() + " names an unknown operation: " + operation);
         }
         this.endpoint = found;
         this.responses = marshaller(descriptor.getResponseMarshaller()).newBuilderForType();
@@ -62,7 +63,7 @@ final class RpcMethod {
             } else if (found.parameters().contains(field.getName())) {
                 inQuery.add(field);
             } else if (found.method() == HttpMethod.GET || found.method() == HttpMethod.DELETE) {
-                throw new IllegalArgumentException(name() + ": " + operation + " has no place for " + field.getName());
+                throw new IllegalArgumentException(name() + ": " + operation + " has no parameter for " + field.getName());
             } else if (field.getOptions().hasExtension(OptionsProto.removesFrom)) {
                 removals.add(checked(field));
             } else {
@@ -78,7 +79,7 @@ final class RpcMethod {
         FieldDescriptor map = removal.getContainingType()
                 .findFieldByName(removal.getOptions().getExtension(OptionsProto.removesFrom));
         if (map == null || !map.isMapField()) {
-            throw new IllegalArgumentException(removal.getFullName() + " removes from what is no map");
+            throw new IllegalArgumentException(removal.getFullName() + " must remove from a map field");
         }
         return removal;
     }
@@ -106,7 +107,7 @@ final class RpcMethod {
         return endpoint;
     }
 
-    /** {@code vt.cluster.v1.NodeService/Drain}. */
+    /** Returns the full name, such as {@code vt.cluster.v1.NodeService/Drain}. */
     String name() {
         return descriptor.getFullMethodName();
     }
@@ -116,7 +117,7 @@ final class RpcMethod {
     }
 
     /**
-     * Path and query of a request.
+     * Returns the HTTP path and query for a request.
      *
      * @throws ProblemException {@code not_found} if a field that names a resource is empty
      */
@@ -165,7 +166,7 @@ final class RpcMethod {
     }
 
     /**
-     * Empty if the operation has none.
+     * Returns the JSON body for a request, or an empty array if the operation takes none.
      *
      * @throws ProblemException {@code invalid_argument}, {@code malformed_body}
      */
@@ -191,13 +192,13 @@ final class RpcMethod {
             }
             if (map.hasNonNull(key)) {
                 throw new ProblemException(
-                        Problem.of(ErrorCode.INVALID_ARGUMENT, "a key is both set and in " + field.getName()));
+                        Problem.of(ErrorCode.INVALID_ARGUMENT, "a key is both set and listed in " + field.getName()));
             }
             map.putNull(key);
         }
     }
 
-    /** The answer of the operation as the method's response. */
+    /** Converts the operation's JSON response to the method's response message. */
     Message response(JsonNode answer) {
         Message.Builder out = newResponse();
         ProtoJson.read(answer, out);

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream as messages of one type, with a field for each kind of object. The stream's thread sends, the transport's wakes it.
- * Sending waits while the transport's buffer is full: nothing is queued here (ADR 21).
+ * Writes a stream as messages of one type, which has a field for each kind of object. The stream's thread sends, and
+ * the transport's thread wakes it. Sending blocks while the transport's buffer is full; nothing is queued here (ADR
+ * 21).
  */
 final class RpcSink implements StreamSink {
     private static final Duration RECHECK = Duration.ofMillis(250);
@@ -29,7 +30,7 @@ final class RpcSink implements StreamSink {
     private final Duration patience;
     private boolean cancelled;
 
-    /** @param patience a client that takes nothing for so long is cut off */
+    /** @param stallTimeout a client that reads nothing for this long is disconnected */
     RpcSink(RpcMethod method, ServerCall<Message, Message> call, StreamLife life, Duration patience) {
         this.method = method;
         this.call = call;
@@ -37,7 +38,7 @@ final class RpcSink implements StreamSink {
         this.patience = patience;
     }
 
-    /** The transport may take more, or the client is gone. */
+    /** Signals that the transport is ready or that the client has disconnected. */
     synchronized void wake(boolean gone) {
         cancelled |= gone;
         notifyAll();
@@ -70,7 +71,7 @@ final class RpcSink implements StreamSink {
                 long left = deadline - System.nanoTime();
                 if (left <= 0 || life.overdue()) {
                     throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the stream was not read in time")
-                            .withHint("read on after the last cursor"));
+                            .withHint("resume from the last cursor"));
                 }
                 TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, RECHECK.toNanos()));
             }
@@ -79,7 +80,7 @@ final class RpcSink implements StreamSink {
             throw new ProblemException(Problem.of(ErrorCode.UNAVAILABLE, "the server is stopping"));
         }
         if (cancelled) {
-            throw new UncheckedIOException(new IOException("the client is gone"));
+            throw new UncheckedIOException(new IOException("the client disconnected"));
         }
     }
 
@@ -88,7 +89,7 @@ final class RpcSink implements StreamSink {
         return cancelled || life.ended();
     }
 
-    /** Says why, if the server ended it. */
+    /** Sends the reason if the server ended the stream. */
     void finish() {
         life.endReason().ifPresent(reason -> write("end", null, Json.object().put("reason", reason)));
     }

@@ -1,16 +1,18 @@
 /**
- * The public API over gRPC (cluster.md §9): the operations of HTTP, said in protobuf ({@code api/proto/vt/cluster/v1}).
+ * The public gRPC API: the HTTP operations, exposed in protobuf ({@code api/proto/vt/cluster/v1}).
  *
  * <pre>
  * message ─► RpcMethod (path, query, body) ─► http.Dispatcher ─► handler ─► JSON ─► ProtoJson ─► message
- *                                              gate, rates, leader    one for both protocols
+ *                                              access, rate limits,   shared by both protocols
+ *                                              forwarding
  * </pre>
  *
- * <p>A method names its operation in an option of the proto file, and that is all there is to a method: {@link
- * dev.vt.control.transport.grpc.RpcMethod} finds out at start how its messages fit the operation and refuses to start if they do not.
- * Metadata have the names and meanings of the HTTP headers; a cookie is none of them, so no browser session reaches this port.
+ * <p>A method needs no code: it names its operation in an option in the proto file. At start-up,
+ * {@link dev.vt.control.transport.grpc.RpcMethod} maps the method's messages to the operation, and fails if they do not
+ * match. Metadata keys have the names and meanings of the HTTP headers. Cookies are not accepted, so browser sessions
+ * cannot be used on this port.
  *
- * <p><b>Architecture Invariant:</b> no handler, right or rule is known here. docs/adr/0035.
+ * <p><b>Architecture Invariant:</b> this package contains no handlers, permissions or business rules (ADR 35).
  */
 @NullMarked
 package dev.vt.control.transport.grpc;

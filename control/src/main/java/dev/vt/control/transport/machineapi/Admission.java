@@ -5,12 +5,12 @@ import dev.vt.api.proto.EnrollResponse;
 import io.grpc.Metadata;
 import java.util.Optional;
 
-/** Which server admits a machine that has asked this one: the one that leads writes it down. Thread-safe. */
+/** Forwards enrollment requests to the leader, which alone can record them. Thread-safe. */
 public interface Admission {
-    /** On a request that another server passes on; whoever gets it passes it no further. */
+    /** Marks a request that another server forwarded. The receiver does not forward it again. */
     Metadata.Key<String> PASSED_ON = Metadata.Key.of("vt-passed-on", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** No other server; the log refuses what this one may not do. */
+    /** Never forwards. The event log refuses the write if this server is not the leader. */
     Admission HERE = new Admission() {
         @Override
         public boolean isHere() {
@@ -23,15 +23,15 @@ public interface Admission {
         }
     };
 
-    /** Whether this server leads. */
+    /** Whether this server is the leader. */
     boolean isHere();
 
     /**
-     * Passes a request on.
+     * Forwards a request to the leader.
      *
-     * @return what the leader answers; empty if none is known, if it does not answer, or if it leads no more: the machine may be admitted all
-     *     the same, and gets the same answer when it is asked again (ADR 112)
-     * @throws io.grpc.StatusRuntimeException what the leader refuses
+     * @return the leader's response; empty if the leader is unknown, does not respond or has lost leadership. The
+     *     machine may have been enrolled anyway, and then a retry returns the same response (ADR 112)
+     * @throws io.grpc.StatusRuntimeException if the leader refuses the request
      */
     Optional<EnrollResponse> elsewhere(EnrollRequest request);
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Which authorities a node or edge must be told of (SC-7): those in force, for as long as its heartbeats name others. So nothing is lost
- * if it was away when they changed. Thread-safe.
+ * Builds the message that sends the active CAs to a node or edge. It is sent for as long as the member's heartbeats
+ * list other CAs, so a member that was offline during a rotation catches up. Thread-safe.
  */
 final class AuthorityNotices {
     private final Supplier<AuthoritySet> authorities;
@@ -22,7 +22,7 @@ final class AuthorityNotices {
         this.authorities = authorities;
     }
 
-    /** Empty if it knows, or does not say what it knows. */
+    /** Returns empty if the member is up to date or does not report its CAs. */
     Optional<TrustedAuthorities> due(JsonNode observed) {
         List<String> known = MemberAuthorities.trusted(observed);
         if (known.isEmpty()) {
@@ -37,7 +37,7 @@ final class AuthorityNotices {
             try {
                 out.addCaDer(ByteString.copyFrom(each.getEncoded()));
             } catch (CertificateEncodingException e) {
-                throw new IllegalStateException("a certificate that was read cannot be encoded", e);
+                throw new IllegalStateException("cannot encode a parsed certificate", e);
             }
         }
         return Optional.of(out.build());

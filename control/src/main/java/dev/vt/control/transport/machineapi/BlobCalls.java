@@ -28,13 +28,13 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The part of {@code ServerPlane} that is about blobs: wire to {@link BlobShelf} and back. Calls block. */
+/** The blob methods of the {@code ServerPlane} service, which delegate to {@link BlobShelf}. Calls block. */
 final class BlobCalls {
     private static final Logger log = LoggerFactory.getLogger(BlobCalls.class);
     private static final int READS_AT_ONCE = 32;
     private static final int KEEPS_AT_ONCE = 256;
     private static final Duration MAX_KEEP = Duration.ofMinutes(30);
-    /** Blobs of a manifest, and the manifest. */
+    /** The blobs of one manifest, plus the manifest itself. */
     private static final int MOST = RegistryCatalog.MAX_BLOBS + 1;
 
     private final BlobShelf shelf;
@@ -49,7 +49,7 @@ final class BlobCalls {
         try {
             String repository = request.getRepository();
             if (!repository.isEmpty() && !ImageReference.isPath(repository)) {
-                throw new IllegalArgumentException("not a repository");
+                throw new IllegalArgumentException("invalid repository name");
             }
             ServerFindBlobsResponse.Builder answer = ServerFindBlobsResponse.newBuilder();
             shelf.find(
@@ -62,16 +62,16 @@ final class BlobCalls {
             out.onNext(answer.build());
             out.onCompleted();
         } catch (IllegalArgumentException e) {
-            refuse(out, Status.INVALID_ARGUMENT, "not digests of a repository");
+            refuse(out, Status.INVALID_ARGUMENT, "invalid repository name or digests");
         } catch (IOException e) {
-            log.warn("cannot look for blobs", e);
-            refuse(out, Status.UNAVAILABLE, "the store cannot be read");
+            log.warn("cannot look up blobs", e);
+            refuse(out, Status.UNAVAILABLE, "cannot read the blob store");
         }
     }
 
     void keep(ServerKeepBlobsRequest request, StreamObserver<ServerKeepBlobsResponse> out) {
         if (!keeps.tryAcquire()) {
-            refuse(out, Status.RESOURCE_EXHAUSTED, "too much is to be kept at once");
+            refuse(out, Status.RESOURCE_EXHAUSTED, "too many concurrent requests to store blobs");
             return;
         }
         try {
@@ -82,9 +82,9 @@ final class BlobCalls {
             out.onNext(ServerKeepBlobsResponse.getDefaultInstance());
             out.onCompleted();
         } catch (IllegalArgumentException e) {
-            refuse(out, Status.INVALID_ARGUMENT, "not blobs");
+            refuse(out, Status.INVALID_ARGUMENT, "invalid list of blobs");
         } catch (IOException e) {
-            log.info("what another server pushed is not here yet server={}", Peers.currentId(), e);
+            log.info("blobs pushed to another server are not replicated here yet server={}", Peers.currentId(), e);
             refuse(out, Status.UNAVAILABLE, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -96,7 +96,7 @@ final class BlobCalls {
 
     void read(ServerReadBlobRequest request, StreamObserver<ServerBlobChunk> out) {
         if (!reads.tryAcquire()) {
-            refuse(out, Status.RESOURCE_EXHAUSTED, "too many blobs are read at once");
+            refuse(out, Status.RESOURCE_EXHAUSTED, "too many concurrent blob reads");
             return;
         }
         try (InputStream in = shelf.open(OciDigest.parse(request.getDigest()), request.getOffset());
@@ -109,10 +109,10 @@ final class BlobCalls {
         } catch (BlobAbsentException e) {
             refuse(out, Status.NOT_FOUND, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            refuse(out, Status.INVALID_ARGUMENT, "not a digest");
+            refuse(out, Status.INVALID_ARGUMENT, "invalid digest");
         } catch (IOException e) {
-            log.info("a blob was not sent to its end server={}", Peers.currentId(), e);
-            refuse(out, Status.UNAVAILABLE, "the blob cannot be read");
+            log.info("blob transfer interrupted server={}", Peers.currentId(), e);
+            refuse(out, Status.UNAVAILABLE, "cannot read the blob");
         } finally {
             reads.release();
         }

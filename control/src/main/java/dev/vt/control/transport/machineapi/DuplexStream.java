@@ -12,12 +12,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A bidirectional gRPC call in blocking style. Its body runs on a virtual thread of its own; the transport's callbacks only wake
- * it. One message is asked for at a time, so a body that does not read makes the client wait; {@link #send} waits while the
- * transport's buffer is full. Thread-safe.
+ * A bidirectional gRPC call in blocking style. Its body runs on its own virtual thread, which the transport's callbacks
+ * only wake. One message is requested at a time, so a body that does not read applies backpressure to the client.
+ * Thread-safe.
  *
- * @param <I> what the client sends
- * @param <O> what the server sends
+ * @param <I> the client's message type
+ * @param <O> the server's message type
  */
 final class DuplexStream<I, O> {
     private static final Logger log = LoggerFactory.getLogger(DuplexStream.class);
@@ -32,9 +32,9 @@ final class DuplexStream<I, O> {
     }
 
     /**
-     * Starts the body; whatever way it returns, the call ends with it.
+     * Starts the body. The call ends when the body returns or throws.
      *
-     * @param responses as the stub's method got it
+     * @param responses the observer that was passed to the service method
      */
     static <I, O> StreamObserver<I> open(String name, StreamObserver<O> responses, Consumer<DuplexStream<I, O>> body) {
         DuplexStream<I, O> stream = new DuplexStream<>((ServerCallStreamObserver<O>) responses);
@@ -60,7 +60,10 @@ final class DuplexStream<I, O> {
         }
     }
 
-    /** The next message; null when none came within {@code limit}, or when none will come any more ({@link #isOpen}). */
+    /**
+     * Returns the next message, or null if none arrived within {@code limit} or the stream is closed (see
+     * {@link #isOpen}).
+     */
     @Nullable
     synchronized I receive(Duration limit) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
@@ -87,12 +90,12 @@ final class DuplexStream<I, O> {
         return ended;
     }
 
-    /** Whether {@link #send} would not wait. */
+    /** Whether the transport can accept a message now. */
     synchronized boolean isReady() {
         return !ended && out.isReady();
     }
 
-    /** Waits until the transport takes more; false if it did not within {@code limit}, or the call is over. */
+    /** Waits until the transport can accept a message. Returns false after {@code limit}, or if the call has ended. */
     synchronized boolean awaitReady(Duration limit) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!ended && !out.isReady()) {
@@ -105,7 +108,7 @@ final class DuplexStream<I, O> {
         return !ended;
     }
 
-    /** Hands one message to the transport; false if the call is over. The caller has awaited readiness. */
+    /** Sends one message; the caller must have awaited readiness. Returns false if the call has ended. */
     synchronized boolean send(O message) {
         if (ended) {
             return false;
@@ -114,7 +117,7 @@ final class DuplexStream<I, O> {
         return true;
     }
 
-    /** Ends the call well. */
+    /** Ends the call successfully. */
     synchronized void finish() {
         if (!ended) {
             ended = true;
@@ -140,7 +143,7 @@ final class DuplexStream<I, O> {
         notifyAll();
     }
 
-    /** The transport's thread. */
+    /** The callbacks, which run on the transport's thread. */
     private final class Inbound implements StreamObserver<I> {
         @Override
         public void onNext(I message) {

@@ -5,7 +5,7 @@ import dev.vt.api.proto.FromEdge;
 import dev.vt.api.proto.ToEdge;
 import io.grpc.stub.StreamObserver;
 
-/** The RPCs of edges. */
+/** The gRPC service that edges call. */
 final class EdgePlaneService extends EdgePlaneGrpc.EdgePlaneImplBase {
     private final EdgeStreams streams;
 

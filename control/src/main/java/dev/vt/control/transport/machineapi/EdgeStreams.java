@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The streams of edges: the whole table at first, then what changes in it (ingress.md C1), and certificates if the edge serves HTTP. Thread-safe. */
+/**
+ * The streams to edges. Each carries the full routing table first and then its changes, plus certificates if the edge
+ * serves HTTP. Thread-safe.
+ */
 final class EdgeStreams {
     private static final Logger log = LoggerFactory.getLogger(EdgeStreams.class);
     private static final Duration HELLO_LIMIT = Duration.ofSeconds(10);
@@ -75,12 +78,12 @@ final class EdgeStreams {
         this.certificates = certificates;
     }
 
-    /** The RPC. */
+    /** Serves the {@code Follow} RPC. */
     StreamObserver<FromEdge> follow(String edgeId, StreamObserver<ToEdge> responses) {
         return DuplexStream.open("edge-" + edgeId, responses, stream -> serve(edgeId, stream));
     }
 
-    /** What an event means to the streams; called by the tail. */
+    /** Updates or closes the streams that an event affects. Called by {@link LogTail}. */
     void show(StoredEvent event) {
         String type = event.type();
         if (type.startsWith("route.")
@@ -109,12 +112,12 @@ final class EdgeStreams {
         try {
             FromEdge first = stream.receive(HELLO_LIMIT);
             if (first == null || !first.hasHello()) {
-                stream.fail(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello comes first"));
+                stream.fail(Status.INVALID_ARGUMENT.withDescription("invalid_argument: the first message must be hello"));
                 return;
             }
             EdgeHello hello = first.getHello();
             if (!hello.getEdgeId().equals(edgeId)) {
-                stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: the certificate is another edge's"));
+                stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: the certificate belongs to another edge"));
                 return;
             }
             EdgeStream link =
@@ -178,8 +181,8 @@ final class EdgeStreams {
                                 edgeId, message.getCertificatesApplied().getRevision()),
                         link);
             case ROUTE_STATUS -> routeStatus(edgeId, message.getRouteStatus(), link);
-            case HELLO -> link.end(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello comes once"));
-            case MESSAGE_NOT_SET -> log.debug("unknown message of a newer edge edge={}", edgeId);
+            case HELLO -> link.end(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello was sent twice"));
+            case MESSAGE_NOT_SET -> log.debug("unknown message from a newer edge edge={}", edgeId);
         }
     }
 
@@ -205,11 +208,14 @@ final class EdgeStreams {
         settle(edgeId, edges.routeStatus(edgeId, status.getRouteId(), status.getStatus(), reason), link);
     }
 
-    /** What cannot be appended now makes the edge dial and report again. */
+    /**
+     * Closes the stream if a report could not be appended for a temporary reason, so that the edge reconnects and
+     * reports again.
+     */
     private static void settle(String edgeId, SystemMutations.Outcome outcome, EdgeStream link) {
         if (outcome instanceof SystemMutations.Outcome.Refused(Problem problem)) {
             log.warn(
-                    "report of an edge refused edge={} code={}",
+                    "edge report refused edge={} code={}",
                     edgeId,
                     problem.code().code());
             if (problem.code().retryable()) {
@@ -235,9 +241,9 @@ final class EdgeStreams {
         }
     }
 
-    /** Builds the messages of one stream; used by its outlet's thread. */
+    /** Builds the messages of one stream. Used only by its sender's thread. */
     private final class Updates implements Supplier<Optional<ToEdge>> {
-        /** @param serves false for an edge that is withdrawn, which gets no keys */
+        /** @param serves false for a withdrawn edge, which receives no keys */
         private record CertificateVersion(long revision, boolean serves) {}
 
         private final String edgeId;
@@ -250,7 +256,10 @@ final class EdgeStreams {
             this.hello = hello;
         }
 
-        /** One message at a time. After the first table certificates go first, so that busy routes cannot delay them. */
+        /**
+         * Returns one message at a time. After the first table, certificates take priority so that busy routes cannot
+         * delay them.
+         */
         @Override
         public Optional<ToEdge> get() {
             if (!hello.getServesHttp()) {
@@ -311,7 +320,7 @@ final class EdgeStreams {
         }
 
         private EdgeTable current() {
-            // Read before the views: the table may hold more than its revision says, never less.
+            // Read before the views: the table may be newer than its revision, but never older.
             long revision = state.head();
             Sources.EdgeContent content = routes.current();
             Optional<Edge> edge = edges.find(edgeId);
@@ -328,7 +337,7 @@ final class EdgeStreams {
                     serves ? understood(content.routes()) : List.of());
         }
 
-        /** An edge of an older version would reject a whole table with an HTTP route in it. */
+        /** Omits HTTP routes for an older edge, which would otherwise reject the whole table. */
         private List<EdgeTable.Route> understood(List<EdgeTable.Route> routes) {
             return hello.getServesHttp()
                     ? routes

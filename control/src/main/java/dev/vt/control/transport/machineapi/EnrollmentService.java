@@ -26,11 +26,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The only service without a client certificate; a bounded number of callers at a time. */
+/**
+ * The gRPC service for enrollment and certificate renewal: the only machine service that needs no client certificate.
+ * Limits the number of concurrent calls.
+ */
 final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
     private static final Logger log = LoggerFactory.getLogger(EnrollmentService.class);
     private static final int AT_ONCE = 4;
-    /** While a server starts, or a group has lost its leader, nobody is one for a moment. */
+    /** How long to wait for a leader. There is briefly none during start-up and failover. */
     private static final Duration LEADER_WITHIN = Duration.ofSeconds(10);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
@@ -70,7 +73,7 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
                 }
             }
             if (System.nanoTime() > deadline || Context.current().isCancelled()) {
-                throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "no server leads at the moment, try again"));
+                throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "the cluster has no leader; try again"));
             }
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
         }
@@ -97,7 +100,7 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
     private <O> void answer(String what, StreamObserver<O> out, Work<O> work) {
         if (!slots.tryAcquire()) {
             out.onError(GrpcProblems.exception(
-                    Problem.of(ErrorCode.RATE_LIMITED, "too many machines ask at once, try again")));
+                    Problem.of(ErrorCode.RATE_LIMITED, "too many concurrent enrollment requests; try again")));
             return;
         }
         try {
@@ -111,7 +114,7 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
             out.onError(e);
         } catch (RuntimeException | CertificateEncodingException e) {
             log.error("{} failed", what, e);
-            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INTERNAL, "something went wrong in the server")));
+            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INTERNAL, "internal server error")));
         } finally {
             slots.release();
         }

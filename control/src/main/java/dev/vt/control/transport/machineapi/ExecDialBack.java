@@ -5,11 +5,14 @@ import dev.vt.api.proto.ExecToNode;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/** Takes the stream an agent opens for an exec session it was asked for. */
+/** Accepts the stream that an agent opens for a requested exec session. */
 public interface ExecDialBack {
     /** @param nodeId from the verified certificate */
     StreamObserver<ExecFromNode> attach(String nodeId, ServerCallStreamObserver<ExecToNode> out);
 
-    /** S13: no session goes on through this server; its client is told as if the node were lost. */
+    /**
+     * Ends all sessions through this server because its state has diverged. Clients see the same error as for a lost
+     * node.
+     */
     void endAll();
 }

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Problems as {@code google.rpc.Status} (cluster.md §9). The description starts with the code of api.md §5, the trailer
- * {@code vt-code} is it, the details hold a {@code vt.cluster.v1.Problem} and, if it may be tried again, a
+ * Converts problems to {@code google.rpc.Status}. The description starts with the error code, which is also in the
+ * {@code vt-code} trailer. The details hold a {@code vt.cluster.v1.Problem} and, if the call can be retried, a
  * {@code google.rpc.RetryInfo}.
  */
 public final class GrpcProblems {
@@ -33,7 +33,7 @@ public final class GrpcProblems {
 
     /**
      * @param requestId empty if the call has none
-     * @param trailers to which the problem's are added
+     * @param trailers receives the problem's trailers
      */
     public static StatusRuntimeException exception(Problem problem, String requestId, Metadata trailers) {
         trailers.put(CODE, problem.code().code());
@@ -72,7 +72,10 @@ public final class GrpcProblems {
         return out.build();
     }
 
-    /** Trailers are headers, of which clients take 8 KiB by default: the first errors come, and how many were left out. */
+    /**
+     * Truncates the list of errors and adds the number omitted, because clients accept only 8 KiB of trailers by
+     * default.
+     */
     private static ByteString details(Map<String, Object> details) {
         byte[] all = Json.bytes(Json.toTree(details));
         Map<String, Object> shortened = new TreeMap<>(details);
@@ -88,7 +91,7 @@ public final class GrpcProblems {
         return ByteString.copyFrom(all);
     }
 
-    /** Aborted is what may succeed after a new read, by the meaning that google.rpc.Code gives it. */
+    /** Follows google.rpc.Code, where {@code ABORTED} means that the call may succeed after a new read. */
     private static Status.Code code(ErrorCode code) {
         return switch (code.status()) {
             case 400, 405, 406, 413, 415, 422 -> Status.Code.INVALID_ARGUMENT;

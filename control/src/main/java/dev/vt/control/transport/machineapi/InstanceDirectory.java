@@ -3,7 +3,7 @@ package dev.vt.control.transport.machineapi;
 import java.util.List;
 import java.util.Optional;
 
-/** Where instances are; placement answers from its views. Thread-safe. */
+/** Looks up instances and their nodes. Implemented by placement. Thread-safe. */
 public interface InstanceDirectory {
     /**
      * @param status as reported: {@code booting}, {@code ready}, {@code draining}, {@code stopped} or {@code failed}
@@ -19,9 +19,12 @@ public interface InstanceDirectory {
             String nodeId,
             String status) {}
 
-    /** One of the org's instances; empty for another org's. */
+    /** Finds an instance of the org. Returns empty if it belongs to another org. */
     Optional<Entry> find(String orgId, String instanceId);
 
-    /** The environment's instances, the stopped ones among the newest 200 too, oldest first. */
+    /**
+     * Returns the environment's instances, oldest first. Stopped instances are included if they are among the newest
+     * 200.
+     */
     List<Entry> inEnv(String orgId, String envId);
 }

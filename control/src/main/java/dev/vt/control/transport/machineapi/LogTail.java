@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One virtual thread that reads new events and shows them to whoever listens; listeners only note and return. */
+/** Follows the event log on one virtual thread and passes new events to listeners. Listeners must not block. */
 final class LogTail implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogTail.class);
     private static final Duration WAIT = Duration.ofSeconds(1);
@@ -57,7 +57,7 @@ final class LogTail implements AutoCloseable {
                 if (stopping) {
                     return;
                 }
-                log.error("cannot tail the log for nodes and edges, trying again cursor={}", cursor, e);
+                log.error("cannot tail the event log for nodes and edges, retrying cursor={}", cursor, e);
                 if (!pause()) {
                     return;
                 }

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The RPCs of nodes; each belongs to a noun that does the work. */
+/** The gRPC service that nodes call. Each method delegates to the package that owns the resource. */
 final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
     private static final Logger log = LoggerFactory.getLogger(NodePlaneService.class);
 
@@ -82,9 +82,9 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
         answer(out, () -> {
             Optional<byte[]> file = secrets.open(nodeId, request.getInstanceId(), request.getVersionId());
             return FetchSecretsResponse.newBuilder()
-                    // The message owns the array from here on: another copy would be another place to wipe.
+                    // The message takes ownership of the array, because a copy would also have to be wiped.
                     .setCanonicalFile(UnsafeByteOperations.unsafeWrap(file.orElseThrow(() -> new ProblemException(
-                            Problem.of(ErrorCode.FORBIDDEN, "this node holds no such instance now")))))
+                            Problem.of(ErrorCode.FORBIDDEN, "the instance is not assigned to this node")))))
                     .build();
         });
     }
@@ -102,9 +102,9 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
         answer(out, () -> {
             Sources.JobKey key = jobKeys.open(nodeId, request.getJobId())
                     .orElseThrow(() ->
-                            new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "this node has no such job now")));
+                            new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "the job is not assigned to this node")));
             return JobCredentialsResponse.newBuilder()
-                    // As above: the message owns the array.
+                    // The message takes ownership of the array, as above.
                     .setRepositoryPassword(UnsafeByteOperations.unsafeWrap(key.password()))
                     .setStoreJson(ByteString.copyFrom(Json.bytes(key.store())))
                     .build();
@@ -119,8 +119,8 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
             out.onError(GrpcProblems.exception(e.problem()));
             return;
         } catch (RuntimeException e) {
-            log.error("call of a node failed", e);
-            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INTERNAL, "something went wrong in the server")));
+            log.error("node call failed", e);
+            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INTERNAL, "internal server error")));
             return;
         }
         out.onNext(response);

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One agent's stream after its hello. {@link #run} reads on the stream's thread and appends what it reads before it reads on, so
- * a slow log slows the agent; the outlet writes on another thread.
+ * One agent's stream after its hello. {@link #run} reads on the stream's thread and appends each report before it reads
+ * the next, so a slow event log applies backpressure to the agent. The sender writes on another thread.
  */
 final class NodeStream {
     private static final Logger log = LoggerFactory.getLogger(NodeStream.class);
@@ -45,7 +45,10 @@ final class NodeStream {
     private final Sources.VmIntake machines;
     private final AuthorityNotices notices;
     private final Clock clock;
-    /** Sequences of the statuses that were left to another server, by the id of what they are about; used by the stream's thread. */
+    /**
+     * The sequence numbers of the statuses that were deferred to another server, by resource id. Used only by the
+     * stream's thread.
+     */
     private final Map<String, Long> left = new HashMap<>();
 
     private @Nullable Outlet<ToNode> outlet;
@@ -71,7 +74,7 @@ final class NodeStream {
         this.clock = clock;
     }
 
-    /** Called once, before anything else. */
+    /** Must be called once, before any other method. */
     void use(Outlet<ToNode> sender) {
         outlet = sender;
     }
@@ -80,14 +83,14 @@ final class NodeStream {
         return nodeId;
     }
 
-    /** Of the machine's kernel; empty if the agent did not say. */
+    /** Returns the boot id of the host kernel, or an empty string if the agent sent none. */
     String hostBootId() {
         return hostBootId;
     }
 
     Outlet<ToNode> outlet() {
         if (outlet == null) {
-            throw new IllegalStateException("the stream has no outlet yet");
+            throw new IllegalStateException("the stream has no sender yet");
         }
         return outlet;
     }
@@ -97,7 +100,7 @@ final class NodeStream {
         outlet().stop();
     }
 
-    /** Until the stream ends. */
+    /** Reads messages until the stream ends. */
     void run() throws InterruptedException {
         Thread sender = Thread.ofVirtual().name("plans-" + nodeId).start(outlet()::run);
         try {
@@ -133,8 +136,8 @@ final class NodeStream {
                 status(status.getVmId(), status.getSequence(), again -> machines.report(nodeId, status, again));
             }
             case PLAN_RESULT -> planResult(message.getPlanResult());
-            case HELLO -> end(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello comes once"));
-            case MESSAGE_NOT_SET -> log.debug("unknown message of a newer agent node={}", nodeId);
+            case HELLO -> end(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello was sent twice"));
+            case MESSAGE_NOT_SET -> log.debug("unknown message from a newer agent node={}", nodeId);
         }
     }
 
@@ -151,7 +154,7 @@ final class NodeStream {
         try {
             return Instant.parse(heartbeat.getReportedAt());
         } catch (DateTimeException e) {
-            log.debug("heartbeat without a time node={}", nodeId, e);
+            log.debug("heartbeat has no valid timestamp node={}", nodeId, e);
             return clock.instant();
         }
     }
@@ -176,10 +179,11 @@ final class NodeStream {
     }
 
     /**
-     * Acknowledged only when durable; what cannot be appended now makes the agent dial and send again.
+     * Records a status and acknowledges it once it is durable. If it cannot be appended, closes the stream so that the
+     * agent reconnects and resends it.
      *
-     * @param about the id of what it is about
-     * @param intake given whether this server was told before
+     * @param about the id of the resource
+     * @param intake receives whether this server has seen the status before
      */
     private void status(String about, long sequence, Function<Boolean, Taken> intake) {
         heartbeats.heard(nodeId);
@@ -188,7 +192,7 @@ final class NodeStream {
         try {
             taken = intake.apply(again);
         } catch (RuntimeException e) {
-            log.error("cannot take a status node={} about={}", nodeId, about, e);
+            log.error("cannot record a status node={} about={}", nodeId, about, e);
             taken = Taken.FAILED;
         }
         switch (taken) {
@@ -197,7 +201,7 @@ final class NodeStream {
                         .setStatusAck(StatusAck.newBuilder().setSequence(sequence))
                         .build());
             case LATER -> leave(about, sequence);
-            case FAILED -> end(Status.UNAVAILABLE.withDescription("unavailable: the status could not be kept"));
+            case FAILED -> end(Status.UNAVAILABLE.withDescription("unavailable: the status could not be recorded"));
         }
     }
 

@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The long streams of agents: one per node (RT4). Thread-safe. */
+/** The long-lived streams of agents, one per node. Thread-safe. */
 final class NodeStreams implements NodeLinks {
     private static final Logger log = LoggerFactory.getLogger(NodeStreams.class);
     private static final Duration HELLO_LIMIT = Duration.ofSeconds(10);
-    /** A stream of another boot is believed dead after this much silence (SC-9). */
+    /** A stream with a different boot id is considered dead after this much silence. */
     private static final Duration DUPLICATE_SILENCE = Duration.ofSeconds(15);
 
     private static final String VM_OPERATION_ENDED = "vm.operation_ended";
@@ -100,12 +100,12 @@ final class NodeStreams implements NodeLinks {
         return stream != null && stream.outlet().offer(message);
     }
 
-    /** The RPC. */
+    /** Serves the {@code Link} RPC. */
     StreamObserver<FromNode> link(String nodeId, StreamObserver<ToNode> responses) {
         return DuplexStream.open("link-" + nodeId, responses, stream -> serve(nodeId, stream));
     }
 
-    /** What an event means to the streams; called by the tail. */
+    /** Updates or closes the streams that an event affects. Called by {@link LogTail}. */
     void show(StoredEvent event) {
         switch (event.type()) {
             case "instance.allocated" -> due(event.payload().path("node_id").asText());
@@ -131,10 +131,10 @@ final class NodeStreams implements NodeLinks {
         }
     }
 
-    /** Plans that are the same as before are not sent. */
+    /** May wake more streams than necessary, because unchanged plans are not sent. */
     private void showStorage(StoredEvent event) {
         if (event.type().equals(VM_OPERATION_ENDED)) {
-            // It may have moved, and stands still on two nodes until they hear where it is.
+            // The VM may have migrated, and stays paused on both nodes until they learn the outcome.
             streams.values().forEach(stream -> stream.outlet().snapshotNow());
             return;
         }
@@ -168,12 +168,12 @@ final class NodeStreams implements NodeLinks {
         try {
             FromNode first = stream.receive(HELLO_LIMIT);
             if (first == null || !first.hasHello()) {
-                stream.fail(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello comes first"));
+                stream.fail(Status.INVALID_ARGUMENT.withDescription("invalid_argument: the first message must be hello"));
                 return;
             }
             NodeHello hello = first.getHello();
             if (!hello.getNodeId().equals(nodeId)) {
-                stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: the certificate is another node's"));
+                stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: the certificate belongs to another node"));
                 return;
             }
             NodeStream link = new NodeStream(
@@ -211,7 +211,10 @@ final class NodeStreams implements NodeLinks {
         }
     }
 
-    /** The newer stream wins: the older is a connection that died unnoticed. Unless two machines share a certificate. */
+    /**
+     * Registers the stream and closes any older one, which is normally a dead connection. Returns false if another live
+     * machine uses the same certificate.
+     */
     private synchronized boolean takePlace(NodeStream link) {
         NodeStream before = streams.get(link.nodeId());
         if (before != null) {
@@ -232,12 +235,14 @@ final class NodeStreams implements NodeLinks {
         return true;
     }
 
-    /** Confirms the enrollment and takes the node's description; false if the stream was refused. */
+    /**
+     * Confirms the enrollment and records the node's inventory and version. Returns false if the stream was refused.
+     */
     private boolean greet(NodeHello hello, DuplexStream<FromNode, ToNode> stream) {
         String nodeId = hello.getNodeId();
         heartbeats.heartbeat(nodeId, clock.instant(), hello.getCursorEventId(), Json.object());
         if (hello.getCursorEventId() > state.head()) {
-            log.warn("node knows events that this server does not node={} cursor={}", nodeId, hello.getCursorEventId());
+            log.warn("node's plan cursor is ahead of this server's event log node={} cursor={}", nodeId, hello.getCursorEventId());
         }
         ObjectNode inventory;
         try {
@@ -250,7 +255,7 @@ final class NodeStreams implements NodeLinks {
         SystemMutations.Outcome confirmed = nodes.confirm(nodeId);
         SystemMutations.Outcome described = nodes.describe(nodeId, inventory, hello.getAgentVersion());
         for (SystemMutations.Outcome outcome : List.of(confirmed, described)) {
-            // A server that does not lead cannot append; the leader hears the same hello.
+            // A follower cannot append; the leader receives the same hello.
             if (outcome instanceof SystemMutations.Outcome.Refused(Problem problem)
                     && !problem.code().retryable()) {
                 stream.fail(GrpcProblems.status(problem));
@@ -260,17 +265,17 @@ final class NodeStreams implements NodeLinks {
         return true;
     }
 
-    /** Ends all streams, for a stop: agents dial again. */
+    /** Closes all streams at shutdown. Agents then reconnect. */
     void closeAll() {
         streams.values().forEach(stream -> stream.end(Status.UNAVAILABLE.withDescription("the server is stopping")));
     }
 
-    /** Builds the plans of one stream; used by its outlet's thread. */
+    /** Builds the plans of one stream. Used only by its sender's thread. */
     private final class PlanSnapshots implements Supplier<Optional<ToNode>> {
         private final String nodeId;
         private final SentPlans<Content> sent;
 
-        /** All of a plan but its name and time. */
+        /** A plan without its id and timestamp. */
         private record Content(
                 List<NodePlan.Assignment> instances,
                 Sources.Storage.Planned storage,
@@ -288,7 +293,7 @@ final class NodeStreams implements NodeLinks {
 
         @Override
         public Optional<ToNode> get() {
-            // Read before the views: the plan may hold more than its cursor says, never less.
+            // Read before the views: the plan may be newer than its cursor, but never older.
             long cursor = state.head();
             Content now = new Content(
                     assignments.of(nodeId),

@@ -12,22 +12,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sending half of a long stream, on a thread of its own ({@link #run}): messages in order, and between them the newest
- * snapshot. A snapshot is built only when the transport can take it, so a slow client gets the newest and never a queue of old
- * ones. Anybody may {@link #offer} and {@link #snapshotDue}.
+ * The sending half of a long-lived stream, on its own thread ({@link #run}). It sends queued messages in order, and the
+ * latest snapshot between them. A snapshot is built only when the transport can accept it, so a slow client gets the
+ * latest one and never a backlog. Any thread may call {@link #offer} and {@link #snapshotDue}.
  *
- * @param <O> what is sent
+ * @param <O> the message type
  */
 final class Outlet<O> {
     private static final Logger log = LoggerFactory.getLogger(Outlet.class);
     private static final int MAX_MESSAGES = 256;
-    /** Changes that come together make one snapshot (scheduler.md K1). */
+    /** Changes within this interval are combined into one snapshot. */
     private static final Duration COALESCE = Duration.ofMillis(50);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
-    /** Also without a wake-up: what a missed one costs. */
+    /** A snapshot is also built at this interval, which bounds the delay caused by a missed wake-up. */
     private static final Duration RESYNC = Duration.ofSeconds(30);
-    /** A client that takes nothing for this long is gone. */
+    /** A client that reads nothing for this long is disconnected. */
     private static final Duration STALL_LIMIT = Duration.ofSeconds(60);
 
     private final String name;
@@ -38,8 +38,8 @@ final class Outlet<O> {
     private boolean stopped;
 
     /**
-     * @param name of the stream, for logs
-     * @param snapshots builds one; empty if it says what the last one said
+     * @param name the stream's name in log messages
+     * @param snapshots builds a snapshot; returns empty if nothing has changed
      */
     Outlet(String name, DuplexStream<?, O> stream, Supplier<Optional<O>> snapshots) {
         this.name = name;
@@ -48,14 +48,14 @@ final class Outlet<O> {
         this.snapshotAt = System.nanoTime();
     }
 
-    /** Queues a message; false, and the stream ends, if the client does not keep up. */
+    /** Queues a message. If the client does not keep up, closes the stream and returns false. */
     synchronized boolean offer(O message) {
         if (stopped) {
             return false;
         }
         if (messages.size() >= MAX_MESSAGES) {
-            log.warn("stream does not keep up, closing it name={} queued={}", name, messages.size());
-            stream.fail(Status.RESOURCE_EXHAUSTED.withDescription("too many messages are waiting"));
+            log.warn("stream is too slow, closing it name={} queued={}", name, messages.size());
+            stream.fail(Status.RESOURCE_EXHAUSTED.withDescription("too many messages are queued"));
             stop();
             return false;
         }
@@ -64,12 +64,12 @@ final class Outlet<O> {
         return true;
     }
 
-    /** Something changed: send a snapshot soon. */
+    /** Schedules a snapshot after the coalescing delay. */
     void snapshotDue() {
         snapshotDue(COALESCE);
     }
 
-    /** Something changed that a VM stands still for: send a snapshot at once. */
+    /** Schedules a snapshot immediately, for example because a paused VM waits for it. */
     void snapshotNow() {
         snapshotDue(Duration.ZERO);
     }
@@ -92,7 +92,7 @@ final class Outlet<O> {
         try {
             while (awaitWork()) {
                 if (!stream.awaitReady(STALL_LIMIT)) {
-                    stream.fail(Status.DEADLINE_EXCEEDED.withDescription("the client takes nothing"));
+                    stream.fail(Status.DEADLINE_EXCEEDED.withDescription("the client is not reading the stream"));
                     return;
                 }
                 O message = nextMessage();
@@ -107,7 +107,7 @@ final class Outlet<O> {
         }
     }
 
-    /** Waits for a message or a due snapshot; false when there is nothing to wait for any more. */
+    /** Waits for a message or a due snapshot. Returns false once the stream has ended. */
     private synchronized boolean awaitWork() throws InterruptedException {
         while (!stopped && stream.isOpen()) {
             long left = snapshotAt - System.nanoTime();
@@ -127,13 +127,13 @@ final class Outlet<O> {
 
     private void sendSnapshot() {
         synchronized (this) {
-            // Before it is built: what changes meanwhile makes it due again.
+            // Reset before building, so that a concurrent change schedules another snapshot.
             snapshotAt = System.nanoTime() + RESYNC.toNanos();
         }
         try {
             snapshots.get().ifPresent(stream::send);
         } catch (RuntimeException e) {
-            log.error("cannot build a snapshot, trying again name={}", name, e);
+            log.error("cannot build a snapshot, retrying name={}", name, e);
             synchronized (this) {
                 snapshotAt = System.nanoTime() + RETRY.toNanos();
             }

@@ -9,9 +9,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 
 /**
- * A stream of bytes as messages, at the pace of their receiver: what gRPC has not sent yet stays bounded. Used by the call's thread.
+ * An output stream that sends bytes as gRPC messages and blocks while the receiver is not ready, which bounds
+ * buffering. Used only by the call's thread.
  *
- * @param <M> the message that carries a piece
+ * @param <M> the message type that carries a chunk
  */
 final class PacedStream<M> extends BufferedOutputStream {
     private static final int CHUNK = 512 * 1024;
@@ -41,12 +42,12 @@ final class PacedStream<M> extends BufferedOutputStream {
             long stalled = System.nanoTime() + STALLED_NANOS;
             while (!out.isReady() && !out.isCancelled()) {
                 if (System.nanoTime() > stalled) {
-                    throw new IOException("the receiver does not read");
+                    throw new IOException("the receiver is not reading the stream");
                 }
                 LockSupport.parkNanos(LOOK_AGAIN_NANOS);
             }
             if (out.isCancelled()) {
-                throw new IOException("the receiver is gone");
+                throw new IOException("the receiver disconnected");
             }
             out.onNext(message.apply(ByteString.copyFrom(bytes, from, length)));
         }

@@ -31,12 +31,13 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
- * Who calls (SC-8, SC-10): TLS has verified the certificate's chain; here its subject must be of the kind that the service is
- * for, and the views must know the member, with this very certificate, and not revoked. {@code Enrollment} needs none, nor do the
- * services that are named open: those know their callers in another way, or are for everybody.
+ * Authenticates callers of the machine API. TLS has verified the certificate chain. This interceptor checks that the
+ * subject's kind matches the service, that the member exists and is not revoked, and that the certificate is the one on
+ * record. {@code Enrollment} needs no certificate, nor do the open services, which are public or authenticate callers
+ * themselves.
  */
 public final class Peers implements ServerInterceptor {
-    /** The caller of the current RPC, where one was needed. */
+    /** The caller of the current RPC, if the service requires a certificate. */
     private static final Context.Key<MemberIdentity> PEER = Context.key("vt-peer");
 
     private static final Context.Key<Boolean> PASSED_ON = Context.keyWithDefault("vt-passed-on", false);
@@ -61,8 +62,8 @@ public final class Peers implements ServerInterceptor {
     private final Clock clock;
 
     /**
-     * @param open services that certificates are nothing to; they refuse for themselves
-     * @param diverged whether this server must not serve (S13)
+     * @param open the services that need no client certificate and do their own access checks
+     * @param diverged whether this server's state has diverged, in which case it must not serve
      */
     Peers(Nodes nodes, Edges edges, Servers servers, Set<String> open, BooleanSupplier diverged, Clock clock) {
         this.clock = clock;
@@ -73,12 +74,15 @@ public final class Peers implements ServerInterceptor {
         this.servers = servers;
     }
 
-    /** The id of the node, edge or server that calls; for code that runs below an RPC of its service. */
+    /** Returns the id of the calling node, edge or server. Valid only within an RPC that requires a certificate. */
     public static String currentId() {
         return PEER.get().id();
     }
 
-    /** Whether another server has passed the current enrolment on; or the caller says so, who gains nothing by it. */
+    /**
+     * Whether the current enrollment is marked as forwarded by another server. A caller can forge the mark, but gains
+     * nothing by it.
+     */
     static boolean isPassedOn() {
         return PASSED_ON.get();
     }
@@ -91,7 +95,7 @@ public final class Peers implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         if (diverged.getAsBoolean() && !call.getMethodDescriptor().equals(ServerPlaneGrpc.getCompareMethod())) {
-            return refuse(call, Status.UNAVAILABLE.withDescription("state_diverged: another server must be asked"));
+            return refuse(call, Status.UNAVAILABLE.withDescription("state_diverged: this server's state has diverged; use another server"));
         }
         if (service.equals(EnrollmentGrpc.SERVICE_NAME)) {
             Context context = Context.current().withValue(PASSED_ON, headers.containsKey(Admission.PASSED_ON));
@@ -100,7 +104,7 @@ public final class Peers implements ServerInterceptor {
         String kind = KIND_OF_SERVICE.getOrDefault(service, "");
         Optional<X509Certificate> certificate = certificate(call);
         if (certificate.isEmpty()) {
-            return refuse(call, Status.UNAUTHENTICATED.withDescription("unauthorized: a client certificate is needed"));
+            return refuse(call, Status.UNAUTHENTICATED.withDescription("unauthorized: a client certificate is required"));
         }
         Optional<MemberIdentity> identity = MemberIdentity.of(certificate.get())
                 .filter(member -> member.kind().equals(kind));
@@ -111,7 +115,7 @@ public final class Peers implements ServerInterceptor {
         }
         if (!isMember(identity.get(), CertificateAuthority.fingerprint(certificate.get()))) {
             return refuse(
-                    call, Status.PERMISSION_DENIED.withDescription("forbidden: the certificate is not valid any more"));
+                    call, Status.PERMISSION_DENIED.withDescription("forbidden: the certificate is no longer valid"));
         }
         Context context = Context.current().withValue(PEER, identity.get());
         return Contexts.interceptCall(context, call, headers, next);
@@ -129,7 +133,7 @@ public final class Peers implements ServerInterceptor {
                         .filter(edge -> !edge.isRevoked())
                         .filter(edge -> edge.certificate().accepts(fingerprint, clock.instant()))
                         .isPresent();
-            // Its record holds no fingerprint: what it may read, every server has anyway.
+            // A server's record has no fingerprint. Every server already holds all the data that it could read here.
             case "server" -> servers.find(identity.id()).isPresent();
             default -> false;
         };

@@ -38,26 +38,32 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The gRPC port: machines, and the public API beside them. Calls run on virtual threads and may block. */
+/**
+ * The server on the gRPC port, which serves both the machine API and the public API. Calls run on virtual threads and
+ * may block.
+ */
 public final class PlaneServer implements NodeLinks, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(PlaneServer.class);
-    /** Held, because loggers of the JDK are collected with their level: what a client does wrong is no warning of ours. */
+    /**
+     * Raised to SEVERE so that client errors are not logged as warnings. The reference prevents the JDK from collecting
+     * the logger and its level.
+     */
     private static final java.util.logging.Logger TRANSPORT_LOG =
             java.util.logging.Logger.getLogger("io.grpc.netty.shaded.io.grpc.netty");
 
     private static final int MAX_MESSAGE = 4 << 20;
     private static final int MAX_HEADERS = 16 << 10;
-    /** Of one connection: the tunnels of a node's exec sessions and log queries are the most. */
+    /** The limit per connection. Most calls are a node's exec sessions and log queries. */
     private static final int MAX_CALLS = 1024;
 
-    /** Also what one hop of an exec session buffers at most in each direction (EX8). */
+    /** Also limits how much one hop of an exec session buffers in each direction. */
     private static final int FLOW_WINDOW = 256 << 10;
 
     /**
-     * What the planes are made of.
+     * The dependencies of the machine API.
      *
-     * @param migrations whether a node has a part in an operation now
-     * @param authorities those in force
+     * @param migrations tests whether a node currently takes part in a VM operation
+     * @param authorities the active CAs
      */
     public record Wiring(
             StateReader state,
@@ -86,10 +92,10 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
             Clock clock) {}
 
     /**
-     * What this server has for other servers.
+     * The dependencies of the services that other servers call.
      *
-     * @param followers who goes by the authorities in force here
-     * @param others services of nouns
+     * @param followers the members that this server knows to be up to date with the active CAs
+     * @param others further services from other packages
      */
     public record ForServers(
             Supplier<SnapshotSource> snapshots,
@@ -138,11 +144,11 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
     }
 
     /**
-     * Opens the port; the views must be open.
+     * Starts listening. The views must be open.
      *
-     * @param open services that know their callers in another way than by certificates, or are for everybody
+     * @param open the services that need no client certificate
      * @param forServers null in direct mode
-     * @throws UncheckedIOException if it cannot be bound
+     * @throws UncheckedIOException if the port cannot be bound
      */
     public void start(
             InetSocketAddress listen,
@@ -206,7 +212,10 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
         log.info("grpc server started host={} port={}", listen.getHostString(), started.getPort());
     }
 
-    /** S13: nobody is answered any more but servers that compare; agents, edges and clients of sessions go to another server. */
+    /**
+     * Stops serving after this server's state has diverged. Only state comparisons are still answered; agents, edges
+     * and exec clients fail over to another server.
+     */
     public void stopServing() {
         stopped = true;
         wiring.execs().endAll();

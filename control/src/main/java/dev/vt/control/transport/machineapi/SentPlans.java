@@ -3,28 +3,28 @@ package dev.vt.control.transport.machineapi;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a plan is news to the node of one stream; used by its outlet's thread.
+ * Decides whether a plan must be sent on one node's stream. Used only by the stream's sender thread.
  *
- * <p>A plan may hold more than its cursor says, and a node ignores a cursor that it has had, from whichever server. So content counts as
- * told only when it went with a new cursor that is as high as everything in it.
+ * <p>A plan may be newer than its cursor, and a node ignores a cursor that it has already seen from any server. Content
+ * therefore counts as delivered only once it was sent with a new cursor that covers all of it.
  *
- * @param <T> all of a plan but its name, cursor and time
+ * @param <T> a plan without its id, cursor and timestamp
  */
 final class SentPlans<T> {
     private @Nullable T content;
     private long sentCursor;
     private long neededCursor;
 
-    /** @param nodeCursor of the plan that the node had when it said hello */
+    /** @param nodeCursor the cursor that the node reported in its hello */
     SentPlans(long nodeCursor) {
         this.sentCursor = nodeCursor;
     }
 
     /**
-     * True if it is to be sent, which the caller then does.
+     * Returns true if the content must be sent, and assumes that the caller sends it.
      *
      * @param cursor the newest event before the content was read
-     * @param head the newest event after that
+     * @param head the newest event after it was read
      */
     boolean offer(T now, long cursor, long head) {
         if (!now.equals(content)) {

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What other servers ask for; one snapshot at a time, because each reads the whole database. */
+/** The gRPC service that other servers call. Serves one snapshot at a time, because each reads the whole database. */
 final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
     private static final Logger log = LoggerFactory.getLogger(ServerPlaneService.class);
 
@@ -68,7 +68,7 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
     public void snapshot(ServerSnapshotRequest request, StreamObserver<ServerSnapshotChunk> out) {
         if (!one.tryAcquire()) {
             out.onError(GrpcProblems.exception(
-                    Problem.of(ErrorCode.RATE_LIMITED, "another server is being seeded, try again")));
+                    Problem.of(ErrorCode.RATE_LIMITED, "another server is being seeded; try again")));
             return;
         }
         try (OutputStream stream = new PacedStream<>(
@@ -76,17 +76,17 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
                 data -> ServerSnapshotChunk.newBuilder().setData(data).build())) {
             SnapshotRequest wanted =
                     SnapshotRequest.fromJson(Json.parse(request.getRequestJson().toByteArray()));
-            log.info("sends a snapshot server={} after={}", Peers.currentId(), wanted.lastEventId());
+            log.info("sending snapshot server={} after={}", Peers.currentId(), wanted.lastEventId());
             snapshots.get().write(wanted, stream);
             stream.flush();
             out.onCompleted();
         } catch (IllegalArgumentException e) {
-            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INVALID_ARGUMENT, "not a request for a snapshot")));
+            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INVALID_ARGUMENT, "invalid snapshot request")));
         } catch (EventStoreException e) {
-            log.warn("no snapshot for this server", e);
+            log.warn("cannot create the requested snapshot", e);
             out.onError(GrpcProblems.exception(Problem.of(ErrorCode.CURSOR_AHEAD, String.valueOf(e.getMessage()))));
         } catch (IOException e) {
-            log.info("the receiver of a snapshot went away", e);
+            log.info("snapshot receiver disconnected", e);
         } finally {
             one.release();
         }

@@ -22,46 +22,57 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the planes need of the nouns; {@code ControlPlane} hands it in. All thread-safe. */
+/**
+ * The interfaces through which higher domains supply data to the machine API and receive its reports. Implementations
+ * must be thread-safe.
+ */
 public final class Sources {
     private Sources() {}
 
-    /** The instances a node should have. */
+    /** Supplies the instances assigned to a node, and related plan settings. */
     @FunctionalInterface
     public interface Assignments {
-        /** By instance id, from one snapshot of the views; equal views give equal lists. */
+        /**
+         * Returns the assignments ordered by instance id, from one snapshot of the views. Equal views give equal lists.
+         */
         List<NodePlan.Assignment> of(String nodeId);
 
-        /** How long lines of environments are kept, for those that do not want the usual time. */
+        /** Returns the log retention in days of the environments that override the default. */
         default Map<String, Integer> logDays() {
             return Map.of();
         }
 
-        /** Environments whose lines keep the values of their secrets. */
+        /** Returns the environments whose logs are not redacted. */
         default List<String> unredactedLogs() {
             return List.of();
         }
 
-        /** What new guests boot; empty: what each node has as its own. */
+        /** Returns the kernel bundle for new guests, or empty if each node uses its own. */
         default Optional<String> kernelBundle() {
             return Optional.empty();
         }
 
-        /** Where lines of workloads go besides the nodes. */
+        /** Returns the external destinations of workload logs. */
         default List<NodePlan.LogForwarder> logForwarders() {
             return List.of();
         }
     }
 
-    /** What a node needs of the network. */
+    /** Supplies a node's network configuration. */
     public interface Networks {
-        /** From one snapshot of the views; equal views give equal networks. Empty if there is no such node. */
+        /**
+         * Reads from one snapshot of the views; equal views give equal results. Returns empty if there is no such node.
+         */
         Optional<NodeNetwork> of(String nodeId);
 
-        /** Whose network an event may change; called by the tail, so it reads little. */
+        /** Returns the nodes whose network an event may change. Called for every event, so it must be cheap. */
         Concerned concerned(StoredEvent event);
 
-        /** @param all every node's; otherwise those of these nodes */
+        /**
+         * A set of affected nodes.
+         *
+         * @param all whether every node is affected, regardless of {@code nodeIds}
+         */
         record Concerned(boolean all, Set<String> nodeIds) {
             public Concerned {
                 nodeIds = Set.copyOf(nodeIds);
@@ -69,30 +80,30 @@ public final class Sources {
         }
     }
 
-    /** What nodes report of instances. */
+    /** Receives the instance statuses that nodes report. */
     @FunctionalInterface
     public interface StatusIntake {
-        /** What became of a report. */
+        /** The outcome of a report. */
         enum Taken {
-            /** It is durable, or is known to change nothing. */
+            /** The report is durable, or is known to change nothing. */
             YES,
-            /** Another server takes it; if none does, the node sends it again by itself. */
+            /** The report is left to another server. If none records it, the node resends it automatically. */
             LATER,
-            /** The node shall dial and send it again. */
+            /** The node must reconnect and resend the report. */
             FAILED
         }
 
-        /** @param again whether this server was told before, and left it to another */
+        /** @param again whether this server received the report before and left it to another server */
         Taken report(String nodeId, InstanceStatus status, boolean again);
     }
 
-    /** What a node should have of storage. */
+    /** Supplies the volumes and storage jobs assigned to a node. */
     @FunctionalInterface
     public interface Storage {
-        /** From one snapshot of the views; equal views give equal plans. */
+        /** Reads from one snapshot of the views; equal views give equal plans. */
         Planned of(String nodeId);
 
-        /** Both by id. */
+        /** A node's volumes and jobs, each ordered by id. */
         record Planned(List<PlannedVolume> volumes, List<VolumeJob> jobs) {
             public Planned {
                 volumes = List.copyOf(volumes);
@@ -101,38 +112,42 @@ public final class Sources {
         }
     }
 
-    /** What nodes report of storage; as {@link StatusIntake}. */
+    /** Receives volume and job statuses, like {@link StatusIntake}. */
     public interface StorageIntake {
         StatusIntake.Taken volume(String nodeId, VolumeStatus status, boolean again);
 
         StatusIntake.Taken job(String nodeId, JobStatus status, boolean again);
     }
 
-    /** What a node should have of VMs that people own. */
+    /** Supplies the standalone VMs assigned to a node. */
     @FunctionalInterface
     public interface Machines {
-        /** By id, from one snapshot of the views; equal views give equal lists. */
+        /** Returns the VMs ordered by id, from one snapshot of the views. Equal views give equal lists. */
         List<PlannedVm> of(String nodeId);
     }
 
-    /** What nodes report of such VMs; as {@link StatusIntake}. */
+    /** Receives the statuses of standalone VMs, like {@link StatusIntake}. */
     @FunctionalInterface
     public interface VmIntake {
         StatusIntake.Taken report(String nodeId, VmStatus status, boolean again);
     }
 
-    /** Keys of backups. */
+    /** Supplies the credentials for backup and restore jobs. */
     @FunctionalInterface
     public interface JobKeys {
         /**
-         * Empty unless the node's plan has the job now (ST12).
+         * Returns empty unless the job is in the node's current plan.
          *
          * @throws ProblemException {@code master_key_unavailable}
          */
         Optional<JobKey> open(String nodeId, String jobId);
     }
 
-    /** @param password the receiver's to wipe */
+    /**
+     * The credentials of a job.
+     *
+     * @param password the receiver must wipe it
+     */
     public record JobKey(byte[] password, BackupStore store) {
         @Override
         public String toString() {
@@ -140,17 +155,17 @@ public final class Sources {
         }
     }
 
-    /** Routes with their ready backends. */
+    /** Supplies routes with their ready backends. */
     @FunctionalInterface
     public interface RouteBackends {
-        /** From one snapshot of the views; equal views give equal contents. */
+        /** Reads from one snapshot of the views; equal views give equal results. */
         EdgeContent current();
     }
 
     /**
-     * What is in every edge's table.
+     * The part of the routing table that all edges share.
      *
-     * @param routes by route id, backends by instance id
+     * @param routes ordered by route id, their backends by instance id
      */
     public record EdgeContent(EdgeTable.Settings settings, List<EdgeTable.Route> routes) {
         public EdgeContent {
@@ -158,21 +173,25 @@ public final class Sources {
         }
     }
 
-    /** Secret material for a node. */
+    /** Supplies decrypted secrets to nodes. */
     @FunctionalInterface
     public interface SecretFiles {
         /**
-         * The canonical file; empty unless this node holds an instance of this version now (SE4), or forwards logs with it.
+         * Returns the canonical file. Returns empty unless the node currently runs an instance with this version, or
+         * forwards logs with it.
          *
          * @throws ProblemException {@code master_key_unavailable}
          */
         Optional<byte[]> open(String nodeId, String instanceId, String versionId);
     }
 
-    /** What nodes need to pull images. */
+    /** Supplies the credentials that nodes need to pull images. */
     @FunctionalInterface
     public interface PullTokens {
-        /** @throws ProblemException {@code forbidden} for a built-in image that this node is not assigned now (SC-10) */
+        /**
+         * @throws ProblemException {@code forbidden} for an image in the built-in registry that is not currently
+         *     assigned to this node
+         */
         RegistryCredentialsResponse issue(String nodeId, RegistryCredentialsRequest request);
     }
 

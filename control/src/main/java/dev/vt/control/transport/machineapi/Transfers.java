@@ -14,16 +14,16 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the two nodes of a migration: what one says the other hears, at the pace of the slower. Nothing is kept here but the pieces on their way.
- * Each stream's own virtual thread carries what it says. Thread-safe.
+ * Relays the data of a migration between its two nodes, at the pace of the slower one. Only chunks in transit are
+ * buffered. Each stream's own virtual thread forwards what that stream receives. Thread-safe.
  */
 final class Transfers {
     private static final Duration FIRST = Duration.ofSeconds(10);
     private static final Duration OTHER_COMES = Duration.ofSeconds(30);
-    /** A receiver may have to write a lot before it reads on. */
+    /** A receiver may have to write a lot to disk before it reads again. */
     private static final Duration STALLED = Duration.ofMinutes(2);
 
-    /** By operation: where the first of two waits for the second. */
+    /** The streams that wait for their peer, by operation id. */
     private final Map<String, Meeting> meetings = new ConcurrentHashMap<>();
 
     private final BiPredicate<String, String> parties;
@@ -33,12 +33,12 @@ final class Transfers {
             DuplexStream<TransferPiece, TransferPiece> first,
             CompletableFuture<DuplexStream<TransferPiece, TransferPiece>> second) {}
 
-    /** @param parties whether a node has a part in an operation now */
+    /** @param parties tests whether a node currently takes part in an operation */
     Transfers(BiPredicate<String, String> parties) {
         this.parties = parties;
     }
 
-    /** The RPC. */
+    /** Serves the {@code Transfer} RPC. */
     StreamObserver<TransferPiece> attach(String nodeId, StreamObserver<TransferPiece> out) {
         return DuplexStream.open("transfer-" + nodeId, out, stream -> {
             try {
@@ -52,25 +52,25 @@ final class Transfers {
     private void carry(String nodeId, DuplexStream<TransferPiece, TransferPiece> stream) throws InterruptedException {
         TransferPiece first = stream.receive(FIRST);
         if (first == null || !first.hasOperationId() || !parties.test(nodeId, first.getOperationId())) {
-            stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: this node has no part in the operation"));
+            stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: this node does not take part in the operation"));
             return;
         }
         DuplexStream<TransferPiece, TransferPiece> other = meet(nodeId, first.getOperationId(), stream);
         if (other == null) {
-            stream.fail(Status.UNAVAILABLE.withDescription("unavailable: the other node did not come"));
+            stream.fail(Status.UNAVAILABLE.withDescription("unavailable: the other node did not connect"));
             return;
         }
         while (stream.isOpen()) {
             TransferPiece piece = stream.receive(STALLED);
             if (piece != null && !(other.awaitReady(STALLED) && other.send(piece))) {
-                stream.fail(Status.UNAVAILABLE.withDescription("unavailable: the other node is gone"));
+                stream.fail(Status.UNAVAILABLE.withDescription("unavailable: the other node disconnected"));
                 return;
             }
         }
         other.finish();
     }
 
-    /** Null if the other does not come. */
+    /** Returns the other node's stream, or null if it does not connect in time. */
     private @Nullable DuplexStream<TransferPiece, TransferPiece> meet(
             String nodeId, String operationId, DuplexStream<TransferPiece, TransferPiece> stream)
             throws InterruptedException {
@@ -81,7 +81,7 @@ final class Transfers {
             return waiting.second().complete(stream) ? waiting.first() : null;
         }
         if (waiting != null) {
-            // The same node again: its first stream is dead, or waits for nobody any more.
+            // The same node has reconnected, so its first stream is dead or has stopped waiting.
             meetings.put(operationId, own);
         }
         try {

@@ -1,18 +1,19 @@
 /**
- * The node and edge planes: the gRPC port that agents and edges dial with client certificates (runtime.md RT4).
+ * The machine API: the gRPC services that agents, edges and other servers call with client certificates.
  *
  * <pre>
- * TLS 1.3 ─► Peers (kind, member, fingerprint) ─► NodePlaneService ─► NodeStreams ─► NodeStream ─► heartbeats, statuses
- *                                              └► EdgePlaneService ─► EdgeStreams        Outlet ◄─ LogTail: a newer snapshot is due
+ * TLS 1.3 ─► PeerAuthenticator ─► NodePlaneService ─► NodeStreams ─► NodeStream ─► heartbeats, statuses
+ *                              └► EdgePlaneService ─► EdgeStreams    StreamSender ◄─ LogTail: a new snapshot is due
  *         without certificate ─► EnrollmentService ─► enrollment.Enroller, enrollment.Renewer
- *         with a bearer token ─► services of control.rpc
+ *         with a bearer token ─► the services of transport.grpc
  * </pre>
  *
- * <p>A plan or a table is always whole. It is built when the stream can take it, after the head was read, so its cursor never
- * promises more than it holds; one that says what the last one said is not sent. A member that is revoked loses its streams with
- * the event that revokes it.
+ * <p>A node plan or routing table is always built as a full snapshot. It is built when the stream can accept it and
+ * after the head of the event log was read, so it is never older than its cursor. An unchanged snapshot is not sent.
+ * Revoking a member closes its streams.
  *
- * <p><b>Architecture Invariant:</b> decides nothing; hands what arrives to the nouns and sends what they want sent.
+ * <p><b>Architecture Invariant:</b> this package makes no decisions. It passes reports to the packages that own the
+ * resources, and sends what they supply.
  */
 @NullMarked
 package dev.vt.control.transport.machineapi;
