@@ -2,23 +2,23 @@ paths:
   /v1/cluster/authority:
     get:
       operationId: cluster.authority.get
-      summary: Who signs the certificates of servers, nodes and edges and, while that changes, who is awaited
+      summary: Get the cluster CA and the progress of its rotation
       responses:
         "200":
-          description: The authority
+          description: The cluster CA
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Authority" }
   /v1/cluster/authority/rotate:
     post:
       operationId: cluster.authority.rotate
-      summary: Make another authority; it is trusted everywhere first, then it issues, then the old one is dropped
+      summary: Start a CA rotation, which distributes a new CA, issues from it, and then drops the old one
       responses:
         "200": { $ref: "#/components/responses/AuthorityMutation" }
   /v1/cluster/authority/advance:
     post:
       operationId: cluster.authority.advance
-      summary: Take the next step of the change now
+      summary: Advance the CA rotation to its next step now
       requestBody:
         required: true
         content:
@@ -26,13 +26,13 @@ paths:
             schema:
               type: object
               properties:
-                force: { type: boolean, description: "Whoever is awaited must join again." }
+                force: { type: boolean, description: "Advance even if members are still awaited. They must enroll again." }
       responses:
         "200": { $ref: "#/components/responses/AuthorityMutation" }
 components:
   responses:
     AuthorityMutation:
-      description: The authority and the receipt
+      description: The cluster CA and the receipt
       content:
         application/json:
           schema:
@@ -47,13 +47,13 @@ components:
       required: [step, fingerprint, other_fingerprint, certificates, next_step_at, awaited]
       properties:
         step: { enum: [settled, trusting, issuing] }
-        fingerprint: { type: string, description: "SHA-256 of the certificate of the one that issues." }
-        other_fingerprint: { type: [string, "null"], description: "Of the one that is trusted, too, while the authority changes." }
-        certificates: { type: string, description: "What to trust, as PEM; the one that issues first." }
-        next_step_at: { type: [string, "null"], format: date-time, description: "By itself not before." }
+        fingerprint: { type: string, description: "SHA-256 of the issuing CA's certificate." }
+        other_fingerprint: { type: [string, "null"], description: "The fingerprint of the second trusted CA during a rotation." }
+        certificates: { type: string, description: "The CA certificates to trust as PEM, the issuing CA first." }
+        next_step_at: { type: [string, "null"], format: date-time, description: "The earliest time at which the rotation advances automatically." }
         awaited:
           type: array
-          description: Who does not go by this step yet.
+          description: The members that have not applied the current step.
           items:
             type: object
             required: [kind, id, name]

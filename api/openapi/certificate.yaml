@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/certificates:
     get:
       operationId: certificates.list
-      summary: Certificates of an environment's HTTP routes
+      summary: List the certificates of an environment's HTTP routes
       responses:
         "200":
           description: A page
@@ -17,7 +17,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/certificates/{hostname}:
     get:
       operationId: certificates.get
-      summary: The certificate of a hostname
+      summary: Get the certificate of a hostname
       responses:
         "200":
           description: The certificate, never its key
@@ -54,7 +54,7 @@ paths:
   /v1/ca:
     get:
       operationId: certificates.ca
-      summary: The cluster's CA, which signs the certificates of local names
+      summary: Get the cluster CA, which signs the certificates of local names
       responses:
         "200":
           description: The certificates to trust; two while the CA is rotated
@@ -105,7 +105,7 @@ components:
         detail: { type: string, description: The cause and what to do. }
         dns: { $ref: "#/components/schemas/CertificateDns" }
         edges: { type: integer, minimum: 0, description: Active edges that serve HTTP. }
-        edges_current: { type: integer, minimum: 0, description: Those that have acknowledged the current certificate. }
+        edges_current: { type: integer, minimum: 0, description: Edges that have acknowledged the current certificate. }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         resource_version: { type: integer, minimum: 1 }
@@ -115,7 +115,7 @@ components:
       required: [status, records]
       properties:
         status: { enum: [ok, missing, wrong, incomplete, unchecked] }
-        detail: { type: string, description: What to change. }
+        detail: { type: string, description: The DNS changes that are needed. }
         records:
           type: array
           items:

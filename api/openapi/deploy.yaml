@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/plan:
     post:
       operationId: plans.create
-      summary: What a deploy would change; changes nothing
+      summary: Plan a deploy without applying it
       requestBody:
         required: true
         content:
@@ -23,7 +23,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/deploys:
     get:
       operationId: deploys.list
-      summary: Deploys of an environment
+      summary: List the deploys of an environment
       responses:
         "200":
           description: A page
@@ -37,7 +37,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: deploys.create
-      summary: Bring a release into an environment
+      summary: Deploy a release to an environment
       requestBody:
         required: true
         content:
@@ -48,7 +48,7 @@ paths:
               properties:
                 release_id: { $ref: "#/components/schemas/Id" }
                 process_types: { type: array, minItems: 1, items: { type: string } }
-                plan_hash: { type: string, description: Refused as plan_stale if the plan is another one by now. }
+                plan_hash: { type: string, description: The hash of the reviewed plan. The request fails with plan_stale if the plan has changed. }
                 allow_destructive: { type: boolean }
       responses:
         "202": { $ref: "#/components/responses/DeployMutation" }
@@ -56,7 +56,7 @@ paths:
   /v1/orgs/{org_id}/deploys/{deploy_id}:
     get:
       operationId: deploys.get
-      summary: A deploy
+      summary: Get a deploy
       responses:
         "200":
           description: The deploy
@@ -66,7 +66,7 @@ paths:
   /v1/orgs/{org_id}/deploys/{deploy_id}/rollbacks:
     post:
       operationId: rollbacks.create
-      summary: Go back from a deploy to an earlier release
+      summary: Roll back from a deploy to an earlier release
       requestBody:
         required: false
         content:
@@ -101,7 +101,7 @@ components:
         env_id: { $ref: "#/components/schemas/Id" }
         release_id: { type: [string, "null"] }
         plan_hash: { type: string, pattern: "^sha256:[0-9a-f]{64}$" }
-        event_id: { type: integer, minimum: 0, description: What the plan is based on. }
+        event_id: { type: integer, minimum: 0, description: The newest event that the plan is based on. }
         destructive: { type: boolean }
         process_types: { type: array, items: { type: string } }
         changes: { type: array, items: { $ref: "#/components/schemas/Change" } }
@@ -120,7 +120,7 @@ components:
         process_types: { type: array, items: { type: string } }
         strategy: { enum: [rolling, replace, mixed] }
         plan_hash: { type: string }
-        previous: { type: object, additionalProperties: { type: string }, description: Release by process type. }
+        previous: { type: object, additionalProperties: { type: string }, description: The previous release of each process type. }
         status: { enum: [queued, rolling, succeeded, failed, superseded] }
         release_task_id: { type: string, description: The task of the release command. The deploy is queued while it runs. }
         reason_code: { type: string }

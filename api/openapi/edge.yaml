@@ -2,7 +2,7 @@ paths:
   /v1/edges:
     get:
       operationId: edges.list
-      summary: All edges
+      summary: List edges
       responses:
         "200":
           description: A page
@@ -17,7 +17,7 @@ paths:
   /v1/edges/{edge_id}:
     get:
       operationId: edges.get
-      summary: One edge
+      summary: Get an edge
       responses:
         "200":
           description: The edge
@@ -103,12 +103,12 @@ components:
         resource_version: { type: integer }
         name: { type: string }
         state: { enum: [enrolled, active, draining, disabled, revoked] }
-        reason_code: { type: [string, "null"], description: "enrolment_stuck: it has its certificate, but has not come for 10 min; after an hour it is revoked." }
+        reason_code: { type: [string, "null"], description: "enrolment_stuck: the edge enrolled 10 minutes ago or more and has not connected. It is revoked after an hour." }
         addresses: { type: array, items: { type: string } }
         cert_fingerprint: { type: string }
-        cert_not_after: { type: [string, "null"], format: date-time, description: "When its certificate ends; null until it was renewed once." }
-        rejected_reason: { type: [string, "null"], description: "Why it refused its newest table, until it takes one." }
-        connected: { type: boolean, description: "Has a stream to this server." }
-        observed_at: { type: string, format: date-time, description: "When it was last heard." }
-        revision: { type: integer, description: "Of the table in force there." }
-        observed: { type: object, description: "What its last heartbeat said." }
+        cert_not_after: { type: [string, "null"], format: date-time, description: "When the certificate expires; null until its first renewal." }
+        rejected_reason: { type: [string, "null"], description: "Why the edge rejected its latest routing table; cleared when it accepts one." }
+        connected: { type: boolean, description: "Whether it is connected to this server." }
+        observed_at: { type: string, format: date-time, description: "When this server last received a message from it." }
+        revision: { type: integer, description: "The revision of the edge's active routing table." }
+        observed: { type: object, description: "The content of the latest heartbeat." }

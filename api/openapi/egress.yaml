@@ -2,16 +2,16 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/egress:
     get:
       operationId: egress.get
-      summary: Where instances of the environment may go outside of the cluster
+      summary: Get the egress rules of an environment
       responses:
         "200":
-          description: What was asked for, and what holds
+          description: The requested and the effective rules
           content:
             application/json:
               schema: { $ref: "#/components/schemas/EnvEgress" }
     put:
       operationId: egress.set
-      summary: Say where instances of the environment may go; open connections to elsewhere end
+      summary: Set the egress rules of an environment; open connections that they forbid are closed
       requestBody:
         required: true
         content:
@@ -35,33 +35,33 @@ components:
       required: [mode]
       properties:
         mode: { enum: [internet, list, none] }
-        ipv4: { enum: ["off", nat64], description: "Whether IPv4 addresses are reached too, by translation; absent: off." }
+        ipv4: { enum: ["off", nat64], description: "Whether IPv4 addresses are reachable through NAT64. The default is off." }
         rules:
           type: array
           maxItems: 64
-          description: For mode list.
+          description: The allowed destinations in mode list.
           items:
             type: object
             required: [cidr, port]
             properties:
-              cidr: { type: string, description: "A prefix. One of IPv4 is kept as it is reached, in 64:ff9b::/96." }
-              port: { type: integer, minimum: 1, maximum: 65535, description: "Of TCP and UDP." }
+              cidr: { type: string, description: "An IP prefix. An IPv4 prefix is stored in its NAT64 form, within 64:ff9b::/96." }
+              port: { type: integer, minimum: 1, maximum: 65535, description: "A TCP and UDP port." }
     EnvEgress:
       type: object
       required: [env_id, org_id, resource_version, mode, rules, ipv4, effective, traffic]
       properties:
         env_id: { $ref: "#/components/schemas/Id" }
         org_id: { $ref: "#/components/schemas/Id" }
-        resource_version: { type: integer, minimum: 1, description: Of the environment. }
+        resource_version: { type: integer, minimum: 1, description: The version of the environment. }
         mode: { enum: [internet, list, none] }
-        ipv4: { enum: ["off", nat64], description: "Whether IPv4 addresses are reached too, by translation; absent: off." }
+        ipv4: { enum: ["off", nat64], description: "Whether IPv4 addresses are reachable through NAT64. The default is off." }
         rules: { type: array, items: { type: object } }
         effective:
-          description: "The same within what the cluster's configuration allows."
+          description: "The rules as limited by the cluster configuration."
           $ref: "#/components/schemas/Egress"
         traffic:
           type: object
-          description: "With the outside, since the agents of its nodes started; up to half a minute old."
+          description: "Traffic with destinations outside the cluster since the agents started; up to 30 seconds old."
           required: [sent_bytes, received_bytes, flows]
           properties:
             sent_bytes: { type: integer }

@@ -2,7 +2,7 @@ paths:
   /v1/enrollment-tokens:
     get:
       operationId: enrollment_tokens.list
-      summary: Enrollment tokens, without their secrets
+      summary: List enrollment tokens, without their secrets
       responses:
         "200":
           description: A page
@@ -16,7 +16,7 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: enrollment_tokens.create
-      summary: Create a single-use token with which one machine joins; it is shown once
+      summary: Create a single-use token that enrolls one machine; its secret is shown once
       requestBody:
         required: true
         content:
@@ -28,7 +28,7 @@ paths:
                 kind: { enum: [node, edge, server] }
                 expires_in_seconds: { type: [integer, "null"], minimum: 300, maximum: 86400, default: 3600 }
                 labels:
-                  description: Of the node to come; they win over what the machine says of itself.
+                  description: Labels for the new node. They override the labels that the machine reports.
                   type: [object, "null"]
                   additionalProperties: { type: string }
       responses:
@@ -37,7 +37,7 @@ paths:
   /v1/enrollment-tokens/{token_id}:
     get:
       operationId: enrollment_tokens.get
-      summary: One enrollment token, without its secret
+      summary: Get an enrollment token, without its secret
       responses:
         "200":
           description: The token
@@ -46,7 +46,7 @@ paths:
               schema: { $ref: "#/components/schemas/EnrollmentToken" }
     delete:
       operationId: enrollment_tokens.revoke
-      summary: Revoke a token; one that was used stays used
+      summary: Revoke an enrollment token; a consumed token is unchanged
       responses:
         "200":
           description: Revoked
@@ -56,7 +56,7 @@ paths:
 components:
   responses:
     EnrollmentTokenMutation:
-      description: The token, the receipt, and once the secret
+      description: The token, the receipt and, in the first response only, the secret
       content:
         application/json:
           schema:

@@ -2,7 +2,7 @@ paths:
   /v1/hostname-reservations:
     get:
       operationId: hostname_reservations.list
-      summary: Hostnames without routes that are kept for their last org
+      summary: List hostnames that have no routes and are reserved for their last org
       responses:
         "200":
           description: A page, by hostname
@@ -17,10 +17,10 @@ paths:
   /v1/hostname-reservations/{hostname}:
     delete:
       operationId: hostname_reservations.lift
-      summary: Let anybody take a hostname now
+      summary: Lift a reservation so that any org can use the hostname
       responses:
         "200":
-          description: Nobody has it reserved
+          description: The hostname is not reserved
           content:
             application/json:
               schema: { $ref: "#/components/schemas/NoResource" }

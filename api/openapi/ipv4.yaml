@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/ipv4:
     get:
       operationId: ipv4.get
-      summary: The IPv4 address of an environment
+      summary: Get the IPv4 address of an environment
       responses:
         "200":
           description: The address, if it has one
@@ -11,16 +11,16 @@ paths:
               schema: { $ref: "#/components/schemas/EnvIpv4" }
     put:
       operationId: ipv4.enable
-      summary: Give the environment an IPv4 address of the operator's pool
+      summary: Allocate an IPv4 address to the environment from the operator's pool
       responses:
         "200": { $ref: "#/components/responses/Ipv4Mutation" }
     delete:
       operationId: ipv4.disable
-      summary: Give the IPv4 address back, unless a route needs it
+      summary: Release the IPv4 address, unless a route requires it
       parameters:
         - name: force
           in: query
-          description: "Although routes need it; operators only."
+          description: "Release the address even if routes require it. Operators only."
           schema: { type: boolean, default: false }
       responses:
         "200": { $ref: "#/components/responses/Ipv4Mutation" }
@@ -43,7 +43,7 @@ components:
       properties:
         env_id: { $ref: "#/components/schemas/Id" }
         org_id: { $ref: "#/components/schemas/Id" }
-        resource_version: { type: integer, minimum: 1, description: Of the environment. }
+        resource_version: { type: integer, minimum: 1, description: The version of the environment. }
         enabled: { type: boolean }
         address: { type: [string, "null"] }
         allocated_at: { type: [string, "null"], format: date-time }

@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/default-hostname:
     get:
       operationId: hostnames.default
-      summary: The environment's hostname under the cluster's app domain
+      summary: Get the environment's default hostname under the cluster's app domain
       responses:
         "200":
           description: Both fields are null unless edge.app_domain is set. The name is served once a route has it.
@@ -17,7 +17,7 @@ paths:
   /v1/orgs/{org_id}/apps/{app_id}/inspect-image:
     post:
       operationId: images.inspect
-      summary: The digest and ports of an image; creates no release
+      summary: Get the digest and ports of an image without creating a release
       requestBody:
         required: true
         content:
@@ -29,7 +29,7 @@ paths:
                 image_ref: { type: string }
       responses:
         "200":
-          description: What the registry has now
+          description: The image that the reference currently resolves to
           content:
             application/json:
               schema:

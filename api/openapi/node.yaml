@@ -2,7 +2,7 @@ paths:
   /v1/nodes:
     get:
       operationId: nodes.list
-      summary: All nodes
+      summary: List nodes
       responses:
         "200":
           description: A page
@@ -17,7 +17,7 @@ paths:
   /v1/nodes/{node_id}:
     get:
       operationId: nodes.get
-      summary: One node
+      summary: Get a node
       responses:
         "200":
           description: The node
@@ -39,7 +39,7 @@ paths:
         "200": { $ref: "#/components/responses/NodeMutation" }
     delete:
       operationId: nodes.delete
-      summary: Delete a node that has no instances and no volumes; with force, one that is offline, and what it has is lost
+      summary: Delete an empty node; with force, delete an offline node and lose its instances and volumes
       parameters:
         - name: force
           in: query
@@ -123,7 +123,7 @@ paths:
   /v1/nodes/{node_id}/rotate-key:
     post:
       operationId: nodes.rotate_key
-      summary: Change the WireGuard key of a node; connections go on
+      summary: Rotate the WireGuard key of a node without interrupting connections
       responses:
         "200": { $ref: "#/components/responses/NodeMutation" }
 components:
@@ -155,27 +155,27 @@ components:
         reason_code: { type: [string, "null"] }
         detail: { type: [string, "null"] }
         labels: { type: object, additionalProperties: { type: string } }
-        drain_forced: { type: boolean, description: "The drain under way stops what cannot move, too." }
-        fenced: { type: boolean, description: "Proven to run nothing, and not heard since." }
+        drain_forced: { type: boolean, description: "Whether the current drain also stops workloads that cannot move." }
+        fenced: { type: boolean, description: "Whether the node is confirmed to run nothing and has not reported since." }
         overlay_ipv6: { type: string }
-        address_block: { type: string, description: "The /80 of its instances." }
+        address_block: { type: string, description: "The /80 prefix of the node's instances." }
         cert_fingerprint: { type: string }
-        cert_not_after: { type: [string, "null"], format: date-time, description: "When its certificate ends; null until it was renewed once." }
+        cert_not_after: { type: [string, "null"], format: date-time, description: "When the certificate expires; null until its first renewal." }
         wireguard_public_key: { type: [string, "null"] }
-        overlay_key_generation: { type: integer, description: "Rises with each change of the WireGuard key." }
+        overlay_key_generation: { type: integer, description: "Increases with each rotation of the WireGuard key." }
         underlay: { type: array, items: { type: string } }
         inventory:
           type: object
           required: [cpu_millis, memory_bytes, disk_bytes, arch, kvm, drivers]
           properties:
             cpu_millis: { type: integer }
-            memory_bytes: { type: integer, description: "Physical, less what standby VMs take." }
+            memory_bytes: { type: integer, description: "Physical memory, minus the memory of standby VMs." }
             disk_bytes: { type: integer }
             arch: { type: string }
             kvm: { type: boolean }
             drivers:
               type: array
-              description: The usable ones, in order of preference.
+              description: The usable hypervisor drivers, in order of preference.
               items:
                 type: object
                 required: [name, overhead_bytes, max_disks]
@@ -189,7 +189,7 @@ components:
                   capabilities: { type: array, items: { type: string } }
             pools:
               type: array
-              description: Where volumes are kept.
+              description: The storage pools that hold volumes.
               items:
                 type: object
                 required: [name, kind, method, capacity_bytes]
@@ -198,18 +198,18 @@ components:
                   kind: { type: string }
                   method: { type: string }
                   capacity_bytes: { type: integer }
-                  degraded: { type: string, description: "Why nothing new is made there." }
+                  degraded: { type: string, description: "Why no new volumes are created in this pool." }
         allocatable:
           type: object
           required: [cpu_millis, memory_bytes, disk_bytes]
           properties:
             cpu_millis: { type: integer }
-            memory_bytes: { type: integer, description: "Physical less 512 MiB and 5 %." }
+            memory_bytes: { type: integer, description: "Physical memory minus 512 MiB and 5 %." }
             disk_bytes: { type: integer }
         agent_version: { type: string }
-        connected: { type: boolean, description: "Has a stream to this server." }
+        connected: { type: boolean, description: "Whether it is connected to this server." }
         flapping: { type: boolean }
         clock_skew: { type: boolean }
-        observed_at: { type: string, format: date-time, description: "When it was last heard." }
-        plan_cursor: { type: integer, description: "Of the plan in force there." }
-        observed: { type: object, description: "What its last heartbeat said." }
+        observed_at: { type: string, format: date-time, description: "When this server last received a message from it." }
+        plan_cursor: { type: integer, description: "The cursor of the node's active plan." }
+        observed: { type: object, description: "The content of the latest heartbeat." }

@@ -2,7 +2,7 @@ paths:
   /v1/overlay/matrix:
     get:
       operationId: overlay.matrix
-      summary: How each node sees each of its peers, as it said last
+      summary: Get the state of each node's overlay links, from its latest heartbeat
       responses:
         "200":
           description: A row per node
@@ -14,7 +14,7 @@ paths:
                 properties:
                   conditions:
                     type: array
-                    description: "`overlay_partition`: two nodes do not reach each other, nor by a third. `ipam_low`: more than 80 % of a pool is taken. `mesh_large`: more than 50 nodes."
+                    description: "`overlay_partition`: two nodes cannot reach each other, directly or through a third. `ipam_low`: more than 80 % of a pool is in use. `mesh_large`: the mesh has more than 50 nodes."
                     items:
                       type: object
                       required: [code, detail]
@@ -25,7 +25,7 @@ paths:
   /v1/orgs/{org_id}/explain-path:
     get:
       operationId: paths.explain
-      summary: Which rule decides about a TCP connection from or to an instance
+      summary: Explain which rule allows or denies a TCP connection from or to an instance
       parameters:
         - name: from
           in: query
@@ -43,7 +43,7 @@ paths:
           schema: { type: integer, minimum: 1, maximum: 65535 }
       responses:
         "200":
-          description: The rule, by the plan of the node that decides
+          description: The rule, according to the plan of the deciding node
           content:
             application/json:
               schema: { $ref: "#/components/schemas/ExplainedPath" }
@@ -56,8 +56,8 @@ components:
         node_id: { $ref: "#/components/schemas/Id" }
         name: { type: string }
         overlay_ipv6: { type: string }
-        device: { type: [string, "null"], enum: [kernel, userspace, null], description: "What its WireGuard is; null: no part in the mesh, or not heard." }
-        problem: { type: [string, "null"], description: "Why its device is not as it should be." }
+        device: { type: [string, "null"], enum: [kernel, userspace, null], description: "The WireGuard implementation; null if the node is not in the mesh or has not reported." }
+        problem: { type: [string, "null"], description: "Why the WireGuard device is not in its desired state." }
         observed_at: { type: [string, "null"], format: date-time }
         peers: { type: array, items: { $ref: "#/components/schemas/OverlayPeer" } }
     OverlayPeer:
@@ -67,10 +67,10 @@ components:
         node_id: { $ref: "#/components/schemas/Id" }
         name: { type: string }
         state: { enum: [unknown, up, degraded, down] }
-        via: { type: string, description: "The node that relays between the two, because they do not reach each other." }
-        rtt_micros: { type: integer, description: "Of the last echo that was answered." }
+        via: { type: string, description: "The node that relays between the two because they cannot reach each other directly." }
+        rtt_micros: { type: integer, description: "The round-trip time of the last answered echo." }
         handshake_age_s: { type: integer }
-        endpoint: { type: string, description: "On the underlay, in use when it said so." }
+        endpoint: { type: string, description: "The underlay endpoint in use at the time of the report." }
         received_bytes: { type: integer }
         sent_bytes: { type: integer }
     ExplainedPath:
@@ -81,6 +81,6 @@ components:
         to: { type: string }
         port: { type: integer }
         allowed: { type: boolean }
-        rule: { type: string, description: "Also the name of the counter in the node's table, if it drops." }
+        rule: { type: string, description: "The rule's code. For a rule that drops traffic, it is also the name of the counter on the node." }
         meaning: { type: string }
         node_id: { $ref: "#/components/schemas/Id" }

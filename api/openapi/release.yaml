@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/apps/{app_id}/releases:
     get:
       operationId: releases.list
-      summary: Releases of an app, without their manifests
+      summary: List the releases of an app, without their manifests
       responses:
         "200":
           description: A page
@@ -16,8 +16,8 @@ paths:
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
     post:
       operationId: releases.create
-      summary: Resolve an image, validate a manifest, and keep both as a release
-      description: The app's release of the same image digest and manifest hash is answered as unchanged.
+      summary: Create a release from an image and a manifest
+      description: Resolves the image and validates the manifest. If the app has a release with the same image digest and manifest hash, that release is returned unchanged.
       requestBody:
         required: true
         content:
@@ -26,7 +26,7 @@ paths:
               type: object
               required: [manifest]
               properties:
-                image_ref: { type: string, minLength: 1, maxLength: 512, description: Wins over image.ref of the manifest. }
+                image_ref: { type: string, minLength: 1, maxLength: 512, description: Overrides image.ref in the manifest. }
                 manifest: { type: string, description: The text of vt.toml. }
       responses:
         "201": { $ref: "#/components/responses/ReleaseMutation" }
@@ -34,7 +34,7 @@ paths:
   /v1/orgs/{org_id}/releases/{release_id}:
     get:
       operationId: releases.get
-      summary: A release
+      summary: Get a release
       responses:
         "200":
           description: The release
@@ -44,7 +44,7 @@ paths:
   /v1/orgs/{org_id}/releases/{release_id}/diff:
     get:
       operationId: releases.diff
-      summary: What differs between two releases
+      summary: Compare two releases
       parameters:
         - name: to
           in: query
@@ -126,8 +126,8 @@ components:
         resolved_digests: { type: array, items: { $ref: "#/components/schemas/ResolvedDigest" } }
         manifest_schema_version: { enum: [v1] }
         manifest_hash: { type: string, pattern: "^sha256:[0-9a-f]{64}$" }
-        image_config: { type: object, additionalProperties: true, description: How the image runs. }
-        manifest: { type: object, additionalProperties: true, description: Normalized JSON (manifest.md M6). }
+        image_config: { type: object, additionalProperties: true, description: The runtime configuration of the image. }
+        manifest: { type: object, additionalProperties: true, description: The manifest as normalized JSON. }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }

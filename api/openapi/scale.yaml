@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/scale:
     get:
       operationId: scale.get
-      summary: How many instances each process type shall have
+      summary: Get the desired instance count of each process type
       responses:
         "200":
           description: The scales
@@ -11,7 +11,7 @@ paths:
               schema: { $ref: "#/components/schemas/Scale" }
     patch:
       operationId: scale.set
-      summary: Set how many instances process types shall have
+      summary: Set the desired instance count of process types
       requestBody:
         required: true
         content:
@@ -34,7 +34,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/restarts:
     post:
       operationId: restarts.create
-      summary: Restart process types by a rollout
+      summary: Restart process types with a rollout
       requestBody:
         required: false
         content:
@@ -42,7 +42,7 @@ paths:
             schema:
               type: object
               properties:
-                process_types: { type: array, items: { type: string }, description: "Absent: all." }
+                process_types: { type: array, items: { type: string }, description: "The process types to restart; all if absent." }
       responses:
         "202": { $ref: "#/components/responses/ScaleMutation" }
         "200": { $ref: "#/components/responses/ScaleMutation" }
@@ -66,7 +66,7 @@ components:
       properties:
         env_id: { $ref: "#/components/schemas/Id" }
         org_id: { $ref: "#/components/schemas/Id" }
-        resource_version: { type: integer, minimum: 1, description: Of the environment. }
+        resource_version: { type: integer, minimum: 1, description: The version of the environment. }
         processes:
           type: array
           items:

@@ -2,7 +2,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/secrets:
     get:
       operationId: secrets.get
-      summary: The secret bundle of an environment; names and sizes, never values
+      summary: Get the secret bundle of an environment, with names and sizes but no values
       responses:
         "200":
           description: The bundle; number 0 and no id before the first version
@@ -24,12 +24,12 @@ paths:
                   type: object
                   propertyNames: { pattern: "^[A-Za-z_][A-Za-z0-9_.-]{0,127}$" }
                   additionalProperties: { $ref: "#/components/schemas/SecretValue" }
-                if_version: { type: integer, minimum: 0, description: Only if this is the current number. }
+                if_version: { type: integer, minimum: 0, description: Apply the change only if this is the current version number. }
       responses:
         "200": { $ref: "#/components/responses/SecretMutation" }
     patch:
       operationId: secrets.set
-      summary: Set variables and (null) unset them
+      summary: Set variables, or unset them with null
       requestBody:
         required: true
         content:
@@ -43,13 +43,13 @@ paths:
                   propertyNames: { pattern: "^[A-Za-z_][A-Za-z0-9_.-]{0,127}$" }
                   additionalProperties:
                     oneOf: [{ $ref: "#/components/schemas/SecretValue" }, { type: "null" }]
-                if_version: { type: integer, minimum: 0, description: Only if this is the current number. }
+                if_version: { type: integer, minimum: 0, description: Apply the change only if this is the current version number. }
       responses:
         "200": { $ref: "#/components/responses/SecretMutation" }
   /v1/orgs/{org_id}/envs/{env_id}/secrets/versions:
     get:
       operationId: secrets.versions
-      summary: Versions of the bundle
+      summary: List the versions of the secret bundle
       responses:
         "200":
           description: A page
@@ -64,7 +64,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/secrets/preview:
     post:
       operationId: secrets.preview
-      summary: What an import would change; changes nothing
+      summary: Preview an import without applying it
       requestBody:
         required: true
         content:
@@ -78,21 +78,21 @@ paths:
                   additionalProperties: { $ref: "#/components/schemas/SecretValue" }
       responses:
         "200":
-          description: Names by what would become of them
+          description: Variable names, grouped by how they would change
           content:
             application/json:
               schema: { $ref: "#/components/schemas/SecretComparison" }
   /v1/orgs/{org_id}/envs/{env_id}/secrets/diff:
     get:
       operationId: secrets.diff
-      summary: Names by how two versions, or two environments, differ; never values
+      summary: Compare two versions or two environments, by variable name only
       parameters:
-        - { name: from, in: query, schema: { type: integer, minimum: 0 }, description: Number; the one before by default. }
-        - { name: to, in: query, schema: { type: integer, minimum: 0 }, description: Number; the current one by default. }
-        - { name: from_env_id, in: query, schema: { type: string }, description: The environment of the first. }
+        - { name: from, in: query, schema: { type: integer, minimum: 0 }, description: "The older version number; by default the one before `to`." }
+        - { name: to, in: query, schema: { type: integer, minimum: 0 }, description: The newer version number; by default the current one. }
+        - { name: from_env_id, in: query, schema: { type: string }, description: "The environment that `from` refers to." }
       responses:
         "200":
-          description: Names by what became of them
+          description: Variable names, grouped by how they changed
           content:
             application/json:
               schema: { $ref: "#/components/schemas/SecretComparison" }
@@ -110,8 +110,8 @@ paths:
               properties:
                 key: { type: string, pattern: "^[A-Za-z_][A-Za-z0-9_.-]{0,127}$" }
                 value: { $ref: "#/components/schemas/SecretValue" }
-                generate: { type: integer, minimum: 16, maximum: 1024, description: "Random bytes, as base64url text." }
-                show_once: { type: boolean, description: Answer the generated value in this answer only. }
+                generate: { type: integer, minimum: 16, maximum: 1024, description: "The number of random bytes to generate. The value is their base64url encoding." }
+                show_once: { type: boolean, description: Return the generated value in this response. It cannot be read later. }
                 if_version: { type: integer, minimum: 0 }
       responses:
         "200": { $ref: "#/components/responses/SecretMutation" }
@@ -133,7 +133,7 @@ paths:
   /v1/orgs/{org_id}/envs/{env_id}/secrets/confirm-none:
     post:
       operationId: secrets.confirm_none
-      summary: State that the environment needs no secrets
+      summary: Confirm that the environment needs no secrets
       requestBody:
         required: false
         content:
@@ -156,7 +156,7 @@ components:
               resource:
                 oneOf: [{ $ref: "#/components/schemas/SecretBundle" }, { type: "null" }]
               receipt: { $ref: "#/components/schemas/Receipt" }
-              secret: { type: [string, "null"], description: "With show_once, in the first answer only." }
+              secret: { type: [string, "null"], description: "The generated value, with show_once and in the first response only." }
   schemas:
     SecretValue:
       type: object
@@ -173,7 +173,7 @@ components:
         app_id: { $ref: "#/components/schemas/Id" }
         env_id: { $ref: "#/components/schemas/Id" }
         version_id: { type: [string, "null"] }
-        number: { type: integer, minimum: 0, description: 0 while the gate is closed. }
+        number: { type: integer, minimum: 0, description: The version number; 0 until secrets are set or confirmed. }
         cause: { enum: [set, unset, import, confirm_none, null] }
         data_fingerprint: { type: [string, "null"] }
         keys:

@@ -30,7 +30,7 @@ import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vm.VmsOfNode;
 import dev.vt.control.compute.vmnetwork.NetworkFeature;
 import dev.vt.control.fleet.FleetDomain;
-import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -185,7 +185,7 @@ public final class ComputeDomain {
                 logs);
     }
 
-    public NodeTenants vmTenants() {
+    public NodeWorkloads vmTenants() {
         return new VmsOfNode(context.state());
     }
 

@@ -8,7 +8,7 @@ import dev.vt.control.transport.machineapi.Sources;
 import java.util.List;
 
 /** Supplies the standalone VMs of a node plan. */
-record NodeVms(StateReader state) implements Sources.Machines {
+record NodeVms(StateReader state) implements Sources.StandaloneVms {
     @Override
     public List<PlannedVm> of(String nodeId) {
         return state.read(handle -> VmPlans.of(handle, nodeId, VmNetworks.interfaces(handle)));

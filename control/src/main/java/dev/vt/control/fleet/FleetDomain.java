@@ -10,12 +10,12 @@ import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.fleet.enrollment.Enroller;
 import dev.vt.control.fleet.enrollment.EnrollmentFeature;
-import dev.vt.control.fleet.enrollment.Renewer;
+import dev.vt.control.fleet.enrollment.CertificateRenewer;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.KernelRollback;
 import dev.vt.control.fleet.node.NodeConditions;
 import dev.vt.control.fleet.node.NodeFeature;
-import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.fleet.node.StartGauges;
 import dev.vt.control.framework.resource.Feature;
@@ -61,7 +61,7 @@ public final class FleetDomain {
      * @param connected tests whether a node has a stream to this server
      * @param tenants the instances, volumes and VMs that can occupy a node
      */
-    public List<Feature> features(Predicate<String> connected, List<NodeTenants> tenants) {
+    public List<Feature> features(Predicate<String> connected, List<NodeWorkloads> workloads) {
         StateReader state = context.state();
         Mutations mutations = context.mutations();
         Clock clock = context.clock();
@@ -74,7 +74,7 @@ public final class FleetDomain {
                         new NodeConditions(clock, heartbeats, this::detection),
                         connected,
                         peers.comparison()::isHeardElsewhere,
-                        tenants,
+                        workloads,
                         this::detection,
                         () -> cluster.config.get().network(),
                         clock),
@@ -97,8 +97,8 @@ public final class FleetDomain {
                 context.state(), context.system(), cluster.clusters, nodes, edges, cluster.authorities, cluster.keys);
     }
 
-    public Renewer renewer() {
-        return new Renewer(
+    public CertificateRenewer renewer() {
+        return new CertificateRenewer(
                 context.state(),
                 cluster.clusters,
                 nodes,

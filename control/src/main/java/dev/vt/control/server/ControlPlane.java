@@ -41,7 +41,7 @@ import dev.vt.control.server.peer.LogPlaneService;
 import dev.vt.control.transport.grpc.HealthReporter;
 import dev.vt.control.transport.grpc.RpcApi;
 import dev.vt.control.transport.machineapi.NodeLinks;
-import dev.vt.control.transport.machineapi.PlaneServer;
+import dev.vt.control.transport.machineapi.GrpcServer;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
 import dev.vt.eventlog.postgres.PostgresAddress;
@@ -279,8 +279,8 @@ public final class ControlPlane implements AutoCloseable {
         running.push(health);
     }
 
-    private PlaneServer.ForServers forServers() {
-        return new PlaneServer.ForServers(
+    private GrpcServer.ForServers forServers() {
+        return new GrpcServer.ForServers(
                 () -> raftLog().snapshots(),
                 () -> raftLog().viewDigests(),
                 domains.fleet.followers::here,

@@ -17,7 +17,7 @@ import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.NetworkDomain;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.transport.TransportDomain;
-import dev.vt.control.transport.machineapi.PlaneServer;
+import dev.vt.control.transport.machineapi.GrpcServer;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ final class Domains {
     final ComputeDomain compute;
     final StorageDomain storage;
     final NetworkDomain network;
-    final PlaneServer grpc;
+    final GrpcServer grpc;
 
     final List<Feature> features;
     final ProjectionSet projections;

@@ -21,7 +21,7 @@ import dev.vt.control.server.peer.LogClient;
 import dev.vt.control.server.peer.RaftRole;
 import dev.vt.control.server.peer.SharedRole;
 import dev.vt.control.server.peer.SnapshotClient;
-import dev.vt.control.transport.machineapi.Admission;
+import dev.vt.control.transport.machineapi.EnrollmentForwarder;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
 import dev.vt.eventlog.raft.Membership;
@@ -165,9 +165,9 @@ final class ServerGroup implements ClusterDomain.Peers {
     }
 
     /** Which server writes down that a machine is admitted. */
-    Admission admission() {
+    EnrollmentForwarder admission() {
         return raft == null
-                ? Admission.HERE
+                ? EnrollmentForwarder.HERE
                 : new EnrollmentClient(
                         this::identity,
                         cluster.term,

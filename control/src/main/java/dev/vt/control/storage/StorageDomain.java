@@ -4,7 +4,7 @@ import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.fleet.FleetDomain;
-import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.http.ClusterRole;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -98,7 +98,7 @@ public final class StorageDomain {
                 new BackupKeyDelivery(jobs, context.system()));
     }
 
-    public NodeTenants tenants() {
+    public NodeWorkloads tenants() {
         return new VolumesOfNode(volumes, context.state());
     }
 

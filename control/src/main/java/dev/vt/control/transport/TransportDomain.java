@@ -6,7 +6,7 @@ import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.transport.machineapi.ExecDialBack;
 import dev.vt.control.transport.machineapi.LogDialBack;
 import dev.vt.control.transport.machineapi.NodeLinks;
-import dev.vt.control.transport.machineapi.PlaneServer;
+import dev.vt.control.transport.machineapi.GrpcServer;
 import dev.vt.control.transport.machineapi.Sources;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +21,8 @@ public final class TransportDomain implements NodeLinks {
     public record ComputeSources(
             Sources.Assignments assignments,
             Sources.StatusIntake statuses,
-            Sources.Machines machines,
-            Sources.VmIntake machineReports,
+            Sources.StandaloneVms vms,
+            Sources.VmIntake vmReports,
             Sources.SecretFiles secrets,
             Sources.PullTokens pullTokens,
             BiPredicate<String, String> migrations,
@@ -38,7 +38,7 @@ public final class TransportDomain implements NodeLinks {
 
     private final ClusterDomain cluster;
     private final FleetDomain fleet;
-    private volatile @Nullable PlaneServer server;
+    private volatile @Nullable GrpcServer server;
 
     public TransportDomain(ClusterDomain cluster, FleetDomain fleet) {
         this.cluster = cluster;
@@ -46,8 +46,8 @@ public final class TransportDomain implements NodeLinks {
     }
 
     /** Creates the gRPC server; the caller starts and closes it. Call once. */
-    public PlaneServer createServer(ComputeSources compute, StorageSources storage, NetworkSources network) {
-        PlaneServer created = new PlaneServer(new PlaneServer.Wiring(
+    public GrpcServer createServer(ComputeSources compute, StorageSources storage, NetworkSources network) {
+        GrpcServer created = new GrpcServer(new GrpcServer.Wiring(
                 cluster.store,
                 cluster.clusters,
                 fleet.nodes,
@@ -59,8 +59,8 @@ public final class TransportDomain implements NodeLinks {
                 compute.statuses(),
                 storage.planned(),
                 storage.reports(),
-                compute.machines(),
-                compute.machineReports(),
+                compute.vms(),
+                compute.vmReports(),
                 network.routes(),
                 network.certificates(),
                 compute.secrets(),
@@ -78,13 +78,13 @@ public final class TransportDomain implements NodeLinks {
 
     @Override
     public boolean isConnected(String nodeId) {
-        PlaneServer current = server;
+        GrpcServer current = server;
         return current != null && current.isConnected(nodeId);
     }
 
     @Override
     public boolean send(String nodeId, ToNode message) {
-        PlaneServer current = server;
+        GrpcServer current = server;
         return current != null && current.send(nodeId, message);
     }
 }

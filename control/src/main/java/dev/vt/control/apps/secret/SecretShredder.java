@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  * never removed.
  */
 final class SecretShredder implements Reconciler {
-    static final int KEPT = 10;
-    private static final int AT_ONCE = 500;
+    static final int RETAINED_VERSIONS = 10;
+    private static final int BATCH_SIZE = 500;
 
     private final StateReader state;
     private final SystemMutations mutations;
@@ -63,8 +63,8 @@ final class SecretShredder implements Reconciler {
             WHERE NOT v.shredded AND (v.number < c.number - :kept OR e.deleted_at IS NOT NULL)
             ORDER BY v.bundle_id, v.number LIMIT :limit\
             """)
-                .bind("kept", KEPT)
-                .bind("limit", AT_ONCE)
+                .bind("kept", RETAINED_VERSIONS)
+                .bind("limit", BATCH_SIZE)
                 .map((row, context) -> SecretVersion.of(row))
                 .list());
         Map<String, List<SecretVersion>> unused = old.stream()

@@ -9,7 +9,7 @@ import dev.vt.api.proto.ExecPlaneGrpc;
 import dev.vt.api.proto.ExecRelayedRequest;
 import dev.vt.api.proto.ExecRelayedResponse;
 import dev.vt.control.transport.machineapi.GrpcProblems;
-import dev.vt.control.transport.machineapi.Peers;
+import dev.vt.control.transport.machineapi.PeerAuthenticator;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
@@ -35,7 +35,7 @@ final class ExecPlaneService extends ExecPlaneGrpc.ExecPlaneImplBase {
     @Override
     public void connect(ExecConnectRequest request, StreamObserver<ExecConnectResponse> out) {
         switch (sessions.spend(
-                request.getExecId(), request.getTokenSha256(), request.getSourceNet(), Peers.currentId())) {
+                request.getExecId(), request.getTokenSha256(), request.getSourceNet(), PeerAuthenticator.currentId())) {
             case ExecConnection.Granted(ExecRequest granted) ->
                 answer(
                         out,

@@ -1,6 +1,6 @@
 package dev.vt.control.compute.placement;
 
-import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.NewEvent;
@@ -12,7 +12,7 @@ import dev.vt.scheduler.view.Reasons;
 import java.util.List;
 
 /** Lists and stops the instances of a node that is being deleted. Thread-safe. */
-final class InstancesOfNode implements NodeTenants {
+final class InstancesOfNode implements NodeWorkloads {
     /** Leaves space in the batch for the other events of the deletion. */
     private static final int MOST = 120;
 

@@ -3,7 +3,7 @@ package dev.vt.control.compute.placement;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.fleet.node.Heartbeats;
-import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -29,7 +29,7 @@ public final class PlacementFeature implements Feature {
     private final DeployFeasibility feasibility;
     private final TaskInstances tasks;
     private final ScheduledProcesses scheduled;
-    private final NodeTenants tenants;
+    private final NodeWorkloads tenants;
     private final GroupStatuses statuses;
     private final PlacementHandlers handlers;
     private final IpamHandlers addresses;
@@ -88,7 +88,7 @@ public final class PlacementFeature implements Feature {
         return scheduled;
     }
 
-    public NodeTenants tenants() {
+    public NodeWorkloads tenants() {
         return tenants;
     }
 

@@ -1,6 +1,6 @@
 package dev.vt.control.compute.vm;
 
-import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Precondition;
@@ -12,7 +12,7 @@ import java.util.List;
  * Lists the VMs of a node that is being deleted, and marks them lost. A concurrent placement changes the node's
  * reservation row, which rejects the deletion. Thread-safe.
  */
-public final class VmsOfNode implements NodeTenants {
+public final class VmsOfNode implements NodeWorkloads {
     /** Leaves space in the batch for the other events of the deletion. */
     private static final int MOST = 40;
 

@@ -64,14 +64,14 @@ final class DeployPlanner {
     private final Target target;
     private final Present present;
     private final Set<String> only;
-    private final boolean back;
+    private final boolean rollback;
     private final List<Change> changes = new ArrayList<>();
 
-    private DeployPlanner(Target target, Present present, Set<String> only, boolean back) {
+    private DeployPlanner(Target target, Present present, Set<String> only, boolean rollback) {
         this.target = target;
         this.present = present;
         this.only = only;
-        this.back = back;
+        this.rollback = rollback;
     }
 
     /**
@@ -80,8 +80,8 @@ final class DeployPlanner {
      * @param rollback whether this is a rollback, which leaves volume sizes unchanged
      * @throws dev.vt.kernel.ProblemException {@code invalid_argument} if a volume would shrink
      */
-    static DeployPlan plan(Target target, Present present, Set<String> only, boolean back) {
-        return new DeployPlanner(target, present, only, back).plan();
+    static DeployPlan plan(Target target, Present present, Set<String> only, boolean rollback) {
+        return new DeployPlanner(target, present, only, rollback).plan();
     }
 
     private DeployPlan plan() {
@@ -97,12 +97,12 @@ final class DeployPlanner {
             sets.retainAll(only);
         }
         release(sets);
-        ReleaseCommands.change(target, present, back).ifPresent(changes::add);
+        ReleaseCommands.change(target, present, rollback).ifPresent(changes::add);
         sets.forEach(this::process);
         removes.forEach(this::removal);
         SortedMap<String, Integer> clamps = scales(sets);
         VolumePlanner.Result volumes = VolumePlanner.plan(
-                target.manifest(), present.volumes(), new VolumePlanner.Scope(sets, only.isEmpty(), back));
+                target.manifest(), present.volumes(), new VolumePlanner.Scope(sets, only.isEmpty(), rollback));
         changes.addAll(volumes.changes());
         List<RouteAction> routes = routes();
         return new DeployPlan(

@@ -79,8 +79,8 @@ final class DeployWriter {
         return plan(env, release, only, false);
     }
 
-    private DeployPlan plan(Env env, Release release, Set<String> only, boolean back) {
-        return plan(env, release.id(), "v" + release.number(), release.image(), release.manifest(), only, back);
+    private DeployPlan plan(Env env, Release release, Set<String> only, boolean rollback) {
+        return plan(env, release.id(), "v" + release.number(), release.image(), release.manifest(), only, rollback);
     }
 
     /** @throws ProblemException if the manifest requests something that the cluster or the tenant cannot have */
@@ -101,7 +101,7 @@ final class DeployWriter {
             ReleaseImage image,
             Manifest manifest,
             Set<String> only,
-            boolean back) {
+            boolean rollback) {
         EffectiveManifest effective = manifest.effective(env.name());
         checkProcesses(effective, only);
         checkSupported(effective);
@@ -115,7 +115,7 @@ final class DeployWriter {
                         routes.managed(env.id()),
                         volumes.present(env.id())),
                 only,
-                back);
+                rollback);
         Map<String, Integer> replicas = replicas(env, effective, plan);
         feasibility.require(
                 plan.sets().stream()

@@ -29,7 +29,7 @@ public final class AuthorityFollowers {
     private final Edges edges;
     private final Heartbeats heartbeats;
     private final EdgePresence presence;
-    private final Supplier<List<String>> inForce;
+    private final Supplier<List<String>> activeCas;
     private final Function<String, Followers> others;
     private final String self;
 
@@ -43,7 +43,7 @@ public final class AuthorityFollowers {
             Edges edges,
             Heartbeats heartbeats,
             EdgePresence presence,
-            Supplier<List<String>> inForce,
+            Supplier<List<String>> activeCas,
             Function<String, Followers> others,
             String self) {
         this.servers = new Servers(state);
@@ -51,14 +51,14 @@ public final class AuthorityFollowers {
         this.edges = edges;
         this.heartbeats = heartbeats;
         this.presence = presence;
-        this.inForce = inForce;
+        this.activeCas = activeCas;
         this.others = others;
         this.self = self;
     }
 
     /** Returns this server's report for the other servers. */
     public Followers here() {
-        List<String> authorities = inForce.get();
+        List<String> authorities = activeCas.get();
         Set<String> members = new HashSet<>();
         nodes.all().stream()
                 .map(Node::id)
@@ -77,13 +77,13 @@ public final class AuthorityFollowers {
      * @param authorities CA fingerprints, the issuing CA first
      */
     List<AwaitedMember> awaited(List<String> authorities) {
-        Set<String> there = new HashSet<>();
+        Set<String> upToDateElsewhere = new HashSet<>();
         List<AwaitedMember> out = new ArrayList<>();
         for (Servers.Server server : servers.live()) {
-            Followers said =
-                    server.id().equals(self) ? new Followers(inForce.get(), Set.of()) : others.apply(server.id());
-            if (said.authorities().equals(authorities)) {
-                there.addAll(said.members());
+            Followers reported =
+                    server.id().equals(self) ? new Followers(activeCas.get(), Set.of()) : others.apply(server.id());
+            if (reported.authorities().equals(authorities)) {
+                upToDateElsewhere.addAll(reported.members());
             } else {
                 out.add(new AwaitedMember("server", server.id(), server.name()));
             }
@@ -92,12 +92,12 @@ public final class AuthorityFollowers {
             // A node that has never connected still has the CAs that it received at enrollment.
             boolean counts =
                     node.state() != NodeState.Admission.REVOKED && node.state() != NodeState.Admission.ENROLLED;
-            if (counts && !there.contains(node.id()) && !isNodeHere(node.id(), authorities)) {
+            if (counts && !upToDateElsewhere.contains(node.id()) && !isNodeHere(node.id(), authorities)) {
                 out.add(new AwaitedMember("node", node.id(), node.name()));
             }
         }
         for (Edge edge : edges.all()) {
-            if (!edge.isRevoked() && !there.contains(edge.id()) && !isEdgeHere(edge.id(), authorities)) {
+            if (!edge.isRevoked() && !upToDateElsewhere.contains(edge.id()) && !isEdgeHere(edge.id(), authorities)) {
                 out.add(new AwaitedMember("edge", edge.id(), edge.name()));
             }
         }

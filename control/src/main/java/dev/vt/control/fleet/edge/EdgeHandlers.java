@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The HTTP endpoints of edges. */
 final class EdgeHandlers {
     /** The request body of a state change. */
-    record Act(@Nullable String reason, @Nullable Boolean force) {}
+    record StateChange(@Nullable String reason, @Nullable Boolean force) {}
 
     private static final String PATH = "/v1/edges";
     private static final String ITEM = PATH + "/{edge_id}";
@@ -65,7 +65,7 @@ final class EdgeHandlers {
     }
 
     private Reply admit(Call call, Admission wanted) {
-        Act body = call.body(Act.class);
+        StateChange body = call.body(StateChange.class);
         new Checks().text("/reason", body.reason(), 500).done();
         return mutations.run(
                 call,

@@ -59,7 +59,7 @@ public final class Enroller {
     }
 
     private final EnrollmentTokens tokens;
-    private final EnrollmentAnswers answers;
+    private final EnrollmentResponses responses;
     private final SystemMutations mutations;
     private final Clusters clusters;
     private final Nodes nodes;
@@ -76,7 +76,7 @@ public final class Enroller {
             Supplier<AuthoritySet> authorities,
             KeyWrapper keys) {
         this.tokens = new EnrollmentTokens(state, new SecureRandom());
-        this.answers = new EnrollmentAnswers(state);
+        this.responses = new EnrollmentResponses(state);
         this.mutations = mutations;
         this.clusters = clusters;
         this.nodes = nodes;
@@ -94,7 +94,7 @@ public final class Enroller {
                 .filter(found -> found.kind() == request.kind())
                 .orElseThrow(() -> new ProblemException(EnrollmentDecider.invalid()));
         if (!(token.state() instanceof EnrollmentState.Open)) {
-            return again(token, request, EnrollmentDecider.invalid());
+            return repeatResponse(token, request, EnrollmentDecider.invalid());
         }
         try {
             CertificateAuthority.requestedKey(request.certificateRequest());
@@ -120,7 +120,7 @@ public final class Enroller {
                 }
                 case SystemMutations.Outcome.Refused(Problem problem) -> {
                     if (problem.code() != ErrorCode.ADDRESS_IN_USE || tries == ADDRESS_TRIES) {
-                        return again(token, request, problem);
+                        return repeatResponse(token, request, problem);
                     }
                 }
                 case SystemMutations.Outcome.Unchanged unchanged ->
@@ -130,19 +130,19 @@ public final class Enroller {
     }
 
     /** Returns the response that this machine was given earlier, possibly by another server or a concurrent call. */
-    private Membership again(EnrollmentToken token, EnrollmentRequest request, Problem otherwise) {
-        EnrollmentAnswers.Answer answer =
-                answers.find(token, request.certificateRequest()).orElseThrow(() -> new ProblemException(otherwise));
+    private Membership repeatResponse(EnrollmentToken token, EnrollmentRequest request, Problem otherwise) {
+        EnrollmentResponses.Response response =
+                responses.find(token, request.certificateRequest()).orElseThrow(() -> new ProblemException(otherwise));
         log.info(
                 "enrollment response repeated id={} token={}",
-                answer.id(),
+                response.id(),
                 token.row().id());
         return new Membership(
-                answer.id(),
+                response.id(),
                 clusters.require().id(),
-                answer.certificate(),
+                response.certificate(),
                 authorities.get().trusted(),
-                answer.overlayIpv6());
+                response.overlayIpv6());
     }
 
     private Membership admit(Draft draft, EnrollmentRequest request) {
@@ -181,7 +181,7 @@ public final class Enroller {
                         request.agentVersion(),
                         token.labels().getOrDefault("zone", ""));
         }
-        answers.keep(draft, token, new EnrollmentAnswers.Answer(id, certificate, overlay));
+        responses.store(draft, token, new EnrollmentResponses.Response(id, certificate, overlay));
         return new Membership(id, clusterId, certificate, current.trusted(), overlay);
     }
 

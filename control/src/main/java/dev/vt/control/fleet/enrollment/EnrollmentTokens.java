@@ -17,7 +17,7 @@ final class EnrollmentTokens {
     static final String PREFIX = "vt_enr_";
 
     /** How long the hash of a token's secret is retained after the token expires. */
-    private static final Duration KEPT_AFTER_EXPIRY = Duration.ofDays(30);
+    private static final Duration RETENTION_AFTER_EXPIRY = Duration.ofDays(30);
 
     private final StateReader state;
     private final SecureRandom random;
@@ -54,7 +54,7 @@ final class EnrollmentTokens {
                         Credentials.KIND,
                         TokenSecrets.hash(secret),
                         Json.bytes(Json.object().put("kind", "enrollment").put("token_id", id)),
-                        created.expiresAt().plus(KEPT_AFTER_EXPIRY)))
+                        created.expiresAt().plus(RETENTION_AFTER_EXPIRY)))
                 .secret(secret);
     }
 

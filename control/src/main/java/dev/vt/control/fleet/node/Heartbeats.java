@@ -63,7 +63,7 @@ public final class Heartbeats {
     }
 
     /** Returns the ids of the nodes that sent a message within {@code suspectAfter}. */
-    public Set<String> heardNow() {
+    public Set<String> responsiveNodes() {
         Instant after = clock.instant().minus(config.get().suspectAfter());
         return last.entrySet().stream()
                 .filter(entry -> entry.getValue().at().isAfter(after))

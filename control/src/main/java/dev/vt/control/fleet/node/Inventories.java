@@ -26,15 +26,15 @@ public final class Inventories {
         if (json.length > MAX_BYTES) {
             throw new IllegalArgumentException("the inventory is too large: " + json.length + " bytes");
         }
-        Inventory said = Json.read(json, Inventory.class);
+        Inventory reported = Json.read(json, Inventory.class);
         Inventory kept = new Inventory(
-                said.cpuMillis(),
-                said.memoryBytes(),
-                said.diskBytes(),
-                said.arch(),
-                said.kvm(),
-                said.drivers().stream().map(Inventories::driver).toList(),
-                said.pools().stream().map(Inventories::pool).toList());
+                reported.cpuMillis(),
+                reported.memoryBytes(),
+                reported.diskBytes(),
+                reported.arch(),
+                reported.kvm(),
+                reported.drivers().stream().map(Inventories::driver).toList(),
+                reported.pools().stream().map(Inventories::pool).toList());
         if (kept.cpuMillis() <= 0
                 || kept.memoryBytes() <= 0
                 || kept.diskBytes() < 0
@@ -49,18 +49,18 @@ public final class Inventories {
         return (ObjectNode) Json.parse(Json.bytes(kept));
     }
 
-    private static Inventory.Driver driver(Inventory.Driver said) {
-        if (!isName(said.name(), 32) || said.overheadBytes() < 0 || said.maxDisks() < 0) {
+    private static Inventory.Driver driver(Inventory.Driver reported) {
+        if (!isName(reported.name(), 32) || reported.overheadBytes() < 0 || reported.maxDisks() < 0) {
             throw new IllegalArgumentException("a driver has a value out of range");
         }
-        List<String> capabilities = said.capabilities();
+        List<String> capabilities = reported.capabilities();
         return new Inventory.Driver(
-                said.name(),
-                cut(said.version(), 64),
-                cut(said.isolation(), 32),
-                cut(said.accelerator(), 16),
-                said.overheadBytes(),
-                said.maxDisks(),
+                reported.name(),
+                cut(reported.version(), 64),
+                cut(reported.isolation(), 32),
+                cut(reported.accelerator(), 16),
+                reported.overheadBytes(),
+                reported.maxDisks(),
                 capabilities == null
                         ? null
                         : capabilities.stream()
@@ -69,16 +69,16 @@ public final class Inventories {
                                 .toList());
     }
 
-    private static Inventory.Pool pool(Inventory.Pool said) {
-        if (said.name() == null
-                || !POOL_NAME.matcher(said.name()).matches()
-                || !isName(said.kind(), 16)
-                || !isName(said.method(), 16)
-                || said.capacityBytes() < 0) {
+    private static Inventory.Pool pool(Inventory.Pool reported) {
+        if (reported.name() == null
+                || !POOL_NAME.matcher(reported.name()).matches()
+                || !isName(reported.kind(), 16)
+                || !isName(reported.method(), 16)
+                || reported.capacityBytes() < 0) {
             throw new IllegalArgumentException("a pool has a value out of range");
         }
         return new Inventory.Pool(
-                said.name(), said.kind(), said.method(), said.capacityBytes(), cut(said.degraded(), 256));
+                reported.name(), reported.kind(), reported.method(), reported.capacityBytes(), cut(reported.degraded(), 256));
     }
 
     private static @Nullable String cut(@Nullable String text, int max) {

@@ -49,24 +49,24 @@ public final class KernelRollback implements Feature, Reconciler {
 
     @Override
     public ReconcileReport reconcile() {
-        List<JsonNode> said = heartbeats.heardNow().stream()
+        List<JsonNode> reported = heartbeats.responsiveNodes().stream()
                 .flatMap(node -> heartbeats.last(node).stream())
                 .map(last -> last.observed().path("kernel"))
                 .toList();
-        return switch (system.asSystem("kernel", draft -> config.edit(draft, now -> plan(now.kernel(), said)))) {
+        return switch (system.asSystem("kernel", draft -> config.edit(draft, now -> plan(now.kernel(), reported)))) {
             case SystemMutations.Outcome.Applied(long eventId) -> {
                 log.error("kernel bundle rolled back after boot failures event={}", eventId);
-                yield new ReconcileReport(said.size(), 1, List.of());
+                yield new ReconcileReport(reported.size(), 1, List.of());
             }
-            case SystemMutations.Outcome.Unchanged() -> new ReconcileReport(said.size(), 0, List.of());
+            case SystemMutations.Outcome.Unchanged() -> new ReconcileReport(reported.size(), 0, List.of());
             case SystemMutations.Outcome.Refused(Problem problem) ->
-                new ReconcileReport(said.size(), 0, List.of(problem.code().code()));
+                new ReconcileReport(reported.size(), 0, List.of(problem.code().code()));
         };
     }
 
     /** Pure. Leaves the fallback unchanged, so that the setting cannot oscillate. */
-    static Optional<Edit> plan(ClusterConfig.Kernel kernel, List<JsonNode> said) {
-        List<JsonNode> ofDefault = said.stream()
+    static Optional<Edit> plan(ClusterConfig.Kernel kernel, List<JsonNode> reported) {
+        List<JsonNode> ofDefault = reported.stream()
                 .filter(node -> node.path("wanted").asText().equals(kernel.bundle()))
                 .toList();
         long boots = sum(ofDefault, "boots");
@@ -83,8 +83,8 @@ public final class KernelRollback implements Feature, Reconciler {
                 failed + " of " + boots + " boots of " + kernel.bundle() + " failed"));
     }
 
-    private static long sum(List<JsonNode> said, String name) {
-        return said.stream()
+    private static long sum(List<JsonNode> reported, String name) {
+        return reported.stream()
                 .mapToLong(node -> Math.max(0, node.path(name).asInt()))
                 .sum();
     }

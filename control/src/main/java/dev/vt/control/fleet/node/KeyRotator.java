@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 final class KeyRotator implements Reconciler {
     /** The delay before a new key becomes active: long enough for plans to reach every reachable node. */
-    static final Duration NOTICE = Duration.ofSeconds(5);
+    static final Duration ACTIVATION_DELAY = Duration.ofSeconds(5);
 
     private final Nodes nodes;
     private final Heartbeats heartbeats;
@@ -52,7 +52,7 @@ final class KeyRotator implements Reconciler {
         List<SystemMutations.Outcome> outcomes = new ArrayList<>();
         for (Node node : members) {
             if (node.overlayKey().isWanted()) {
-                made(node).ifPresent(key -> outcomes.add(nodes.activateKey(node.id(), key, now.plus(NOTICE))));
+                reportedKey(node).ifPresent(key -> outcomes.add(nodes.activateKey(node.id(), key, now.plus(ACTIVATION_DELAY))));
             }
         }
         if (members.stream().noneMatch(node -> node.overlayKey().isChanging(now))) {
@@ -69,7 +69,7 @@ final class KeyRotator implements Reconciler {
     }
 
     /** Returns the new public key that the node reports. Ignores a malformed key. */
-    private Optional<String> made(Node node) {
+    private Optional<String> reportedKey(Node node) {
         return heartbeats
                 .last(node.id())
                 .map(last -> last.observed().path("overlay").path("next_key").asText())

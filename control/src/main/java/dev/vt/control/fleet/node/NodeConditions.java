@@ -70,20 +70,20 @@ public final class NodeConditions {
         Instant now = clock.instant();
         ClusterConfig.Detection rules = config.get();
         Duration window = rules.flapWindow();
-        Duration longest = rules.flapStableMax();
+        Duration maxPenalty = rules.flapStableMax();
         Flaps known = flaps.computeIfAbsent(nodeId, id -> new Flaps());
         known.changes.addLast(now);
         while (known.changes.size() > rules.flapChanges()
                 || known.changes.getFirst().isBefore(now.minus(window))) {
             known.changes.removeFirst();
         }
-        if (known.penalty.compareTo(window) < 0 || now.isAfter(known.until.plus(longest))) {
+        if (known.penalty.compareTo(window) < 0 || now.isAfter(known.until.plus(maxPenalty))) {
             known.penalty = window;
         }
         if (known.changes.size() >= rules.flapChanges()) {
             known.until = now.plus(known.penalty);
             Duration doubled = known.penalty.multipliedBy(2);
-            known.penalty = doubled.compareTo(longest) > 0 ? longest : doubled;
+            known.penalty = doubled.compareTo(maxPenalty) > 0 ? maxPenalty : doubled;
             known.changes.clear();
         }
     }

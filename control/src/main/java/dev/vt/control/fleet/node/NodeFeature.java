@@ -31,11 +31,11 @@ public final class NodeFeature implements Feature {
             NodeConditions conditions,
             Predicate<String> connected,
             Predicate<String> elsewhere,
-            List<NodeTenants> tenants,
+            List<NodeWorkloads> workloads,
             Supplier<ClusterConfig.Detection> config,
             Supplier<ClusterConfig.Network> network,
             Clock clock) {
-        this.handlers = new NodeHandlers(mutations, state, nodes, heartbeats, conditions, connected, tenants);
+        this.handlers = new NodeHandlers(mutations, state, nodes, heartbeats, conditions, connected, workloads);
         this.monitor = new NodeMonitor(nodes, heartbeats, conditions, connected, elsewhere, config, clock);
         this.keys = new KeyRotator(nodes, heartbeats, network, clock);
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** The HTTP endpoints of nodes. */
 final class NodeHandlers {
     /** The request body of a state change. */
-    record Act(@Nullable String reason, @Nullable Boolean force) {}
+    record StateChange(@Nullable String reason, @Nullable Boolean force) {}
 
     /** The request body of an update: a JSON Merge Patch, so null removes a label. */
     record Update(@Nullable Map<String, @Nullable String> labels) {}
@@ -42,7 +42,7 @@ final class NodeHandlers {
     private final Heartbeats heartbeats;
     private final NodeConditions conditions;
     private final Predicate<String> connected;
-    private final List<NodeTenants> tenants;
+    private final List<NodeWorkloads> workloads;
 
     NodeHandlers(
             Mutations mutations,
@@ -51,14 +51,14 @@ final class NodeHandlers {
             Heartbeats heartbeats,
             NodeConditions conditions,
             Predicate<String> connected,
-            List<NodeTenants> tenants) {
+            List<NodeWorkloads> workloads) {
         this.mutations = mutations;
         this.state = state;
         this.nodes = nodes;
         this.heartbeats = heartbeats;
         this.conditions = conditions;
         this.connected = connected;
-        this.tenants = List.copyOf(tenants);
+        this.workloads = List.copyOf(workloads);
     }
 
     List<Endpoint> endpoints() {
@@ -113,13 +113,13 @@ final class NodeHandlers {
                     draft.target(node.key(), node.row().resourceVersion()).id("node", node.id());
                     List<String> users = node.deleted()
                             ? List.of()
-                            : tenants.stream()
+                            : workloads.stream()
                                     .flatMap(each -> each.on(draft, node.id()).stream())
                                     .toList();
                     NodeCommand command = new NodeCommand.Delete(users, forced);
                     boolean accepted = draft.decided(NodeDecider.decide(node.status(), command), event -> {
                         if (event instanceof NodeEvent.Deleted(boolean lost) && lost) {
-                            tenants.forEach(each -> each.lose(draft, node.id()));
+                            workloads.forEach(each -> each.lose(draft, node.id()));
                         }
                         return Nodes.encode(node.id(), event);
                     });
@@ -133,7 +133,7 @@ final class NodeHandlers {
     }
 
     private Reply admit(Call call, Admission wanted) {
-        Act body = call.body(Act.class);
+        StateChange body = call.body(StateChange.class);
         new Checks().text("/reason", body.reason(), 500).done();
         boolean forced = wanted == Admission.DRAINING && Boolean.TRUE.equals(body.force());
         return change(
@@ -144,7 +144,7 @@ final class NodeHandlers {
     }
 
     private Reply fence(Call call) {
-        call.body(Act.class);
+        call.body(StateChange.class);
         String who = call.caller().actor().id();
         return change(call, "nodes.fence", node -> new NodeCommand.Fence(who), node -> "fenced");
     }

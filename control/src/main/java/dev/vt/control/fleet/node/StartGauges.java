@@ -30,8 +30,8 @@ public final class StartGauges implements Runnable {
         STARTS.forEach(start -> sums.put(start, 0L));
         for (Node node : nodes.all()) {
             heartbeats.last(node.id()).ifPresent(last -> {
-                JsonNode said = last.observed().path("starts");
-                sums.replaceAll((start, sum) -> sum + said.path(start).asLong());
+                JsonNode reported = last.observed().path("starts");
+                sums.replaceAll((start, sum) -> sum + reported.path(start).asLong());
             });
         }
         metrics.set(

@@ -52,7 +52,7 @@ public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
     }
 
     /** Returns the cluster's limit, which no environment can exceed. */
-    public static Egress most(ClusterConfig.Network config) {
+    public static Egress clusterLimit(ClusterConfig.Network config) {
         return new Egress(
                 Mode.of(config.egress()),
                 config.egress().equals("list")
@@ -69,20 +69,20 @@ public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
     }
 
     /** Returns the intersection with a limit. Two prefixes are always either disjoint or nested. */
-    public Egress within(Egress most) {
-        if (mode == Mode.NONE || most.mode == Mode.NONE) {
+    public Egress within(Egress limit) {
+        if (mode == Mode.NONE || limit.mode == Mode.NONE) {
             return NONE;
         }
-        if (most.mode == Mode.INTERNET) {
+        if (limit.mode == Mode.INTERNET) {
             return this;
         }
         if (mode == Mode.INTERNET) {
-            return new Egress(Mode.LIST, most.destinations, ipv4);
+            return new Egress(Mode.LIST, limit.destinations, ipv4);
         }
         return new Egress(
                 Mode.LIST,
                 destinations.stream()
-                        .flatMap(mine -> most.destinations.stream().flatMap(theirs -> common(mine, theirs).stream()))
+                        .flatMap(mine -> limit.destinations.stream().flatMap(theirs -> common(mine, theirs).stream()))
                         .toList(),
                 ipv4);
     }

@@ -140,7 +140,7 @@ final class EgressHandlers {
                 .put("org_id", env.row().orgId())
                 .put("resource_version", env.row().resourceVersion());
         out.setAll(egress.json());
-        out.set("effective", egress.within(Egress.most(config.get())).json());
+        out.set("effective", egress.within(Egress.clusterLimit(config.get())).json());
         out.set("traffic", traffic.of(env.id()));
         return out;
     }

@@ -23,13 +23,13 @@ public final class EgressTraffic {
         long received = 0;
         long flows = 0;
         for (Node node : nodes.all()) {
-            JsonNode said = heartbeats
+            JsonNode reported = heartbeats
                     .last(node.id())
                     .map(last -> last.observed().path("overlay").path("traffic").path(envId))
                     .orElse(Json.object());
-            sent += said.path("sent_bytes").asLong();
-            received += said.path("received_bytes").asLong();
-            flows += said.path("flows").asLong();
+            sent += reported.path("sent_bytes").asLong();
+            received += reported.path("received_bytes").asLong();
+            flows += reported.path("flows").asLong();
         }
         return Json.object()
                 .put("sent_bytes", sent)

@@ -28,10 +28,10 @@ import java.util.function.Consumer;
  */
 final class HostnameProver implements Reconciler {
     static final int MAX_LOOKUPS = 20;
-    static final Duration PATIENCE = Duration.ofDays(7);
+    static final Duration PROOF_TIMEOUT = Duration.ofDays(7);
     private static final int MAX_PENDING = 10_000;
-    private static final Duration MIN_REST = Duration.ofSeconds(10);
-    private static final Duration MAX_REST = Duration.ofHours(1);
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration MAX_INTERVAL = Duration.ofHours(1);
 
     private record Name(String envId, String hostname) {}
 
@@ -73,7 +73,7 @@ final class HostnameProver implements Reconciler {
         List<String> problems = new ArrayList<>();
         int changed = 0;
         for (Route route : routes.pending(MAX_PENDING)) {
-            if (now.isAfter(route.row().createdAt().plus(PATIENCE))) {
+            if (now.isAfter(route.row().createdAt().plus(PROOF_TIMEOUT))) {
                 changed += givenUp(route, problems);
                 continue;
             }
@@ -114,13 +114,13 @@ final class HostnameProver implements Reconciler {
         if (last == null) {
             return true;
         }
-        Duration rest = Duration.between(oldest.row().createdAt(), now).dividedBy(4);
-        if (rest.compareTo(MIN_REST) < 0) {
-            rest = MIN_REST;
-        } else if (rest.compareTo(MAX_REST) > 0) {
-            rest = MAX_REST;
+        Duration interval = Duration.between(oldest.row().createdAt(), now).dividedBy(4);
+        if (interval.compareTo(MIN_INTERVAL) < 0) {
+            interval = MIN_INTERVAL;
+        } else if (interval.compareTo(MAX_INTERVAL) > 0) {
+            interval = MAX_INTERVAL;
         }
-        return !now.isBefore(last.plus(rest));
+        return !now.isBefore(last.plus(interval));
     }
 
     private int givenUp(Route route, List<String> problems) {

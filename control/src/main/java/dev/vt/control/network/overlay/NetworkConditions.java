@@ -1,7 +1,7 @@
 package dev.vt.control.network.overlay;
 
 import dev.vt.control.network.overlay.NetworkFacts.Relay;
-import dev.vt.control.network.overlay.Sights.Pair;
+import dev.vt.control.network.overlay.PeerLinks.Pair;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -28,14 +28,14 @@ final class NetworkConditions {
      * @param nodes the number of nodes in the mesh
      * @param ipv4Used the used share of the pool, 0 to 1
      */
-    static List<Condition> of(Sights sights, Collection<Relay> relays, int nodes, double ipv4Used) {
+    static List<Condition> of(PeerLinks links, Collection<Relay> relays, int nodes, double ipv4Used) {
         List<Condition> out = new ArrayList<>();
         Set<Pair> relayed = relays.stream()
                 .map(relay -> Pair.of(relay.nodeId(), relay.otherNodeId()))
                 .collect(Collectors.toSet());
-        for (Pair pair : sights.cut()) {
+        for (Pair pair : links.cut()) {
             // A pair with a possible relay is about to get one.
-            if (!relayed.contains(pair) && sights.via(pair, relayed).isEmpty()) {
+            if (!relayed.contains(pair) && links.via(pair, relayed).isEmpty()) {
                 out.add(new Condition(
                         PARTITION,
                         pair.one() + " and " + pair.two() + " cannot reach each other, directly or through a third node"));

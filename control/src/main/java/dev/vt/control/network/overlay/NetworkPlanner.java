@@ -161,10 +161,10 @@ final class NetworkPlanner {
                             instance.ready(),
                             instance.ports().stream().distinct().sorted().toList()));
         }
-        Egress most = Egress.most(config);
+        Egress limit = Egress.clusterLimit(config);
         return facts.environments().stream()
                 .map(env -> {
-                    Egress egress = env.egress().within(most);
+                    Egress egress = env.egress().within(limit);
                     return new Environment(
                             env.envId(),
                             env.label(),

@@ -46,11 +46,11 @@ public final class NetworkWatch {
 
     List<Condition> conditions() {
         Instant now = clock.instant();
-        Map<String, Heartbeats.Last> said = new TreeMap<>();
+        Map<String, Heartbeats.Last> reported = new TreeMap<>();
         List<Node> mesh = nodes.all().stream()
                 .filter(node -> node.state() == Admission.ACTIVE || node.state() == Admission.DRAINING)
                 .toList();
-        mesh.forEach(node -> heartbeats.last(node.id()).ifPresent(last -> said.put(node.id(), last)));
-        return NetworkConditions.of(new Sights(said, now), state.read(OverlayRelays::all), mesh.size(), ipv4Used());
+        mesh.forEach(node -> heartbeats.last(node.id()).ifPresent(last -> reported.put(node.id(), last)));
+        return NetworkConditions.of(new PeerLinks(reported, now), state.read(OverlayRelays::all), mesh.size(), ipv4Used());
     }
 }

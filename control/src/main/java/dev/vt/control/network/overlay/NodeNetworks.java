@@ -41,7 +41,7 @@ public final class NodeNetworks implements Sources.Networks {
     /** The network treats standalone VMs as the instances of one environment, named {@code <name>.vm}. */
     private static final NetworkFacts.Env VMS = new NetworkFacts.Env("vms", VmPlans.DOMAIN, Egress.INTERNET);
 
-    private static final Set<String> EVERYBODYS =
+    private static final Set<String> AFFECT_ALL_NODES =
             Set.of("route", "config", "network_policy", "overlay_relay", "vm", "network");
 
     private final StateReader state;
@@ -77,10 +77,10 @@ public final class NodeNetworks implements Sources.Networks {
     }
 
     @Override
-    public Concerned concerned(StoredEvent event) {
+    public AffectedNodes affected(StoredEvent event) {
         return switch (event.type()) {
             case "instance.allocated", "instance.status_changed" ->
-                new Concerned(false, nodesAround(event.aggregate().id()));
+                new AffectedNodes(false, nodesAround(event.aggregate().id()));
             case "node.state_changed",
                     "node.enrolled",
                     "node.labels_set",
@@ -89,8 +89,8 @@ public final class NodeNetworks implements Sources.Networks {
                     "node.overlay_key_activated",
                     "edge.enrolled",
                     "env.egress_set",
-                    "env.deleted" -> new Concerned(true, Set.of());
-            default -> new Concerned(EVERYBODYS.contains(event.aggregate().type()), Set.of());
+                    "env.deleted" -> new AffectedNodes(true, Set.of());
+            default -> new AffectedNodes(AFFECT_ALL_NODES.contains(event.aggregate().type()), Set.of());
         };
     }
 

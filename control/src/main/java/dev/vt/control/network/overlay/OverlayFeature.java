@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /** Registers the overlay's diagnostic endpoints, and the events, view and reconciler of relays. */
 public final class OverlayFeature implements Feature {
     private final OverlayHandlers handlers;
-    private final RelayKeeper relays;
+    private final RelayReconciler relays;
 
     public OverlayFeature(
             StateReader state,
@@ -31,7 +31,7 @@ public final class OverlayFeature implements Feature {
             Supplier<ClusterConfig.Network> config,
             Clock clock) {
         this.handlers = new OverlayHandlers(state, nodes, heartbeats, instances, networks, watch);
-        this.relays = new RelayKeeper(state, nodes, heartbeats, system, config, clock);
+        this.relays = new RelayReconciler(state, nodes, heartbeats, system, config, clock);
     }
 
     @Override

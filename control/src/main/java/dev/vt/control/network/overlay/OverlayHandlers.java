@@ -80,13 +80,13 @@ final class OverlayHandlers {
         ArrayNode rows = out.putArray("nodes");
         for (Node node : all) {
             Optional<Heartbeats.Last> last = heartbeats.last(node.id());
-            JsonNode said = last.map(each -> each.observed().path("overlay")).orElse(Json.object());
+            JsonNode reported = last.map(each -> each.observed().path("overlay")).orElse(Json.object());
             ObjectNode row = rows.addObject();
             row.put("node_id", node.id()).put("name", node.name()).put("overlay_ipv6", node.overlayIpv6());
-            row.put("device", textOf(said, "device")).put("problem", textOf(said, "problem"));
+            row.put("device", textOf(reported, "device")).put("problem", textOf(reported, "problem"));
             row.put("observed_at", last.map(each -> each.at().toString()).orElse(null));
             ArrayNode peers = row.putArray("peers");
-            for (JsonNode peer : said.path("peers")) {
+            for (JsonNode peer : reported.path("peers")) {
                 String id = peer.path("node_id").asText();
                 // Omit peers that have since left the cluster.
                 if (names.containsKey(id)) {

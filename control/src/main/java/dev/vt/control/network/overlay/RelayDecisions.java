@@ -2,7 +2,7 @@ package dev.vt.control.network.overlay;
 
 import dev.vt.control.network.overlay.NetworkFacts.Relay;
 import dev.vt.control.network.overlay.OverlayRelays.Known;
-import dev.vt.control.network.overlay.Sights.Pair;
+import dev.vt.control.network.overlay.PeerLinks.Pair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,11 +40,11 @@ final class RelayDecisions {
      * @param known the active relays
      * @param on whether relaying is enabled
      */
-    List<Step> next(Sights sights, List<Known> known, boolean on, Instant now) {
+    List<Step> next(PeerLinks links, List<Known> known, boolean on, Instant now) {
         List<Step> out = new ArrayList<>();
         healedSince.keySet().retainAll(known.stream().map(Known::id).toList());
         for (Known relay : known) {
-            String reason = on ? end(relay, sights, now) : "switched_off";
+            String reason = on ? end(relay, links, now) : "switched_off";
             if (!reason.isEmpty()) {
                 out.add(new Step.End(relay, reason));
             }
@@ -52,12 +52,12 @@ final class RelayDecisions {
         Set<Pair> relayed = known.stream()
                 .map(each -> Pair.of(each.relay().nodeId(), each.relay().otherNodeId()))
                 .collect(Collectors.toSet());
-        Set<Pair> cut = sights.cut();
+        Set<Pair> cut = links.cut();
         cutSince.keySet().retainAll(cut);
         for (Pair pair : cut) {
             Instant since = cutSince.computeIfAbsent(pair, first -> now);
             if (on && !relayed.contains(pair) && !since.plus(CUT_FOR).isAfter(now)) {
-                sights.via(pair, relayed)
+                links.via(pair, relayed)
                         .ifPresent(via -> out.add(new Step.Begin(new Relay(pair.one(), pair.two(), via))));
             }
         }
@@ -65,12 +65,12 @@ final class RelayDecisions {
     }
 
     /** Returns the reason to stop a relay now, or an empty string if it continues. */
-    private String end(Known relay, Sights sights, Instant now) {
-        if (sights.isHealed(relay.relay(), relay.since(), now)) {
+    private String end(Known relay, PeerLinks links, Instant now) {
+        if (links.isHealed(relay.relay(), relay.since(), now)) {
             Instant since = healedSince.computeIfAbsent(relay.id(), first -> now);
             return since.plus(HEALED_FOR).isAfter(now) ? "" : "healed";
         }
         healedSince.remove(relay.id());
-        return sights.holds(relay.relay()) ? "" : "relay_lost";
+        return links.holds(relay.relay()) ? "" : "relay_lost";
     }
 }

@@ -5,7 +5,7 @@ import dev.vt.api.proto.EnrollResponse;
 import dev.vt.api.proto.EnrollmentGrpc;
 import dev.vt.control.crypto.ca.ServerIdentity;
 import dev.vt.control.framework.resource.Leadership;
-import dev.vt.control.transport.machineapi.Admission;
+import dev.vt.control.transport.machineapi.EnrollmentForwarder;
 import dev.vt.control.transport.machineapi.GrpcProblems;
 import dev.vt.kernel.ErrorCode;
 import io.grpc.ManagedChannel;
@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes enrolments on to the server that leads; a connection for each. */
-public final class EnrollmentClient implements Admission {
+public final class EnrollmentClient implements EnrollmentForwarder {
     private static final Logger log = LoggerFactory.getLogger(EnrollmentClient.class);
     private static final int ANSWER_SECONDS = 10;
 

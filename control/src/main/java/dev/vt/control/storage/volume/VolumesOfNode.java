@@ -1,6 +1,6 @@
 package dev.vt.control.storage.volume;
 
-import dev.vt.control.fleet.node.NodeTenants;
+import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.NewEvent;
@@ -10,7 +10,7 @@ import dev.vt.kernel.Problem;
 import java.util.List;
 
 /** Lists the volumes of a node that is being deleted, and marks them lost. Thread-safe. */
-public final class VolumesOfNode implements NodeTenants {
+public final class VolumesOfNode implements NodeWorkloads {
     /** With up to two events per volume, this leaves space in the batch for the other events of the deletion. */
     private static final int MOST = 50;
 

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
  * each service. One virtual thread polls once a second.
  */
 public final class HealthReporter implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final HealthStatusManager manager = new HealthStatusManager();
     private final List<String> names;
@@ -41,7 +41,7 @@ public final class HealthReporter implements AutoCloseable {
 
     private void watch() {
         try {
-            while (!closing.await(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+            while (!closing.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 report();
             }
         } catch (InterruptedException e) {

@@ -91,13 +91,13 @@ final class ProtoJson {
                         ? JsonNodeFactory.instance.textNode(Instant.ofEpochSecond(time.getSeconds(), time.getNanos())
                                 .toString())
                         : write((Message) value);
-            case FLOAT, DOUBLE, ENUM -> throw notOurs(field);
+            case FLOAT, DOUBLE, ENUM -> throw unsupportedType(field);
         };
     }
 
     private static JsonNode parsed(FieldDescriptor field, ByteString json) {
         if (!holdsJson(field)) {
-            throw notOurs(field);
+            throw unsupportedType(field);
         }
         try {
             return Json.parse(json.toByteArray());
@@ -146,7 +146,7 @@ final class ProtoJson {
             case BOOLEAN -> fitting(field, value, value.isBoolean()).booleanValue();
             case BYTE_STRING -> {
                 if (!holdsJson(field)) {
-                    throw notOurs(field);
+                    throw unsupportedType(field);
                 }
                 yield ByteString.copyFrom(Json.bytes(value));
             }
@@ -158,7 +158,7 @@ final class ProtoJson {
                 read(fitting(field, value, value.isObject()), inner);
                 yield inner.build();
             }
-            case FLOAT, DOUBLE, ENUM -> throw notOurs(field);
+            case FLOAT, DOUBLE, ENUM -> throw unsupportedType(field);
         };
     }
 
@@ -181,7 +181,7 @@ final class ProtoJson {
         return value;
     }
 
-    private static IllegalStateException notOurs(FieldDescriptor field) {
+    private static IllegalStateException unsupportedType(FieldDescriptor field) {
         return new IllegalStateException("unsupported field type in " + field.getFullName());
     }
 }

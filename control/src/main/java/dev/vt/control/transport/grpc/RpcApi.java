@@ -48,7 +48,7 @@ public final class RpcApi {
      *
      * @param stallTimeout how long to wait for a client that does not read its stream
      */
-    record Wiring(Dispatcher dispatcher, IdSource ids, Duration patience, RpcObserver observer) {}
+    record Wiring(Dispatcher dispatcher, IdSource ids, Duration stallTimeout, RpcObserver observer) {}
 
     private final Wiring wiring;
     private final List<ServerServiceDefinition> services = new ArrayList<>();
@@ -58,8 +58,8 @@ public final class RpcApi {
      * @throws IllegalArgumentException if a method does not match its operation
      */
     public RpcApi(
-            List<Endpoint> endpoints, Dispatcher dispatcher, IdSource ids, Duration patience, RpcObserver observer) {
-        this.wiring = new Wiring(dispatcher, ids, patience, observer);
+            List<Endpoint> endpoints, Dispatcher dispatcher, IdSource ids, Duration stallTimeout, RpcObserver observer) {
+        this.wiring = new Wiring(dispatcher, ids, stallTimeout, observer);
         Map<String, ServerServiceDefinition.Builder> byName = new LinkedHashMap<>();
         SERVICES.forEach(service -> byName.put(service.getName(), ServerServiceDefinition.builder(service)));
         for (RpcMethod method : methods(endpoints)) {

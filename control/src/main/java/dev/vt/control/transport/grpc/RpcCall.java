@@ -47,7 +47,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
             "ETag", "RateLimit-Limit", "RateLimit-Remaining", "RateLimit-Reset", "Vt-Event-Id", "Vt-Staleness-Ms");
 
     private static final TypeReference<Map<String, Object>> DETAILS = new TypeReference<>() {};
-    private static final int MAX_ANSWER = 16 << 20;
+    private static final int MAX_RESPONSE_BYTES = 16 << 20;
 
     private final RpcMethod method;
     private final ServerCall<Message, Message> call;
@@ -214,7 +214,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
 
     private void stream(Reply.Stream stream, Gate.Knock knock) {
         try (StreamLife life = wiring.dispatcher().streamLife(knock)) {
-            RpcSink writing = new RpcSink(method, call, life, wiring.patience());
+            RpcSink writing = new RpcSink(method, call, life, wiring.stallTimeout());
             sink = writing;
             // The client may have cancelled before the sink was set.
             wake();
@@ -231,7 +231,7 @@ final class RpcCall extends ServerCall.Listener<Message> {
     private void pass(HttpResponse<InputStream> leaders) {
         JsonNode document;
         try (InputStream in = leaders.body()) {
-            document = Json.parse(in.readNBytes(MAX_ANSWER));
+            document = Json.parse(in.readNBytes(MAX_RESPONSE_BYTES));
         } catch (IOException | IllegalArgumentException e) {
             log.warn("response from the leader was interrupted request={}", requestId, e);
             boolean read = method.endpoint().method() == HttpMethod.GET;

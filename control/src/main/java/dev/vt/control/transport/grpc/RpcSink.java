@@ -27,15 +27,15 @@ final class RpcSink implements StreamSink {
     private final RpcMethod method;
     private final ServerCall<Message, Message> call;
     private final StreamLife life;
-    private final Duration patience;
+    private final Duration stallTimeout;
     private boolean cancelled;
 
     /** @param stallTimeout a client that reads nothing for this long is disconnected */
-    RpcSink(RpcMethod method, ServerCall<Message, Message> call, StreamLife life, Duration patience) {
+    RpcSink(RpcMethod method, ServerCall<Message, Message> call, StreamLife life, Duration stallTimeout) {
         this.method = method;
         this.call = call;
         this.life = life;
-        this.patience = patience;
+        this.stallTimeout = stallTimeout;
     }
 
     /** Signals that the transport is ready or that the client has disconnected. */
@@ -65,7 +65,7 @@ final class RpcSink implements StreamSink {
     }
 
     private synchronized void awaitReady() {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + stallTimeout.toNanos();
         try {
             while (!cancelled && !call.isReady()) {
                 long left = deadline - System.nanoTime();

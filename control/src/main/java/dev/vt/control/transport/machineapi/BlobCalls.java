@@ -31,15 +31,15 @@ import org.slf4j.LoggerFactory;
 /** The blob methods of the {@code ServerPlane} service, which delegate to {@link BlobShelf}. Calls block. */
 final class BlobCalls {
     private static final Logger log = LoggerFactory.getLogger(BlobCalls.class);
-    private static final int READS_AT_ONCE = 32;
-    private static final int KEEPS_AT_ONCE = 256;
+    private static final int MAX_CONCURRENT_READS = 32;
+    private static final int MAX_CONCURRENT_KEEPS = 256;
     private static final Duration MAX_KEEP = Duration.ofMinutes(30);
     /** The blobs of one manifest, plus the manifest itself. */
-    private static final int MOST = RegistryCatalog.MAX_BLOBS + 1;
+    private static final int MAX_BLOBS = RegistryCatalog.MAX_BLOBS + 1;
 
     private final BlobShelf shelf;
-    private final Semaphore reads = new Semaphore(READS_AT_ONCE);
-    private final Semaphore keeps = new Semaphore(KEEPS_AT_ONCE);
+    private final Semaphore reads = new Semaphore(MAX_CONCURRENT_READS);
+    private final Semaphore keeps = new Semaphore(MAX_CONCURRENT_KEEPS);
 
     BlobCalls(BlobShelf shelf) {
         this.shelf = shelf;
@@ -54,7 +54,7 @@ final class BlobCalls {
             ServerFindBlobsResponse.Builder answer = ServerFindBlobsResponse.newBuilder();
             shelf.find(
                             repository,
-                            few(request.getDigestsList()).stream()
+                            bounded(request.getDigestsList()).stream()
                                     .map(OciDigest::parse)
                                     .toList())
                     .forEach((digest, size) -> answer.addFound(
@@ -75,7 +75,7 @@ final class BlobCalls {
             return;
         }
         try {
-            List<BlobRef> blobs = few(request.getBlobsList()).stream()
+            List<BlobRef> blobs = bounded(request.getBlobsList()).stream()
                     .map(blob -> new BlobRef(OciDigest.parse(blob.getDigest()), blob.getSizeBytes()))
                     .toList();
             shelf.keep(blobs, left());
@@ -84,7 +84,7 @@ final class BlobCalls {
         } catch (IllegalArgumentException e) {
             refuse(out, Status.INVALID_ARGUMENT, "invalid list of blobs");
         } catch (IOException e) {
-            log.info("blobs pushed to another server are not replicated here yet server={}", Peers.currentId(), e);
+            log.info("blobs pushed to another server are not replicated here yet server={}", PeerAuthenticator.currentId(), e);
             refuse(out, Status.UNAVAILABLE, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -111,16 +111,16 @@ final class BlobCalls {
         } catch (IllegalArgumentException e) {
             refuse(out, Status.INVALID_ARGUMENT, "invalid digest");
         } catch (IOException e) {
-            log.info("blob transfer interrupted server={}", Peers.currentId(), e);
+            log.info("blob transfer interrupted server={}", PeerAuthenticator.currentId(), e);
             refuse(out, Status.UNAVAILABLE, "cannot read the blob");
         } finally {
             reads.release();
         }
     }
 
-    private static <T> List<T> few(List<T> all) {
-        if (all.size() > MOST) {
-            throw new IllegalArgumentException("more than " + MOST);
+    private static <T> List<T> bounded(List<T> all) {
+        if (all.size() > MAX_BLOBS) {
+            throw new IllegalArgumentException("more than " + MAX_BLOBS);
         }
         return all;
     }

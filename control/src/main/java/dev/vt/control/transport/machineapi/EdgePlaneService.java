@@ -15,6 +15,6 @@ final class EdgePlaneService extends EdgePlaneGrpc.EdgePlaneImplBase {
 
     @Override
     public StreamObserver<FromEdge> follow(StreamObserver<ToEdge> out) {
-        return streams.follow(Peers.currentId(), out);
+        return streams.follow(PeerAuthenticator.currentId(), out);
     }
 }

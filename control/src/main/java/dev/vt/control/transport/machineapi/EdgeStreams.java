@@ -45,10 +45,10 @@ final class EdgeStreams {
     private static final int MAX_OBSERVED = 256 * 1024;
     private static final Set<String> ROUTE_STATUSES = Set.of("bound", "failed");
 
-    private record EdgeStream(DuplexStream<FromEdge, ToEdge> stream, Outlet<ToEdge> outlet) {
+    private record EdgeStream(DuplexStream<FromEdge, ToEdge> stream, StreamSender<ToEdge> sender) {
         void end(Status status) {
             stream.fail(status);
-            outlet.stop();
+            sender.stop();
         }
     }
 
@@ -84,21 +84,21 @@ final class EdgeStreams {
     }
 
     /** Updates or closes the streams that an event affects. Called by {@link LogTail}. */
-    void show(StoredEvent event) {
+    void onEvent(StoredEvent event) {
         String type = event.type();
         if (type.startsWith("route.")
                 || type.startsWith("certificate.")
                 || type.startsWith("instance.")
                 || type.startsWith("config.")
                 || type.startsWith("env.ipv4_")) {
-            streams.values().forEach(stream -> stream.outlet().snapshotDue());
+            streams.values().forEach(stream -> stream.sender().snapshotDue());
         } else if (type.equals("edge.state_changed")) {
             EdgeStream stream = streams.get(event.aggregate().id());
             if (stream != null) {
                 if (event.payload().path("state").asText().equals("revoked")) {
                     stream.end(Status.PERMISSION_DENIED.withDescription("forbidden: the edge is revoked"));
                 } else {
-                    stream.outlet().snapshotDue();
+                    stream.sender().snapshotDue();
                 }
             }
         }
@@ -121,7 +121,7 @@ final class EdgeStreams {
                 return;
             }
             EdgeStream link =
-                    new EdgeStream(stream, new Outlet<>("edge-" + edgeId, stream, new Updates(edgeId, hello)));
+                    new EdgeStream(stream, new StreamSender<>("edge-" + edgeId, stream, new Updates(edgeId, hello)));
             EdgeStream before = streams.put(edgeId, link);
             if (before != null) {
                 before.end(Status.ABORTED.withDescription("replaced by a newer stream"));
@@ -147,7 +147,7 @@ final class EdgeStreams {
 
     private void run(String edgeId, EdgeStream link) throws InterruptedException {
         settle(edgeId, edges.confirm(edgeId), link);
-        Thread sender = Thread.ofVirtual().name("tables-" + edgeId).start(link.outlet()::run);
+        Thread senderThread = Thread.ofVirtual().name("tables-" + edgeId).start(link.sender()::run);
         try {
             while (link.stream().isOpen()) {
                 FromEdge message = link.stream().receive(POLL);
@@ -156,8 +156,8 @@ final class EdgeStreams {
                 }
             }
         } finally {
-            link.outlet().stop();
-            sender.join(Duration.ofSeconds(5));
+            link.sender().stop();
+            senderThread.join(Duration.ofSeconds(5));
         }
     }
 
@@ -168,7 +168,7 @@ final class EdgeStreams {
                 JsonNode observed = observed(edgeId, heartbeat);
                 presence.heard(edgeId, heartbeat.getRevision(), observed);
                 notices.due(observed)
-                        .ifPresent(authorities -> link.outlet()
+                        .ifPresent(authorities -> link.sender()
                                 .offer(ToEdge.newBuilder()
                                         .setTrustedAuthorities(authorities)
                                         .build()));
@@ -271,7 +271,7 @@ final class EdgeStreams {
                 return table();
             }
             Optional.ofNullable(streams.get(edgeId))
-                    .ifPresent(link -> link.outlet().snapshotNow());
+                    .ifPresent(link -> link.sender().snapshotNow());
             return update;
         }
 

@@ -9,7 +9,7 @@ import dev.vt.api.proto.RenewResponse;
 import dev.vt.control.crypto.masterkey.MasterKeyProof;
 import dev.vt.control.fleet.enrollment.Enroller;
 import dev.vt.control.fleet.enrollment.EnrollmentRequest;
-import dev.vt.control.fleet.enrollment.Renewer;
+import dev.vt.control.fleet.enrollment.CertificateRenewer;
 import dev.vt.control.fleet.node.OverlayAddresses;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -32,21 +32,21 @@ import org.slf4j.LoggerFactory;
  */
 final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
     private static final Logger log = LoggerFactory.getLogger(EnrollmentService.class);
-    private static final int AT_ONCE = 4;
+    private static final int MAX_CONCURRENT_CALLS = 4;
     /** How long to wait for a leader. There is briefly none during start-up and failover. */
-    private static final Duration LEADER_WITHIN = Duration.ofSeconds(10);
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
     private final Enroller enroller;
-    private final Renewer renewer;
-    private final Admission admission;
-    private final Semaphore slots = new Semaphore(AT_ONCE);
+    private final CertificateRenewer renewer;
+    private final EnrollmentForwarder forwarder;
+    private final Semaphore slots = new Semaphore(MAX_CONCURRENT_CALLS);
 
-    EnrollmentService(Enroller enroller, Renewer renewer, Admission admission) {
+    EnrollmentService(Enroller enroller, CertificateRenewer renewer, EnrollmentForwarder forwarder) {
         this.enroller = enroller;
         this.renewer = renewer;
-        this.admission = admission;
+        this.forwarder = forwarder;
     }
 
     @Override
@@ -55,10 +55,10 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
     }
 
     private EnrollResponse admitted(EnrollRequest request) throws CertificateEncodingException {
-        boolean passedOn = Peers.isPassedOn();
-        long deadline = System.nanoTime() + LEADER_WITHIN.toNanos();
+        boolean passedOn = PeerAuthenticator.isPassedOn();
+        long deadline = System.nanoTime() + LEADER_TIMEOUT.toNanos();
         while (true) {
-            if (passedOn || admission.isHere()) {
+            if (passedOn || forwarder.isHere()) {
                 try {
                     return response(enroller.enroll(parse(request)));
                 } catch (ProblemException e) {
@@ -67,7 +67,7 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
                     }
                 }
             } else {
-                Optional<EnrollResponse> answer = admission.elsewhere(request);
+                Optional<EnrollResponse> answer = forwarder.elsewhere(request);
                 if (answer.isPresent()) {
                     return answer.get();
                 }
@@ -75,7 +75,7 @@ final class EnrollmentService extends EnrollmentGrpc.EnrollmentImplBase {
             if (System.nanoTime() > deadline || Context.current().isCancelled()) {
                 throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "the cluster has no leader; try again"));
             }
-            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
         }
     }
 

@@ -37,7 +37,7 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
     private final Sources.SecretFiles secrets;
     private final Sources.PullTokens pullTokens;
     private final Sources.JobKeys jobKeys;
-    private final Transfers transfers;
+    private final MigrationRelay transfers;
 
     NodePlaneService(
             NodeStreams streams,
@@ -46,7 +46,7 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
             Sources.SecretFiles secrets,
             Sources.PullTokens pullTokens,
             Sources.JobKeys jobKeys,
-            Transfers transfers) {
+            MigrationRelay transfers) {
         this.streams = streams;
         this.execs = execs;
         this.logs = logs;
@@ -58,27 +58,27 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
 
     @Override
     public StreamObserver<FromNode> link(StreamObserver<ToNode> out) {
-        return streams.link(Peers.currentId(), out);
+        return streams.link(PeerAuthenticator.currentId(), out);
     }
 
     @Override
     public StreamObserver<ExecFromNode> exec(StreamObserver<ExecToNode> out) {
-        return execs.attach(Peers.currentId(), (ServerCallStreamObserver<ExecToNode>) out);
+        return execs.attach(PeerAuthenticator.currentId(), (ServerCallStreamObserver<ExecToNode>) out);
     }
 
     @Override
     public StreamObserver<LogsFromNode> logs(StreamObserver<LogsToNode> out) {
-        return logs.attach(Peers.currentId(), (ServerCallStreamObserver<LogsToNode>) out);
+        return logs.attach(PeerAuthenticator.currentId(), (ServerCallStreamObserver<LogsToNode>) out);
     }
 
     @Override
     public StreamObserver<TransferPiece> transfer(StreamObserver<TransferPiece> out) {
-        return transfers.attach(Peers.currentId(), out);
+        return transfers.attach(PeerAuthenticator.currentId(), out);
     }
 
     @Override
     public void fetchSecrets(FetchSecretsRequest request, StreamObserver<FetchSecretsResponse> out) {
-        String nodeId = Peers.currentId();
+        String nodeId = PeerAuthenticator.currentId();
         answer(out, () -> {
             Optional<byte[]> file = secrets.open(nodeId, request.getInstanceId(), request.getVersionId());
             return FetchSecretsResponse.newBuilder()
@@ -92,13 +92,13 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
     @Override
     public void registryCredentials(
             RegistryCredentialsRequest request, StreamObserver<RegistryCredentialsResponse> out) {
-        String nodeId = Peers.currentId();
+        String nodeId = PeerAuthenticator.currentId();
         answer(out, () -> pullTokens.issue(nodeId, request));
     }
 
     @Override
     public void jobCredentials(JobCredentialsRequest request, StreamObserver<JobCredentialsResponse> out) {
-        String nodeId = Peers.currentId();
+        String nodeId = PeerAuthenticator.currentId();
         answer(out, () -> {
             Sources.JobKey key = jobKeys.open(nodeId, request.getJobId())
                     .orElseThrow(() ->

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 final class NodeStream {
     private static final Logger log = LoggerFactory.getLogger(NodeStream.class);
     private static final int MAX_OBSERVED = 256 * 1024;
-    private static final int MAX_LEFT = 4096;
+    private static final int MAX_DEFERRED = 4096;
     private static final Duration POLL = Duration.ofSeconds(30);
 
     private final String nodeId;
@@ -42,16 +42,16 @@ final class NodeStream {
     private final Heartbeats heartbeats;
     private final Sources.StatusIntake reports;
     private final Sources.StorageIntake storage;
-    private final Sources.VmIntake machines;
+    private final Sources.VmIntake vms;
     private final AuthorityNotices notices;
     private final Clock clock;
     /**
      * The sequence numbers of the statuses that were deferred to another server, by resource id. Used only by the
      * stream's thread.
      */
-    private final Map<String, Long> left = new HashMap<>();
+    private final Map<String, Long> deferred = new HashMap<>();
 
-    private @Nullable Outlet<ToNode> outlet;
+    private @Nullable StreamSender<ToNode> sender;
 
     NodeStream(
             String nodeId,
@@ -60,7 +60,7 @@ final class NodeStream {
             Heartbeats heartbeats,
             Sources.StatusIntake reports,
             Sources.StorageIntake storage,
-            Sources.VmIntake machines,
+            Sources.VmIntake vms,
             AuthorityNotices notices,
             Clock clock) {
         this.nodeId = nodeId;
@@ -69,14 +69,13 @@ final class NodeStream {
         this.heartbeats = heartbeats;
         this.reports = reports;
         this.storage = storage;
-        this.machines = machines;
+        this.vms = vms;
         this.notices = notices;
         this.clock = clock;
     }
 
     /** Must be called once, before any other method. */
-    void use(Outlet<ToNode> sender) {
-        outlet = sender;
+    void use(StreamSender<ToNode> sender) { this.sender = sender;
     }
 
     String nodeId() {
@@ -88,21 +87,21 @@ final class NodeStream {
         return hostBootId;
     }
 
-    Outlet<ToNode> outlet() {
-        if (outlet == null) {
+    StreamSender<ToNode> sender() {
+        if (sender == null) {
             throw new IllegalStateException("the stream has no sender yet");
         }
-        return outlet;
+        return sender;
     }
 
     void end(Status status) {
         stream.fail(status);
-        outlet().stop();
+        sender().stop();
     }
 
     /** Reads messages until the stream ends. */
     void run() throws InterruptedException {
-        Thread sender = Thread.ofVirtual().name("plans-" + nodeId).start(outlet()::run);
+        Thread senderThread = Thread.ofVirtual().name("plans-" + nodeId).start(sender()::run);
         try {
             while (stream.isOpen()) {
                 FromNode message = stream.receive(POLL);
@@ -111,8 +110,8 @@ final class NodeStream {
                 }
             }
         } finally {
-            outlet().stop();
-            sender.join(Duration.ofSeconds(5));
+            sender().stop();
+            senderThread.join(Duration.ofSeconds(5));
         }
     }
 
@@ -133,7 +132,7 @@ final class NodeStream {
             }
             case VM_STATUS -> {
                 VmStatus status = message.getVmStatus();
-                status(status.getVmId(), status.getSequence(), again -> machines.report(nodeId, status, again));
+                status(status.getVmId(), status.getSequence(), again -> vms.report(nodeId, status, again));
             }
             case PLAN_RESULT -> planResult(message.getPlanResult());
             case HELLO -> end(Status.INVALID_ARGUMENT.withDescription("invalid_argument: hello was sent twice"));
@@ -145,7 +144,7 @@ final class NodeStream {
         JsonNode observed = observed(heartbeat);
         heartbeats.heartbeat(nodeId, reportedAt(heartbeat), heartbeat.getCursorEventId(), observed);
         notices.due(observed)
-                .ifPresent(authorities -> outlet().offer(ToNode.newBuilder()
+                .ifPresent(authorities -> sender().offer(ToNode.newBuilder()
                         .setTrustedAuthorities(authorities)
                         .build()));
     }
@@ -182,34 +181,34 @@ final class NodeStream {
      * Records a status and acknowledges it once it is durable. If it cannot be appended, closes the stream so that the
      * agent reconnects and resends it.
      *
-     * @param about the id of the resource
+     * @param resourceId the id of the resource
      * @param intake receives whether this server has seen the status before
      */
-    private void status(String about, long sequence, Function<Boolean, Taken> intake) {
+    private void status(String resourceId, long sequence, Function<Boolean, Taken> intake) {
         heartbeats.heard(nodeId);
-        boolean again = Objects.equals(left.remove(about), sequence);
+        boolean again = Objects.equals(deferred.remove(resourceId), sequence);
         Taken taken;
         try {
             taken = intake.apply(again);
         } catch (RuntimeException e) {
-            log.error("cannot record a status node={} about={}", nodeId, about, e);
+            log.error("cannot record a status node={} about={}", nodeId, resourceId, e);
             taken = Taken.FAILED;
         }
         switch (taken) {
             case YES ->
-                outlet().offer(ToNode.newBuilder()
+                sender().offer(ToNode.newBuilder()
                         .setStatusAck(StatusAck.newBuilder().setSequence(sequence))
                         .build());
-            case LATER -> leave(about, sequence);
+            case LATER -> defer(resourceId, sequence);
             case FAILED -> end(Status.UNAVAILABLE.withDescription("unavailable: the status could not be recorded"));
         }
     }
 
-    private void leave(String about, long sequence) {
-        if (left.size() >= MAX_LEFT) {
-            left.clear();
+    private void defer(String resourceId, long sequence) {
+        if (deferred.size() >= MAX_DEFERRED) {
+            deferred.clear();
         }
-        left.put(about, sequence);
+        deferred.put(resourceId, sequence);
     }
 
     private void planResult(PlanResult result) {

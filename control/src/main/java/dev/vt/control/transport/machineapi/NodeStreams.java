@@ -51,8 +51,8 @@ final class NodeStreams implements NodeLinks {
     private final Sources.StatusIntake reports;
     private final Sources.Storage storage;
     private final Sources.StorageIntake storageReports;
-    private final Sources.Machines machines;
-    private final Sources.VmIntake machineReports;
+    private final Sources.StandaloneVms vms;
+    private final Sources.VmIntake vmReports;
     private final AuthorityNotices notices;
     private final Clock clock;
     private final IdSource ids;
@@ -68,8 +68,8 @@ final class NodeStreams implements NodeLinks {
             Sources.StatusIntake reports,
             Sources.Storage storage,
             Sources.StorageIntake storageReports,
-            Sources.Machines machines,
-            Sources.VmIntake machineReports,
+            Sources.StandaloneVms vms,
+            Sources.VmIntake vmReports,
             AuthorityNotices notices,
             Clock clock,
             IdSource ids) {
@@ -82,8 +82,8 @@ final class NodeStreams implements NodeLinks {
         this.reports = reports;
         this.storage = storage;
         this.storageReports = storageReports;
-        this.machines = machines;
-        this.machineReports = machineReports;
+        this.vms = vms;
+        this.vmReports = vmReports;
         this.notices = notices;
         this.clock = clock;
         this.ids = ids;
@@ -97,7 +97,7 @@ final class NodeStreams implements NodeLinks {
     @Override
     public boolean send(String nodeId, ToNode message) {
         NodeStream stream = streams.get(nodeId);
-        return stream != null && stream.outlet().offer(message);
+        return stream != null && stream.sender().offer(message);
     }
 
     /** Serves the {@code Link} RPC. */
@@ -106,7 +106,7 @@ final class NodeStreams implements NodeLinks {
     }
 
     /** Updates or closes the streams that an event affects. Called by {@link LogTail}. */
-    void show(StoredEvent event) {
+    void onEvent(StoredEvent event) {
         switch (event.type()) {
             case "instance.allocated" -> due(event.payload().path("node_id").asText());
             case "instance.status_changed" -> due(event.actor().id());
@@ -114,28 +114,28 @@ final class NodeStreams implements NodeLinks {
                     "env.updated",
                     "env.log_redaction_set",
                     "secret_bundle.version_set" ->
-                streams.values().forEach(stream -> stream.outlet().snapshotDue());
+                streams.values().forEach(stream -> stream.sender().snapshotDue());
             case NodeEventCodec.STATE_CHANGED -> {
                 if (event.payload().path("state").asText().equals("revoked")) {
                     end(event.aggregate().id(), "forbidden: the node is revoked");
                 }
             }
             case NodeEventCodec.DELETED -> end(event.aggregate().id(), "forbidden: the node was deleted");
-            default -> showStorage(event);
+            default -> onStorageEvent(event);
         }
-        Sources.Networks.Concerned concerned = networks.concerned(event);
-        if (concerned.all()) {
-            streams.values().forEach(stream -> stream.outlet().snapshotDue());
+        Sources.Networks.AffectedNodes affected = networks.affected(event);
+        if (affected.all()) {
+            streams.values().forEach(stream -> stream.sender().snapshotDue());
         } else {
-            concerned.nodeIds().forEach(this::due);
+            affected.nodeIds().forEach(this::due);
         }
     }
 
     /** May wake more streams than necessary, because unchanged plans are not sent. */
-    private void showStorage(StoredEvent event) {
+    private void onStorageEvent(StoredEvent event) {
         if (event.type().equals(VM_OPERATION_ENDED)) {
             // The VM may have migrated, and stays paused on both nodes until they learn the outcome.
-            streams.values().forEach(stream -> stream.outlet().snapshotNow());
+            streams.values().forEach(stream -> stream.sender().snapshotNow());
             return;
         }
         switch (event.aggregate().type()) {
@@ -143,7 +143,7 @@ final class NodeStreams implements NodeLinks {
                 if (event.actor().type().equals("node")) {
                     due(event.actor().id());
                 } else {
-                    streams.values().forEach(stream -> stream.outlet().snapshotDue());
+                    streams.values().forEach(stream -> stream.sender().snapshotDue());
                 }
             }
             default -> {}
@@ -160,7 +160,7 @@ final class NodeStreams implements NodeLinks {
     private void due(String nodeId) {
         NodeStream stream = streams.get(nodeId);
         if (stream != null) {
-            stream.outlet().snapshotDue();
+            stream.sender().snapshotDue();
         }
     }
 
@@ -183,11 +183,11 @@ final class NodeStreams implements NodeLinks {
                     heartbeats,
                     reports,
                     storageReports,
-                    machineReports,
+                    vmReports,
                     notices,
                     clock);
-            link.use(new Outlet<>("link-" + nodeId, stream, new PlanSnapshots(nodeId, hello.getCursorEventId())));
-            if (!takePlace(link)) {
+            link.use(new StreamSender<>("link-" + nodeId, stream, new PlanSnapshots(nodeId, hello.getCursorEventId())));
+            if (!register(link)) {
                 stream.fail(Status.ALREADY_EXISTS.withDescription(
                         "node_duplicate: another machine is connected with this certificate"));
                 return;
@@ -203,7 +203,7 @@ final class NodeStreams implements NodeLinks {
                 }
             } finally {
                 streams.remove(nodeId, link);
-                link.outlet().stop();
+                link.sender().stop();
                 log.info("node disconnected node={}", nodeId);
             }
         } catch (InterruptedException e) {
@@ -215,7 +215,7 @@ final class NodeStreams implements NodeLinks {
      * Registers the stream and closes any older one, which is normally a dead connection. Returns false if another live
      * machine uses the same certificate.
      */
-    private synchronized boolean takePlace(NodeStream link) {
+    private synchronized boolean register(NodeStream link) {
         NodeStream before = streams.get(link.nodeId());
         if (before != null) {
             boolean otherMachine = !before.hostBootId().isEmpty()
@@ -298,7 +298,7 @@ final class NodeStreams implements NodeLinks {
             Content now = new Content(
                     assignments.of(nodeId),
                     storage.of(nodeId),
-                    machines.of(nodeId),
+                    vms.of(nodeId),
                     networks.of(nodeId).orElse(null),
                     assignments.logDays(),
                     assignments.unredactedLogs(),

@@ -16,7 +16,7 @@ import java.util.function.Function;
  */
 final class PacedStream<M> extends BufferedOutputStream {
     private static final int CHUNK = 512 * 1024;
-    private static final long LOOK_AGAIN_NANOS = 1_000_000;
+    private static final long POLL_NANOS = 1_000_000;
     private static final long STALLED_NANOS = 60_000_000_000L;
 
     PacedStream(ServerCallStreamObserver<M> out, Function<ByteString, M> message) {
@@ -44,7 +44,7 @@ final class PacedStream<M> extends BufferedOutputStream {
                 if (System.nanoTime() > stalled) {
                     throw new IOException("the receiver is not reading the stream");
                 }
-                LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+                LockSupport.parkNanos(POLL_NANOS);
             }
             if (out.isCancelled()) {
                 throw new IOException("the receiver disconnected");

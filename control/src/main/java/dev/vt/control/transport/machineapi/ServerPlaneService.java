@@ -76,7 +76,7 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
                 data -> ServerSnapshotChunk.newBuilder().setData(data).build())) {
             SnapshotRequest wanted =
                     SnapshotRequest.fromJson(Json.parse(request.getRequestJson().toByteArray()));
-            log.info("sending snapshot server={} after={}", Peers.currentId(), wanted.lastEventId());
+            log.info("sending snapshot server={} after={}", PeerAuthenticator.currentId(), wanted.lastEventId());
             snapshots.get().write(wanted, stream);
             stream.flush();
             out.onCompleted();
@@ -100,7 +100,7 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
                     .setFeatureLevel(FeatureLevels.SUPPORTED)
                     .addAllAuthorities(following.authorities())
                     .addAllFollowers(following.members())
-                    .addAllHeardNodes(heartbeats.heardNow());
+                    .addAllHeardNodes(heartbeats.responsiveNodes());
             StateComparison.chainHash(state, request.getEventId())
                     .ifPresent(hash -> answer.setChainHash(
                             ByteString.copyFrom(HexFormat.of().parseHex(hash))));

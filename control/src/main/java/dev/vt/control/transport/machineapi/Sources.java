@@ -66,15 +66,15 @@ public final class Sources {
         Optional<NodeNetwork> of(String nodeId);
 
         /** Returns the nodes whose network an event may change. Called for every event, so it must be cheap. */
-        Concerned concerned(StoredEvent event);
+        AffectedNodes affected(StoredEvent event);
 
         /**
          * A set of affected nodes.
          *
          * @param all whether every node is affected, regardless of {@code nodeIds}
          */
-        record Concerned(boolean all, Set<String> nodeIds) {
-            public Concerned {
+        record AffectedNodes(boolean all, Set<String> nodeIds) {
+            public AffectedNodes {
                 nodeIds = Set.copyOf(nodeIds);
             }
         }
@@ -121,7 +121,7 @@ public final class Sources {
 
     /** Supplies the standalone VMs assigned to a node. */
     @FunctionalInterface
-    public interface Machines {
+    public interface StandaloneVms {
         /** Returns the VMs ordered by id, from one snapshot of the views. Equal views give equal lists. */
         List<PlannedVm> of(String nodeId);
     }

@@ -34,7 +34,7 @@ class PullTokensTest {
         tokens = new PullTokens(keys("mk_old", "mk_old"), NOW);
     }
 
-    /** A key file as an operator makes it; the bytes of a key follow from its id. */
+    /** Creates a key file as an operator would. Each key's bytes are derived from its id. */
     private MasterKeyFile keys(String primary, String... ids) throws IOException {
         ObjectNode keyset = Json.object().put("primary", primary);
         ObjectNode keys = keyset.putObject("keys");
@@ -69,7 +69,9 @@ class PullTokensTest {
         assertThat(tokens.repository(foreign)).isEmpty();
     }
 
-    /** The new key goes to every server first, and the old one stays in their files for longer than a token lives. */
+    /**
+     * The new key is distributed to every server first, and the old one is retained for longer than a token's lifetime.
+     */
     @Test
     void aRotationOfTheMasterKeyBreaksNoToken() throws IOException {
         String before = tokens.issue("acme/web");

@@ -101,7 +101,7 @@ class RepositoryDeciderTest {
         return commands.list().ofMaxSize(20);
     }
 
-    /** Any order of commands: tags point at manifests that are there, and a push that was taken holds. */
+    /** For any sequence of commands, tags point to existing manifests and an accepted push takes effect. */
     @Property
     void tagsPointAtManifestsAndPushingTwiceIsPushingOnce(@ForAll("history") List<RepositoryCommand> history) {
         RepositoryState state = ABSENT;
@@ -119,7 +119,10 @@ class RepositoryDeciderTest {
         }
     }
 
-    /** Pushes need no precondition on the repository's version: what one decided on may be old when it is applied. */
+    /**
+     * Pushes need no precondition on the repository's version, so the state that one was decided on may be stale when
+     * it is applied.
+     */
     @Property
     void aPushHoldsWhateverHappenedMeanwhile(@ForAll("history") List<RepositoryCommand> meanwhile) {
         List<RepositoryEvent> push = accepted(ABSENT, new RepositoryCommand.Push("acme/web", A, "v1"));
@@ -168,7 +171,7 @@ class RepositoryDeciderTest {
         goldens.checkComplete();
     }
 
-    /** As it is read back: a small long is an int then. */
+    /** Returns the payload as it is read back from the log, where a small long becomes an int. */
     private static ObjectNode read(ObjectNode payload) {
         return (ObjectNode) Json.parse(Json.bytes(payload));
     }

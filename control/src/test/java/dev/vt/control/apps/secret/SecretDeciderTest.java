@@ -58,7 +58,7 @@ class SecretDeciderTest {
                         refused -> assertThat(refused.problem().code()).isEqualTo(ErrorCode.INVALID_STATE));
     }
 
-    /** Whatever is asked in whatever order, numbers have no holes and the newest content is current. */
+    /** For any sequence of commands, version numbers are consecutive and the newest content is current. */
     @Property(tries = 200)
     void numbersAreDense(@ForAll @Size(max = 30) List<@IntRange(min = 0, max = 4) Integer> contents) {
         SecretState state = ABSENT;

@@ -326,7 +326,7 @@ class SecretHandlersTest {
         assertThat(server.control().secretDelivery().open("sv_unknown")).isEmpty();
     }
 
-    /** secrets.md §4: what a cluster does whose last key file is lost, but not its shares. */
+    /** Recovery of a cluster that has lost its last key file but still has its key shares. */
     @Test
     void materialOpensWithAMasterKeyThatCameBackFromItsShares() throws IOException {
         String version = shop.client()

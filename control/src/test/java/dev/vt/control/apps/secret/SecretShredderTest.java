@@ -26,7 +26,10 @@ class SecretShredderTest {
         return body;
     }
 
-    /** The current version and ten before it stay, and one that an instance has; names and fingerprints of all do. */
+    /**
+     * Retains the current version, the ten before it and one that an instance uses, and the names and fingerprints of
+     * all.
+     */
     @Test
     void valuesThatNobodyNeedsAreShreddedAndTheirEventsStay_S22() {
         Shop shop = Shop.on(server);
@@ -37,7 +40,7 @@ class SecretShredderTest {
                 .resource()
                 .path("version_id")
                 .asText();
-        for (int i = 1; i <= SecretShredder.KEPT + 1; i++) {
+        for (int i = 1; i <= SecretShredder.RETAINED_VERSIONS + 1; i++) {
             assertThat(delivery.open(first)).as("version 1 of " + i).isPresent();
             shop.client().patch(secrets, set(i));
         }
@@ -52,7 +55,7 @@ class SecretShredderTest {
                         .findValuesAsText("event_type"))
                 .contains("secret_bundle.material_shredded")
                 .filteredOn("secret_bundle.version_set"::equals)
-                .hasSize(SecretShredder.KEPT + 2);
+                .hasSize(SecretShredder.RETAINED_VERSIONS + 2);
         assertThat(shop.client()
                         .post(secrets + "/rollback", Json.object().put("number", 1))
                         .code())

@@ -15,7 +15,7 @@ import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.control.testing.TestSocket;
 import dev.vt.control.testing.TestStream;
-import dev.vt.control.transport.machineapi.PlaneServer;
+import dev.vt.control.transport.machineapi.GrpcServer;
 import dev.vt.kernel.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -167,7 +167,7 @@ class ExecSessionTest {
             socket.send(STDIN, "in");
             assertThat(text(agent.next())).isEqualTo("1:in");
 
-            ((PlaneServer) server.control().nodeLinks()).stopServing();
+            ((GrpcServer) server.control().nodeLinks()).stopServing();
 
             assertThat(Json.parse(socket.next(EXIT)).path("reason").asText()).isEqualTo("node_lost");
             assertThat(socket.closeCode()).isEqualTo(1000);

@@ -33,7 +33,7 @@ class AutoRollbackTest {
         assertThat(new Deploys(server.control().store()).newestFailed()).isEmpty();
     }
 
-    /** The newest deploy, once it is neither of the two we made. */
+    /** Waits until the newest deploy is neither of the two that the test created. */
     private static JsonNode awaitRollback(Shop shop) throws InterruptedException {
         Instant deadline = Instant.now().plus(Duration.ofSeconds(20));
         while (Instant.now().isBefore(deadline)) {

@@ -307,12 +307,12 @@ class DeployHandlersTest {
         succeed(first);
         String second = shop.deploy(shop.released("two", Shop.MANIFEST)).id();
 
-        TestReply back = shop.client().post(shop.org() + "/deploys/" + second + "/rollbacks", Json.object());
+        TestReply rollback = shop.client().post(shop.org() + "/deploys/" + second + "/rollbacks", Json.object());
 
-        assertThat(back.status()).as(back.toString()).isEqualTo(202);
-        assertThat(back.resource().path("kind").asText()).isEqualTo("rollback");
-        assertThat(back.resource().path("release_id").asText()).isEqualTo(release);
-        assertThat(back.resource().at("/previous/web").asText()).isNotEqualTo(release);
+        assertThat(rollback.status()).as(rollback.toString()).isEqualTo(202);
+        assertThat(rollback.resource().path("kind").asText()).isEqualTo("rollback");
+        assertThat(rollback.resource().path("release_id").asText()).isEqualTo(release);
+        assertThat(rollback.resource().at("/previous/web").asText()).isNotEqualTo(release);
         assertThat(status(second)).isEqualTo("superseded");
         assertThat(shop.client()
                         .post(shop.org() + "/deploys/" + first + "/rollbacks", Json.object())
@@ -320,7 +320,7 @@ class DeployHandlersTest {
                 .isEqualTo("invalid_state");
     }
 
-    /** As the deploy controller does it. */
+    /** Marks a deploy as succeeded, as the deploy controller does. */
     private void succeed(String id) {
         server.succeed(id);
     }

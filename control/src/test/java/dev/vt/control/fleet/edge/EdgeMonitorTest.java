@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** SC-4 for edges: a machine that enrolled counts once it has come. */
+/** An enrolled edge becomes active when it first connects, and is revoked if it never does. */
 class EdgeMonitorTest {
     @RegisterExtension
     final TestServer server = TestServer.still();
@@ -24,7 +24,7 @@ class EdgeMonitorTest {
         return server.operator().get("/v1/edges/" + id).json();
     }
 
-    /** As the leader would now. */
+    /** Runs the monitor once, as the leader would. */
     private int monitored() {
         Edges edges = new Edges(server.control().store(), server.control().system());
         return new EdgeMonitor(edges, Clock.fixed(server.now(), ZoneOffset.UTC))
@@ -56,7 +56,7 @@ class EdgeMonitorTest {
         }
     }
 
-    /** What an older program has written is an edge that serves, whenever it came. */
+    /** An edge whose enrollment event was written by an older version is active even if it never connected. */
     @Test
     void oneThatWasEnrolledBeforeThereWasThisStateIsActive_S23() {
         EdgeEvent old = EdgeEventCodec.parse(

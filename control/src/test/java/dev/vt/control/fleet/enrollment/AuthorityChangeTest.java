@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** SC-7 over the real ports: what an operator, a node and an edge see while the cluster gets another authority. */
+/** Tests a CA rotation over the real ports, as seen by an operator, a node and an edge. */
 class AuthorityChangeTest {
     private static final String AUTHORITY = "/v1/cluster/authority";
     private static final Duration WITHIN = Duration.ofSeconds(60);
@@ -59,7 +59,7 @@ class AuthorityChangeTest {
         }
     }
 
-    /** What a member says that trusts these, and has its certificate from the first. */
+    /** Returns the heartbeat of a member that trusts these CAs and has a certificate from the first. */
     private static String observed(String... fingerprints) {
         var out = Json.object();
         var identity = out.putObject("identity").put("issuer", fingerprints[0]);
@@ -102,7 +102,7 @@ class AuthorityChangeTest {
             await(() -> awaited().equals(List.of(node.id(), edge.id())));
             assertThat(advance(false).code()).isEqualTo("invalid_state");
 
-            // They are told for as long as they name others.
+            // The CAs are sent for as long as the heartbeats list other ones.
             link.send(TestMember.heartbeat(observed(old)));
             assertThat(link.next().getTrustedAuthorities().getCaDerList()).hasSize(2);
             table.send(edgeSays(observed(old)));
@@ -114,7 +114,7 @@ class AuthorityChangeTest {
             assertThat(advance(false).resource().path("step").asText()).isEqualTo("issuing");
             assertThat(authority().path("fingerprint").asText()).isEqualTo(next);
             await(() -> awaited().equals(List.of(node.id(), edge.id())));
-            // Whoever has a certificate of the old one still gets in, and another long before its time.
+            // A certificate from the old CA is still accepted, and can be renewed early.
             try (TestMember nodeOfNext = renewed(node);
                     TestMember edgeOfNext = renewed(edge)) {
                 TestStream<FromNode, ToNode> newLink = nodeOfNext.hello();
@@ -140,7 +140,7 @@ class AuthorityChangeTest {
         }
     }
 
-    /** A restart in the middle goes on where it was. */
+    /** A rotation resumes at the same step after a restart. */
     @Test
     void whoIsAwaitedInVainIsLeftBehindByForceOnly_SC7() {
         try (TestMember node = TestMember.enrolled(server, "node", "n1")) {

@@ -35,7 +35,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** SC-6 over the real port. Days pass on the server's clock only; TLS knows the real one, so the tests begin in the past. */
+/**
+ * Tests certificate renewal over the real port. Only the server's clock advances and TLS uses the real one, so the
+ * tests start in the past.
+ */
 class RenewalTest {
     @RegisterExtension
     final TestServer server = TestServer.still();
@@ -109,7 +112,7 @@ class RenewalTest {
             try (TestMember next = renewed(member, key())) {
                 assertThat(member.id()).isEqualTo(next.id());
                 (node ? next.hello() : next.follow()).next();
-                // SC-6: both are taken for a day, then only the new one.
+                // Both certificates are accepted for a day, then only the new one.
                 (node ? member.hello() : member.follow()).next();
                 server.advance(Duration.ofHours(25));
                 assertThat((node ? member.hello() : member.follow()).end().getCode())
@@ -162,7 +165,7 @@ class RenewalTest {
         }
     }
 
-    /** The stream that a certificate opened is not cut when another takes its place. */
+    /** Renewal does not close a stream that was opened with the old certificate. */
     @Test
     void anOpenStreamOutlivesItsCertificate() {
         try (TestMember node = TestMember.enrolled(server, "node", "n1")) {
@@ -183,7 +186,10 @@ class RenewalTest {
         }
     }
 
-    /** kill -9 between the server's commit and the member's disk: it asks again with the key that it kept. */
+    /**
+     * A member that is killed after the server commits but before it saves the certificate retries with the key that it
+     * stored.
+     */
     @Test
     void aLostAnswerIsGivenAgainHoweverLate() {
         try (TestMember node = TestMember.enrolled(server, "node", "n1")) {
@@ -195,9 +201,9 @@ class RenewalTest {
             assertThat(renew(request(node, next))).isEqualTo(first);
             server.advance(Duration.ofDays(3));
             assertThat(renew(request(node, next))).isEqualTo(first);
-            // No event: whoever repeats costs nothing.
+            // A repeated request appends no event.
             assertThat(server.control().store().head()).isEqualTo(head);
-            // Another key than the one that was answered is another machine's, or an attacker's with the old key.
+            // A request for a different new key comes from another machine, or from an attacker with the old key.
             assertThat(refusal(request(node, key()))).isEqualTo("unauthorized");
         }
     }
@@ -278,7 +284,7 @@ class RenewalTest {
         }
     }
 
-    /** Of requests that race with one certificate and different keys one is answered. */
+    /** Of concurrent requests with one certificate and different keys, exactly one succeeds. */
     @Test
     void onlyOneOfManyAtOnce() throws InterruptedException, ExecutionException {
         try (TestMember node = TestMember.enrolled(server, "node", "n1");

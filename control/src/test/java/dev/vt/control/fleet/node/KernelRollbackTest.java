@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** RT18, runtime.md §16.24. */
+/** Tests when boot failures roll the kernel bundle back. */
 class KernelRollbackTest {
     private static final String CONFIG = "/v1/cluster/config";
     private static final Kernel NEW = new Kernel("vtk-2", "vtk-1", 20, 10);
@@ -25,25 +25,25 @@ class KernelRollbackTest {
     @RegisterExtension
     static final TestServer server = new TestServer();
 
-    private static JsonNode said(String bundle, int boots, int failed) {
+    private static JsonNode reported(String bundle, int boots, int failed) {
         return Json.object().put("wanted", bundle).put("boots", boots).put("failed_boots", failed);
     }
 
-    private static Optional<String> next(Kernel kernel, JsonNode... said) {
-        return KernelRollback.plan(kernel, List.of(said)).map(Edit::value);
+    private static Optional<String> next(Kernel kernel, JsonNode... reported) {
+        return KernelRollback.plan(kernel, List.of(reported)).map(Edit::value);
     }
 
     @Test
     void aTenthOfTwentyBootsOnAllNodesTogetherIsTooMany() {
-        assertThat(next(NEW, said("vtk-2", 10, 1), said("vtk-2", 10, 1))).contains("vtk-1");
-        assertThat(next(NEW, said("vtk-2", 21, 2))).isEmpty();
-        assertThat(next(NEW, said("vtk-2", 19, 19))).isEmpty();
+        assertThat(next(NEW, reported("vtk-2", 10, 1), reported("vtk-2", 10, 1))).contains("vtk-1");
+        assertThat(next(NEW, reported("vtk-2", 21, 2))).isEmpty();
+        assertThat(next(NEW, reported("vtk-2", 19, 19))).isEmpty();
     }
 
     @Test
     void otherBundlesDoNotCountAndTheFallbackHasNone() {
-        assertThat(next(NEW, said("vtk-1", 20, 20), Json.object())).isEmpty();
-        assertThat(next(new Kernel("vtk-1", "vtk-1", 20, 10), said("vtk-1", 20, 20)))
+        assertThat(next(NEW, reported("vtk-1", 20, 20), Json.object())).isEmpty();
+        assertThat(next(new Kernel("vtk-1", "vtk-1", 20, 10), reported("vtk-1", 20, 20)))
                 .isEmpty();
     }
 
@@ -53,7 +53,7 @@ class KernelRollbackTest {
             assertThat(set("vtk-2/../../x").code()).isEqualTo("config_invalid");
             assertThat(set("vtk-2").status()).isEqualTo(200);
             await("told", () -> planned(node).equals(Optional.of("vtk-2")));
-            node.observes("{\"kernel\":" + said("vtk-2", 20, 2) + "}");
+            node.observes("{\"kernel\":" + reported("vtk-2", 20, 2) + "}");
             await("set back", () -> planned(node).isEmpty());
             JsonNode now = server.operator().get(CONFIG).json();
             assertThat(now.path("author_type").asText()).isEqualTo("system");

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NodeDeciderTest {
-    /** What people may do, per state; the rest is refused. */
+    /** The state changes that operators may make from each state. All others are refused. */
     private static final Map<Admission, Set<Admission>> ALLOWED = Map.of(
             Admission.ENROLLED, Set.of(Admission.ACTIVE, Admission.DISABLED, Admission.REVOKED),
             Admission.ACTIVE, Set.of(Admission.DRAINING, Admission.DISABLED, Admission.REVOKED),

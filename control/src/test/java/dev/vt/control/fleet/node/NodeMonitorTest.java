@@ -59,7 +59,7 @@ class NodeMonitorTest {
                 nodes, heartbeats, conditions, connected::contains, elsewhere::contains, () -> detection, log.clock());
     }
 
-    /** An active node that was heard just now. */
+    /** Creates an active node that has just sent a heartbeat. */
     private String node(int ordinal) {
         String id = enrolled(ordinal);
         nodes.confirm(id);

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** E1. */
+/** Tests the egress endpoints and the rules in node plans. */
 class EgressTest {
     private static final Destination WIDE = new Destination("2001:db8::/32", 443);
     private static final Destination NARROW = new Destination("2001:db8:1::/48", 443);

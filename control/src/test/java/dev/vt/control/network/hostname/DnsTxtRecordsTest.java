@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Against a name server that speaks the protocol of RFC 1035 §4.1, byte by byte. */
+/** Tests lookups against a minimal name server that implements the wire format of RFC 1035 §4.1. */
 class DnsTxtRecordsTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private static final int NXDOMAIN = 3;
     private static final int SERVFAIL = 2;
 
-    /** Answers TXT questions on a port of its own; a name that is not there does not exist. */
+    /** Answers TXT queries on its own port, with NXDOMAIN for unknown names. */
     private static final class NameServer implements AutoCloseable {
         private final DatagramSocket socket;
         private final Map<String, List<String>> zone;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** R2 of ingress.md: {@code hostname_proof = txt}. */
+/** Tests hostname verification with {@code hostname_proof = txt}. */
 class HostnameProverTest {
     private static final String NAME = "proven.example.com";
 
@@ -84,7 +84,7 @@ class HostnameProverTest {
             await("proven", () -> route(route).path("verification").isMissingNode());
             await("in the table", () -> names(tables.next()).contains(NAME));
             assertThat(endpoint().path("reason_code").asText()).isNotEqualTo("pending_verification");
-            // What is proven is not asked for again.
+            // A verified hostname needs no second verification.
             ObjectNode second = Json.object().put("hostname", NAME).put("listen_port", 8443);
             second.putObject("target").put("process_type", "web").put("port", "https");
             assertThat(shop.client()
@@ -117,7 +117,7 @@ class HostnameProverTest {
 
         assertThat(shop.client().delete(shop.org() + "/routes/" + route.id()).receiptStatus())
                 .isEqualTo("applied");
-        // Who never proved a name has it not reserved.
+        // A hostname that was never verified is not reserved.
         assertThat(shop.client().get("/v1/hostname-reservations").json().path("items"))
                 .isEmpty();
     }
@@ -125,7 +125,7 @@ class HostnameProverTest {
     @Test
     void aNameThatNobodyProvesIsGivenUpAfterAWeekR2() {
         TestReply route = shop.route(NAME);
-        server.advance(HostnameProver.PATIENCE.minusHours(1));
+        server.advance(HostnameProver.PROOF_TIMEOUT.minusHours(1));
         assertThat(route(route).has("verification")).isTrue();
 
         server.advance(Duration.ofHours(2));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** R2 of ingress.md: a freed name stays its org's. */
+/** A freed hostname stays reserved for its org. */
 class ReservationHandlersTest {
     private static final String RESERVATIONS = "/v1/hostname-reservations";
     private static final String NAME = "freed.example.com";
@@ -106,7 +106,7 @@ class ReservationHandlersTest {
         assertThat(shop.client().delete(RESERVATIONS + "/" + NAME).receiptStatus())
                 .isEqualTo("unchanged");
         assertThat(reservations()).isEmpty();
-        // The trail is a derived view: verified when it has caught up.
+        // The audit log is a derived view, so wait until it has caught up.
         server.verify();
         assertThat(shop.client()
                         .get("/v1/audit?action=hostname_reservations.lift")
@@ -132,7 +132,7 @@ class ReservationHandlersTest {
         assertThat(second.path("items").findValuesAsText("hostname")).containsExactly("c.example.com");
     }
 
-    /** Whatever the order: a name that one org took and gave up is not the other's. */
+    /** In any order of requests, a hostname that one org used and freed is unavailable to the other. */
     @Test
     void racingOrgsNeverTakeFromEachOtherR2() throws InterruptedException, ExecutionException {
         int rounds = 25;

@@ -15,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A6, A7; ingress.md R5. */
+/** Tests the allocation, release and cooldown of IPv4 addresses, and the routes that use them. */
 class Ipv4Test {
     private static final String ALLOCATION = "ip4_01k9ejze95es8r65rzyjka7901";
 

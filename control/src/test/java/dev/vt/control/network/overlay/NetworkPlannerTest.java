@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** O3, O4, O8, O13, P3, P4. */
+/** Tests the peers, environments and routed ports that the planner computes. */
 class NetworkPlannerTest {
     private static final List<String> KEYS = List.of(
             "BFsZ7AGbzW3MoUk7E5fqK9Pjo+d+FZoEa5tB8whGvS4=",

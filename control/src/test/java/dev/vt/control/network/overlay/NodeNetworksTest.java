@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** O3, O9, O13, P10, P12: from what people do to the networks that nodes are told. */
+/** Tests that API calls result in the right network configuration in node plans. */
 class NodeNetworksTest {
     @RegisterExtension
     final TestServer server = new TestServer();
@@ -165,7 +165,7 @@ class NodeNetworksTest {
         }
     }
 
-    /** Network.md §9: sums over what nodes said last. */
+    /** The gauges are sums over the latest node heartbeats. */
     @Test
     void metricsSayWhatNodesSee() {
         try (TestNode one = node(6);

@@ -18,19 +18,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** O11. */
+/** Tests when relays start and stop. */
 class RelayDecisionsTest {
     private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
     private static final Relay BY_C = new Relay("node_a", "node_b", "node_c");
 
     private final RelayDecisions decisions = new RelayDecisions();
 
-    /** @param cells what each says of each: {@code a>b down 200} with the age of the last handshake in seconds */
-    private static Sights sights(Instant now, String... cells) {
-        Map<String, ObjectNode> said = new TreeMap<>();
+    /**
+     * @param cells each node's view of a peer, such as {@code a>b down 200} with the age of the last handshake in
+     *     seconds
+     */
+    private static PeerLinks links(Instant now, String... cells) {
+        Map<String, ObjectNode> reported = new TreeMap<>();
         for (String cell : cells) {
             String[] parts = cell.split("[> ]");
-            ObjectNode observed = said.computeIfAbsent("node_" + parts[0], node -> Json.object());
+            ObjectNode observed = reported.computeIfAbsent("node_" + parts[0], node -> Json.object());
             ArrayNode peers = observed.withObject("/overlay").withArray("peers");
             peers.addObject()
                     .put("node_id", "node_" + parts[1])
@@ -38,12 +41,12 @@ class RelayDecisionsTest {
                     .put("handshake_age_s", parts.length > 3 ? Integer.parseInt(parts[3]) : 10);
         }
         Map<String, Heartbeats.Last> last = new TreeMap<>();
-        said.forEach((node, observed) -> last.put(node, new Heartbeats.Last(now, 9, Duration.ZERO, 1, observed)));
-        return new Sights(last, now);
+        reported.forEach((node, observed) -> last.put(node, new Heartbeats.Last(now, 9, Duration.ZERO, 1, observed)));
+        return new PeerLinks(last, now);
     }
 
-    private static Sights cut(Instant now) {
-        return sights(now, "a>b down 200", "b>a down 200", "a>c up", "b>c up", "c>a up", "c>b up", "d>a up", "d>b up");
+    private static PeerLinks cut(Instant now) {
+        return links(now, "a>b down 200", "b>a down 200", "a>c up", "b>c up", "c>a up", "c>b up", "d>a up", "d>b up");
     }
 
     @Test
@@ -72,9 +75,9 @@ class RelayDecisionsTest {
         String[] oneSided = {"a>b down", "b>a up", "a>c up", "b>c up", "c>a up", "c>b up"};
         String[] gone = {"a>b down", "b>a down", "a>c up", "c>a up", "c>b down", "b>c down"};
         for (String[] cells : List.of(oneSided, gone)) {
-            decisions.next(sights(START, cells), List.of(), true, START);
+            decisions.next(links(START, cells), List.of(), true, START);
             Instant later = START.plusSeconds(100);
-            assertThat(decisions.next(sights(later, cells), List.of(), true, later))
+            assertThat(decisions.next(links(later, cells), List.of(), true, later))
                     .isEmpty();
         }
     }
@@ -82,7 +85,7 @@ class RelayDecisionsTest {
     @Test
     void whoIsCutOffFromAnotherWithoutAWayAroundIsACondition_O11_O15_A9() {
         String[] alone = {"a>b down", "b>a down", "a>c up", "c>a up", "c>b down", "b>c down"};
-        assertThat(NetworkConditions.of(sights(START, alone), List.of(), 3, 0.8))
+        assertThat(NetworkConditions.of(links(START, alone), List.of(), 3, 0.8))
                 .extracting(NetworkConditions.Condition::code)
                 .containsExactly("overlay_partition", "overlay_partition");
         assertThat(NetworkConditions.of(cut(START), List.of(), 50, 0)).isEmpty();
@@ -100,13 +103,13 @@ class RelayDecisionsTest {
         assertThat(decisions.next(cut(healed), List.of(relay), true, healed))
                 .as("it goes on")
                 .isEmpty();
-        assertThat(decisions.next(sights(healed, direct), List.of(relay), true, healed))
+        assertThat(decisions.next(links(healed, direct), List.of(relay), true, healed))
                 .isEmpty();
         Instant later = healed.plus(RelayDecisions.HEALED_FOR);
-        assertThat(decisions.next(sights(later, direct), List.of(relay), true, later))
+        assertThat(decisions.next(links(later, direct), List.of(relay), true, later))
                 .containsExactly(new Step.End(relay, "healed"));
         assertThat(decisions.next(
-                        sights(later, "a>b down 300", "b>a down 300", "c>a up", "c>b down"),
+                        links(later, "a>b down 300", "b>a down 300", "c>a up", "c>b down"),
                         List.of(relay),
                         true,
                         later))

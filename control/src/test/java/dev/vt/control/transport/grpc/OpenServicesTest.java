@@ -19,7 +19,7 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Health and reflection are for everybody; the API is not opened by a machine's certificate (SC-10). */
+/** Health and reflection are public, and a machine's certificate grants no access to the public API. */
 class OpenServicesTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();

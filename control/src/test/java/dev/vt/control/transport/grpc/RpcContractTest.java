@@ -21,13 +21,13 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The proto files and the OpenAPI document say the same, field by field, both ways (cluster.md §9). */
+/** Checks that the proto files and the OpenAPI document match field by field, in both directions. */
 class RpcContractTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
 
-    /** Nouns of cluster.md §9 that are there, by what their operations begin with. */
-    private static final List<String> NOUNS = List.of(
+    /** The operation prefixes of the resource types that the gRPC API covers. */
+    private static final List<String> RESOURCE_TYPES = List.of(
             "cluster.",
             "servers.",
             "nodes.",
@@ -38,7 +38,7 @@ class RpcContractTest {
             "templates.",
             "networks.",
             "operations.");
-    /** Members of requests that gRPC does not have, because the operation does not read them. */
+    /** The request members that gRPC omits because the operation does not read them. */
     private static final Set<String> UNREAD =
             Set.of("nodes.activate force", "nodes.disable force", "nodes.revoke force", "nodes.fence force");
 
@@ -54,7 +54,7 @@ class RpcContractTest {
         }
         Set<String> operations = new TreeSet<>();
         for (Endpoint endpoint : server.control().endpoints()) {
-            if (NOUNS.stream().anyMatch(endpoint.operation()::startsWith)) {
+            if (RESOURCE_TYPES.stream().anyMatch(endpoint.operation()::startsWith)) {
                 operations.add(endpoint.operation());
             }
         }

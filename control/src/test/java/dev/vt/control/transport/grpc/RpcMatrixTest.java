@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Every method × every kind of caller, as {@code RightsMatrixTest} does for endpoints. A call whose idempotency key is malformed is
- * refused for that only once its caller may call: {@code invalid_argument} means allowed, and nothing is ever executed.
+ * Calls every method as every kind of caller, as the HTTP access matrix does for endpoints. Each call has a malformed
+ * idempotency key, which is checked only after authorization: {@code invalid_argument} means allowed, and nothing is
+ * ever executed.
  */
 class RpcMatrixTest {
     @RegisterExtension
@@ -29,7 +30,7 @@ class RpcMatrixTest {
     private static final String ALLOWED = "allowed";
     private static final String NOBODY_KNOWS = "x";
 
-    /** @param expected of a method that operators may call with this scope */
+    /** @param expected the outcome for a method that operators may call with this scope */
     private record Caller(TestClient http, TestRpc rpc, Expected expected) {}
 
     private interface Expected {
@@ -110,7 +111,7 @@ class RpcMatrixTest {
         return People.signIn(server, person.userId(), person.email());
     }
 
-    /** A21: a browser's session is worth nothing here, so no page can ride on it. */
+    /** Browser sessions are not accepted, which rules out cross-site request forgery. */
     @Test
     void aCookieIsNotLookedAt() {
         People.Person operator = operator();

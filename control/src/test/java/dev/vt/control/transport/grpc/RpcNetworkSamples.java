@@ -8,7 +8,7 @@ import dev.vt.api.cluster.v1.LeaveNetworkRequest;
 import dev.vt.api.cluster.v1.ListNetworksRequest;
 import dev.vt.api.cluster.v1.UpdateNetworkRequest;
 
-/** The part of {@link RpcSamples} that is about networks of VMs. */
+/** The samples of {@link RpcSamples} for VM networks. */
 final class RpcNetworkSamples {
     private static final String NETWORK = "net_00000000000000000000000001";
 

@@ -37,12 +37,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Every method of the public API answers as its operation does over HTTP (cluster.md §9, §10.11). */
+/** Checks that every method of the public gRPC API responds as its operation does over HTTP. */
 class RpcParityTest {
     @RegisterExtension
     final TestServer server = TestServer.still();
 
-    /** What goes on by itself between two calls: events, and members that hear of another authority. */
+    /** Fields that can change between two calls: the newest event, and the members that a CA rotation awaits. */
     private static final List<String> NOT_COMPARED = List.of("last_event_id", "awaited");
 
     private final Map<String, RpcMethod> methods = new HashMap<>();
@@ -77,7 +77,7 @@ class RpcParityTest {
         }
     }
 
-    /** So that another may be asked for. */
+    /** The id of a finished backup, so that another one can be requested. */
     private static final String BACKUP = "cbak_00000000000000000000000001";
 
     private String failedBackup() {
@@ -121,8 +121,9 @@ class RpcParityTest {
     }
 
     /**
-     * A mutation is sent over gRPC and repeated over HTTP with the same key: what replays is the same operation of the same actor
-     * with the same request, and has the same answer. What has no key is asked twice.
+     * Sends each mutation over gRPC and repeats it over HTTP with the same idempotency key. It replays only if
+     * operation, actor and request are the same, and must then return the same response. Calls without a key are made
+     * twice.
      */
     @Test
     void everyMethodAnswersAsItsOperationDoes() {
@@ -148,7 +149,7 @@ class RpcParityTest {
             }
         });
         assertThat(wrong).isEmpty();
-        // Or the comparison would be one of refusals.
+        // Otherwise the test would compare only refusals.
         assertThat(applied)
                 .contains(
                         "ClusterService/CreateToken",
@@ -201,7 +202,10 @@ class RpcParityTest {
         return problem.getHint().equals(theirs.path("hint").asText("")) ? "" : "other hints";
     }
 
-    /** Without what protobuf does not tell from not being there, and without what the second call itself changes. */
+    /**
+     * Removes default values, which protobuf cannot distinguish from absent ones, and the fields that the second call
+     * changes.
+     */
     private static JsonNode comparable(JsonNode answer) {
         ObjectNode out = Json.object();
         answer.properties().forEach(member -> {
@@ -213,7 +217,7 @@ class RpcParityTest {
                 value.forEach(item -> items.add(item.isObject() ? comparable(item) : item));
                 value = items;
             } else if (value.asText().matches("[-0-9]{10}T[:.0-9]+Z")) {
-                // A Timestamp does not know how many zeros its text had.
+                // A Timestamp does not preserve trailing zeros.
                 value = TextNode.valueOf(Instant.parse(value.asText()).toString());
             }
             boolean absent = value.isNull()
@@ -225,7 +229,7 @@ class RpcParityTest {
                 out.set(member.getKey(), value);
             }
         });
-        // The first answer alone says applied, and has the secret.
+        // Only the first response is marked as applied and has the secret.
         if (out.has("receipt")) {
             out.withObjectProperty("receipt").remove(List.of("status"));
             out.remove("secret");
@@ -325,7 +329,7 @@ class RpcParityTest {
         assertThat(set(config, "{\"limits\":{\"reads_per_minut\":1}}")).isEqualTo("config_invalid");
     }
 
-    /** Trailers have a bound at the client: a refusal for very many reasons still arrives. */
+    /** A refusal with very many errors still fits the client's limit on trailers. */
     @Test
     void aRefusalWithVeryManyReasonsIsShortened() {
         StringBuilder keys = new StringBuilder("{\"limits\":{\"k0\":1");

@@ -10,7 +10,7 @@ import io.grpc.MethodDescriptor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Calls over both protocols are counted together (api.md §8). */
+/** gRPC and HTTP calls count against the same rate limit. */
 class RpcRateTest {
     @RegisterExtension
     final TestServer server = TestServer.limitedTo(new RateLimiter.Limits(6, 100, 100, 100));

@@ -82,12 +82,15 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A request of every method, and the same request in HTTP, written out. In an order in which each mutation finds something to do. */
+/**
+ * A sample request for every method, with the equivalent HTTP request. They are ordered so that each mutation has an
+ * effect.
+ */
 final class RpcSamples {
     /**
-     * @param http method and target
+     * @param http the method and target
      * @param body null if there is none
-     * @param ifMatch 0: without
+     * @param ifMatch 0 for none
      */
     record Sample(Message request, String http, @Nullable String body, long ifMatch) {
         String verb() {
@@ -103,7 +106,7 @@ final class RpcSamples {
 
     private RpcSamples() {}
 
-    /** By the method's name without its package; fails the test if there is none. */
+    /** Returns the sample for a method name without its package. Fails the test if there is none. */
     Sample get(String method) {
         Sample found = samples.get(method);
         if (found == null) {
@@ -365,7 +368,7 @@ final class RpcSamples {
                 null);
     }
 
-    /** It was never started, so it has no disk: what is refused is refused the same way. */
+    /** The VM was never started and has no disk, so these samples check that refusals are equal. */
     private void disks(String vm, String path) {
         String snapshot = "snap_00000000000000000000000001";
         String template = "tpl_00000000000000000000000001";

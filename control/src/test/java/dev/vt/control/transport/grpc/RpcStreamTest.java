@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Watching the log over gRPC, and how calls end (A15, S26). */
+/** Tests watching the event log over gRPC, and the ways in which calls end. */
 class RpcStreamTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
@@ -58,7 +58,7 @@ class RpcStreamTest {
         });
     }
 
-    /** The request went with the call. */
+    /** Ignores the request stream, because the request is sent with the call. */
     private static final class Unsent<T> implements StreamObserver<T> {
         @Override
         public void onNext(T value) {
@@ -184,7 +184,7 @@ class RpcStreamTest {
         assertThat(answers).isNotEmpty().allMatch(ExportAuditResponse::hasRecord);
         var own = answers.getLast().getRecord();
         assertThat(own.getEvent().getEventType()).isEqualTo("audit.recorded");
-        // It is the newest event itself, and the one before it is the log's last but one.
+        // This event is the head of the log.
         assertThat(own.getEvent().getChainHash()).isEqualTo(head.getHead().getChainHash());
         assertThat(own.getPreviousHash())
                 .isEqualTo(server.control()

@@ -49,9 +49,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client that does not read is cut off by time, and costs no memory meanwhile (ADR 21, S28). */
+/** A client that does not read is disconnected after a timeout, and uses bounded memory until then (ADR 21). */
 class SlowReaderTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(1);
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch released = new CountDownLatch(1);
@@ -60,7 +60,7 @@ class SlowReaderTest {
     private @Nullable Server server;
     private @Nullable ManagedChannel channel;
 
-    /** Lets everybody in. */
+    /** Admits every caller. */
     private static final class OpenGate implements Gate {
         @Override
         public @Nullable Caller admit(Knock knock, Map<String, String> answerHeaders) {
@@ -111,7 +111,7 @@ class SlowReaderTest {
                 Clock.systemUTC());
         RpcMethod method = method(watched);
         RpcApi.Wiring wiring = new RpcApi.Wiring(
-                dispatcher, Ids.uuidV7(Clock.systemUTC(), new SecureRandom()), PATIENCE, (name, code) -> {});
+                dispatcher, Ids.uuidV7(Clock.systemUTC(), new SecureRandom()), STALL_TIMEOUT, (name, code) -> {});
         ServerCallHandler<Message, Message> handler = (call, headers) -> {
             call.request(2);
             return new RpcCall(method, call, headers, wiring);
@@ -129,7 +129,7 @@ class SlowReaderTest {
                 .build();
     }
 
-    @SuppressWarnings("unchecked") // The messages of generated methods are messages.
+    @SuppressWarnings("unchecked") // Generated methods always use protobuf messages.
     private static RpcMethod method(Endpoint endpoint) {
         return new RpcMethod(
                 (io.grpc.MethodDescriptor<Message, Message>)
@@ -151,7 +151,7 @@ class SlowReaderTest {
         executor.close();
     }
 
-    /** Takes one message and then none until it is told to. */
+    /** Reads one message, and then no more until the test requests them. */
     private static final class Reader implements ClientResponseObserver<WatchRequest, WatchResponse> {
         private final CompletableFuture<Status> end = new CompletableFuture<>();
         private final CompletableFuture<Problem> problem = new CompletableFuture<>();
@@ -212,7 +212,7 @@ class SlowReaderTest {
 
         assertThat(released.await(20, TimeUnit.SECONDS)).isTrue();
 
-        // Windows and one message; not what the server could have made in a second.
+        // Only the flow-control windows and one message, far less than the server could produce in a second.
         assertThat(sent.get() * (16 << 10)).isLessThan(2 << 20);
         reader.readOn();
         assertThat(reader.problem.get(20, TimeUnit.SECONDS).getCode()).isEqualTo("unavailable");

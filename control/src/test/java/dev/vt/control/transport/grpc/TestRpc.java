@@ -27,13 +27,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A client of a test server's public gRPC API, as somebody else's program would be: TLS with the cluster's CA, a token. */
+/**
+ * A client of a test server's public gRPC API. Like a third-party program, it uses TLS with the cluster's CA and a
+ * token.
+ */
 final class TestRpc implements AutoCloseable {
     /**
-     * How a call ended.
+     * The outcome of a call.
      *
-     * @param problem as in the details of the status
-     * @param metadata headers of the answer, or trailers of the refusal
+     * @param problem from the details of the status
+     * @param metadata the response headers, or the trailers of a refusal
      */
     record Outcome(@Nullable Message response, @Nullable Problem problem, Metadata metadata) {
         /** {@code ok}, or the code of the refusal. */
@@ -48,7 +51,7 @@ final class TestRpc implements AutoCloseable {
             return response;
         }
 
-        /** Of the problem. */
+        /** Returns the details of the problem. */
         JsonNode details() {
             return problem == null
                     ? Json.object()
@@ -110,7 +113,7 @@ final class TestRpc implements AutoCloseable {
         return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    /** Calls a method; of a stream, the first message is the answer. */
+    /** Calls a method. For a stream, returns its first message. */
     Outcome call(MethodDescriptor<Message, Message> method, Message request) {
         AtomicReference<Metadata> headers = new AtomicReference<>();
         AtomicReference<Metadata> trailers = new AtomicReference<>();

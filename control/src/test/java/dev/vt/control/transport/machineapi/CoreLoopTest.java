@@ -74,7 +74,7 @@ class CoreLoopTest {
                 () -> deployStatus(deployId).equals("succeeded"));
     }
 
-    /** The route of this test in the first table that has so many backends for it. */
+    /** Waits for a table in which the test's route has this many backends, and returns the route. */
     private EdgeTable.Route routeWith(TestStream<FromEdge, ToEdge> stream, int backends) {
         for (int i = 0; i < 100; i++) {
             EdgeTable table = Json.read(stream.next().getTableJson().toByteArray(), EdgeTable.class);
@@ -178,7 +178,10 @@ class CoreLoopTest {
         });
     }
 
-    /** ADR 151: every node forwards, so every node may have the credentials; of the environment's other secrets it gets none. */
+    /**
+     * Every node forwards logs, so every node may fetch the forwarder's credentials, but none of the environment's
+     * other secrets (ADR 151).
+     */
     @Test
     void nodesHearWhereLogsGoAndGetTheCredentialsForItAlone() {
         ObjectNode secrets = Json.object();

@@ -99,7 +99,7 @@ class EdgeStreamsTest {
                 EdgeTableChange change = Json.read(stream.next().getChangeJson().toByteArray(), EdgeTableChange.class);
 
                 assertThat(change.since()).isEqualTo(table.revision());
-                // A table may hold more than its revision says, and edges take one of the same.
+                // A table may be newer than its revision, so edges accept an equal revision.
                 assertThat(change.revision()).isGreaterThanOrEqualTo(table.revision());
                 table = change.applyTo(table);
                 assertThat(table.draining()).isEqualTo(order.equals("drain") ? true : null);
@@ -108,7 +108,7 @@ class EdgeStreamsTest {
         }
     }
 
-    /** C5: routes that go because the edge is not to serve were not deleted. */
+    /** A withdrawn edge can tell that its routes were not deleted. */
     @Test
     void anEdgeThatIsDisabledIsToldThatItsRoutesAreWithdrawn() {
         try (TestMember edge = edge()) {
@@ -121,7 +121,7 @@ class EdgeStreamsTest {
         }
     }
 
-    /** C6: it keeps its routes, and knows that it is to lose its clients. */
+    /** A draining edge retains its routes and is told to shed its clients. */
     @Test
     void anEdgeThatDrainsIsTold() {
         try (TestMember edge = edge()) {

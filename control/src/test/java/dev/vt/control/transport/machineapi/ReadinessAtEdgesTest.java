@@ -22,7 +22,7 @@ class ReadinessAtEdgesTest {
     @RegisterExtension
     final TestServer server = new TestServer();
 
-    /** The best of several, because a busy machine delays some; whoever waits for a period is late each time. */
+    /** Takes the best of several runs: a busy machine delays some, but periodic polling would delay all. */
     @Test
     void whatIsNotReadyLeavesTheTablesOfEdgesWithinTwoSeconds_B7() {
         Shop shop = Shop.on(server);

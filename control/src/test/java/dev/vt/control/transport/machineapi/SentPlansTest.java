@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Runtime.md §2: a node ignores a plan whose cursor is not above that of its own. */
+/** A node ignores a plan whose cursor is not above that of its current plan. */
 class SentPlansTest {
     private final SentPlans<String> sent = new SentPlans<>(5);
 

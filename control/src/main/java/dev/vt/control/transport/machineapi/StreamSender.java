@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param <O> the message type
  */
-final class Outlet<O> {
-    private static final Logger log = LoggerFactory.getLogger(Outlet.class);
+final class StreamSender<O> {
+    private static final Logger log = LoggerFactory.getLogger(StreamSender.class);
     private static final int MAX_MESSAGES = 256;
     /** Changes within this interval are combined into one snapshot. */
     private static final Duration COALESCE = Duration.ofMillis(50);
@@ -41,7 +41,7 @@ final class Outlet<O> {
      * @param name the stream's name in log messages
      * @param snapshots builds a snapshot; returns empty if nothing has changed
      */
-    Outlet(String name, DuplexStream<?, O> stream, Supplier<Optional<O>> snapshots) {
+    StreamSender(String name, DuplexStream<?, O> stream, Supplier<Optional<O>> snapshots) {
         this.name = name;
         this.stream = stream;
         this.snapshots = snapshots;

@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
  * <p>The certificate is stored with its event, so a member that missed the response can repeat the request at any time.
  * For that it needs the new key, which signs the request.
  */
-public final class Renewer {
-    private static final Logger log = LoggerFactory.getLogger(Renewer.class);
+public final class CertificateRenewer {
+    private static final Logger log = LoggerFactory.getLogger(CertificateRenewer.class);
     private static final String KIND = "member_certificate";
     /**
      * How long an expired certificate can still be renewed. After that, the caller could be anyone who found the disk.
@@ -66,7 +66,7 @@ public final class Renewer {
     private final Clock clock;
 
     /** @param overlap how long the old certificate stays valid alongside the new one; read on each renewal */
-    public Renewer(
+    public CertificateRenewer(
             StateReader state,
             Clusters clusters,
             Nodes nodes,
@@ -121,7 +121,7 @@ public final class Renewer {
         }
         KnownCertificate known = known(member).orElseThrow(() -> unauthorized("there is no such member"));
         Optional<X509Certificate> answered =
-                kept(member).filter(certificate -> certificate.getPublicKey().equals(next));
+                storedCertificate(member).filter(certificate -> certificate.getPublicKey().equals(next));
         if (answered.isPresent()
                 && CertificateAuthority.fingerprint(answered.get()).equals(known.fingerprint())) {
             observer.renewed(member.kind(), "repeated");
@@ -132,15 +132,15 @@ public final class Renewer {
             throw new ProblemException(
                     Problem.of(ErrorCode.INVALID_ARGUMENT, "csr_der: the new key must differ from the current key"));
         }
-        AtomicReference<@Nullable X509Certificate> made = new AtomicReference<>();
+        AtomicReference<@Nullable X509Certificate> issued = new AtomicReference<>();
         SystemMutations.Outcome outcome = member.kind().equals("node")
-                ? nodes.renew(member.id(), (draft, replaced) -> issue(draft, member, known, replaced, requestDer, made))
+                ? nodes.renew(member.id(), (draft, replaced) -> issue(draft, member, known, replaced, requestDer, issued))
                 : edges.renew(
-                        member.id(), (draft, replaced) -> issue(draft, member, known, replaced, requestDer, made));
+                        member.id(), (draft, replaced) -> issue(draft, member, known, replaced, requestDer, issued));
         if (outcome instanceof SystemMutations.Outcome.Refused(Problem problem)) {
             throw new ProblemException(problem);
         }
-        X509Certificate renewed = Objects.requireNonNull(made.get());
+        X509Certificate renewed = Objects.requireNonNull(issued.get());
         observer.renewed(member.kind(), "renewed");
         log.info("certificate renewed kind={} id={} until={}", member.kind(), member.id(), renewed.getNotAfter());
         return renewed;
@@ -152,7 +152,7 @@ public final class Renewer {
             KnownCertificate before,
             KnownCertificate replaced,
             byte[] requestDer,
-            AtomicReference<@Nullable X509Certificate> made) {
+            AtomicReference<@Nullable X509Certificate> issued) {
         // The second of two concurrent requests finds that the certificate has changed.
         if (!replaced.equals(before)) {
             throw unauthorized("the certificate was renewed concurrently");
@@ -165,7 +165,7 @@ public final class Renewer {
                         member.id(),
                         member.kind(),
                         clusters.require().id());
-        made.set(certificate);
+        issued.set(certificate);
         Instant ends = certificate.getNotAfter().toInstant();
         draft.side(new SideOperation.Put(KIND, key(member), encoded(certificate), ends.plus(GRACE)));
         return new RenewedCertificate(
@@ -212,7 +212,7 @@ public final class Renewer {
         }
     }
 
-    private Optional<X509Certificate> kept(MemberIdentity member) {
+    private Optional<X509Certificate> storedCertificate(MemberIdentity member) {
         return state.side(KIND, key(member)).flatMap(record -> parse(record.content()));
     }
 

@@ -14,17 +14,17 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot of the links between nodes, from their latest heartbeats. Stale heartbeats are ignored. Immutable. */
-final class Sights {
+final class PeerLinks {
     private static final Duration STALE = Duration.ofSeconds(20);
 
-    private final Map<String, Map<String, Sight>> seen = new TreeMap<>();
+    private final Map<String, Map<String, Link>> seen = new TreeMap<>();
 
     /**
      * One node's view of a peer.
      *
      * @param handshakeAt the time of the last WireGuard handshake; null if there was none
      */
-    record Sight(String state, @Nullable Instant handshakeAt) {}
+    record Link(String state, @Nullable Instant handshakeAt) {}
 
     /** Two nodes, the lower id first. */
     record Pair(String one, String two) {
@@ -33,15 +33,15 @@ final class Sights {
         }
     }
 
-    Sights(Map<String, Heartbeats.Last> heartbeats, Instant now) {
+    PeerLinks(Map<String, Heartbeats.Last> heartbeats, Instant now) {
         heartbeats.forEach((node, last) -> {
             if (Duration.between(last.at(), now).compareTo(STALE) < 0) {
-                Map<String, Sight> peers = new TreeMap<>();
+                Map<String, Link> peers = new TreeMap<>();
                 for (JsonNode peer : last.observed().path("overlay").path("peers")) {
                     JsonNode age = peer.path("handshake_age_s");
                     peers.put(
                             peer.path("node_id").asText(),
-                            new Sight(
+                            new Link(
                                     peer.path("state").asText(),
                                     age.isIntegralNumber() ? last.at().minusSeconds(age.asLong()) : null));
                 }
@@ -86,14 +86,14 @@ final class Sights {
     }
 
     private boolean isFresh(String node, String peer, Instant since, Instant now) {
-        Sight sight = seen.getOrDefault(node, Map.of()).get(peer);
-        Instant at = sight == null ? null : sight.handshakeAt();
+        Link link = seen.getOrDefault(node, Map.of()).get(peer);
+        Instant at = link == null ? null : link.handshakeAt();
         // WireGuard repeats the handshake every two minutes while there is traffic (whitepaper, section 6.2).
         return at != null && at.isAfter(since) && at.plusSeconds(150).isAfter(now);
     }
 
     private boolean is(String node, String peer, String state) {
-        Sight sight = seen.getOrDefault(node, Map.of()).get(peer);
-        return sight != null && sight.state().equals(state);
+        Link link = seen.getOrDefault(node, Map.of()).get(peer);
+        return link != null && link.state().equals(state);
     }
 }

@@ -7,7 +7,7 @@ import java.util.List;
  * The workloads of one kind that occupy a node and would be lost with it. Implemented by the package that places them.
  * Thread-safe.
  */
-public interface NodeTenants {
+public interface NodeWorkloads {
     /**
      * Returns the ids of the workloads on the node, at most as many as one batch can end. Adds preconditions to the
      * draft that prevent concurrent placements.

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * Starts a relay between two nodes that cannot reach each other, and stops it when they can again. The timers are in
  * the leader's memory and restart after a failover.
  */
-final class RelayKeeper implements Reconciler {
+final class RelayReconciler implements Reconciler {
     private final StateReader state;
     private final Nodes nodes;
     private final Heartbeats heartbeats;
@@ -33,7 +33,7 @@ final class RelayKeeper implements Reconciler {
     private final Clock clock;
     private final RelayDecisions decisions = new RelayDecisions();
 
-    RelayKeeper(
+    RelayReconciler(
             StateReader state,
             Nodes nodes,
             Heartbeats heartbeats,
@@ -61,17 +61,17 @@ final class RelayKeeper implements Reconciler {
     @Override
     public ReconcileReport reconcile() {
         Instant now = clock.instant();
-        Map<String, Heartbeats.Last> said = new TreeMap<>();
+        Map<String, Heartbeats.Last> reported = new TreeMap<>();
         for (Node node : nodes.all()) {
-            heartbeats.last(node.id()).ifPresent(last -> said.put(node.id(), last));
+            heartbeats.last(node.id()).ifPresent(last -> reported.put(node.id(), last));
         }
         List<Step> steps = decisions.next(
-                new Sights(said, now),
+                new PeerLinks(reported, now),
                 state.read(OverlayRelays::known),
                 config.get().relay(),
                 now);
         return ReconcileReport.of(
-                said.size(),
+                reported.size(),
                 steps.stream()
                         .map(step -> switch (step) {
                             case Step.Begin(Relay relay) -> begin(relay);

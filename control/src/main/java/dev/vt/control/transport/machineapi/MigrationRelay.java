@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Relays the data of a migration between its two nodes, at the pace of the slower one. Only chunks in transit are
  * buffered. Each stream's own virtual thread forwards what that stream receives. Thread-safe.
  */
-final class Transfers {
-    private static final Duration FIRST = Duration.ofSeconds(10);
-    private static final Duration OTHER_COMES = Duration.ofSeconds(30);
+final class MigrationRelay {
+    private static final Duration FIRST_MESSAGE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration PEER_TIMEOUT = Duration.ofSeconds(30);
     /** A receiver may have to write a lot to disk before it reads again. */
-    private static final Duration STALLED = Duration.ofMinutes(2);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
     /** The streams that wait for their peer, by operation id. */
     private final Map<String, Meeting> meetings = new ConcurrentHashMap<>();
@@ -34,7 +34,7 @@ final class Transfers {
             CompletableFuture<DuplexStream<TransferPiece, TransferPiece>> second) {}
 
     /** @param parties tests whether a node currently takes part in an operation */
-    Transfers(BiPredicate<String, String> parties) {
+    MigrationRelay(BiPredicate<String, String> parties) {
         this.parties = parties;
     }
 
@@ -50,7 +50,7 @@ final class Transfers {
     }
 
     private void carry(String nodeId, DuplexStream<TransferPiece, TransferPiece> stream) throws InterruptedException {
-        TransferPiece first = stream.receive(FIRST);
+        TransferPiece first = stream.receive(FIRST_MESSAGE_TIMEOUT);
         if (first == null || !first.hasOperationId() || !parties.test(nodeId, first.getOperationId())) {
             stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: this node does not take part in the operation"));
             return;
@@ -61,8 +61,8 @@ final class Transfers {
             return;
         }
         while (stream.isOpen()) {
-            TransferPiece piece = stream.receive(STALLED);
-            if (piece != null && !(other.awaitReady(STALLED) && other.send(piece))) {
+            TransferPiece piece = stream.receive(STALL_TIMEOUT);
+            if (piece != null && !(other.awaitReady(STALL_TIMEOUT) && other.send(piece))) {
                 stream.fail(Status.UNAVAILABLE.withDescription("unavailable: the other node disconnected"));
                 return;
             }
@@ -85,7 +85,7 @@ final class Transfers {
             meetings.put(operationId, own);
         }
         try {
-            return own.second().get(OTHER_COMES.toSeconds(), TimeUnit.SECONDS);
+            return own.second().get(PEER_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             return own.second().cancel(false) ? null : own.second().getNow(null);
         } finally {

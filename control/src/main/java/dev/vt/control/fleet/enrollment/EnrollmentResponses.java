@@ -24,40 +24,40 @@ import org.jspecify.annotations.Nullable;
  * repeats its request with the same token and key, and receives the same response. The token alone is not enough.
  * Thread-safe.
  */
-final class EnrollmentAnswers {
+final class EnrollmentResponses {
     private static final String KIND = "enrollment_answer";
     /** Matches the time that an enrolled node or edge has to connect. */
-    private static final Duration KEPT = Duration.ofHours(1);
+    private static final Duration RETENTION = Duration.ofHours(1);
 
-    record Answer(
+    record Response(
             String id,
             X509Certificate certificate,
             @Nullable String overlayIpv6) {}
 
     private final StateReader state;
 
-    EnrollmentAnswers(StateReader state) {
+    EnrollmentResponses(StateReader state) {
         this.state = state;
     }
 
-    void keep(Draft draft, EnrollmentToken token, Answer answer) {
+    void store(Draft draft, EnrollmentToken token, Response response) {
         try {
             ObjectNode content = Json.object()
-                    .put("id", answer.id())
-                    .put("certificate", answer.certificate().getEncoded())
-                    .put("overlay_ipv6", answer.overlayIpv6());
+                    .put("id", response.id())
+                    .put("certificate", response.certificate().getEncoded())
+                    .put("overlay_ipv6", response.overlayIpv6());
             draft.side(new SideOperation.Put(
-                    KIND, token.row().id(), Json.bytes(content), draft.now().plus(KEPT)));
+                    KIND, token.row().id(), Json.bytes(content), draft.now().plus(RETENTION)));
         } catch (CertificateEncodingException e) {
             throw new IllegalStateException("cannot encode a newly issued certificate", e);
         }
     }
 
     /** @param certificateRequest the caller's request, whose signature proves possession of the key */
-    Optional<Answer> find(EnrollmentToken token, byte[] certificateRequest) {
+    Optional<Response> find(EnrollmentToken token, byte[] certificateRequest) {
         return state.side(KIND, token.row().id())
                 .map(record -> read(Json.parse(record.content())))
-                .filter(answer -> isFor(answer.certificate().getPublicKey(), certificateRequest));
+                .filter(response -> isFor(response.certificate().getPublicKey(), certificateRequest));
     }
 
     private static boolean isFor(PublicKey key, byte[] certificateRequest) {
@@ -69,9 +69,9 @@ final class EnrollmentAnswers {
         }
     }
 
-    private static Answer read(JsonNode content) {
+    private static Response read(JsonNode content) {
         try {
-            return new Answer(
+            return new Response(
                     content.required("id").textValue(),
                     (X509Certificate) CertificateFactory.getInstance("X.509")
                             .generateCertificate(new ByteArrayInputStream(

@@ -36,7 +36,7 @@ import javax.net.ssl.SSLSession;
  * record. {@code Enrollment} needs no certificate, nor do the open services, which are public or authenticate callers
  * themselves.
  */
-public final class Peers implements ServerInterceptor {
+public final class PeerAuthenticator implements ServerInterceptor {
     /** The caller of the current RPC, if the service requires a certificate. */
     private static final Context.Key<MemberIdentity> PEER = Context.key("vt-peer");
 
@@ -65,7 +65,7 @@ public final class Peers implements ServerInterceptor {
      * @param open the services that need no client certificate and do their own access checks
      * @param diverged whether this server's state has diverged, in which case it must not serve
      */
-    Peers(Nodes nodes, Edges edges, Servers servers, Set<String> open, BooleanSupplier diverged, Clock clock) {
+    PeerAuthenticator(Nodes nodes, Edges edges, Servers servers, Set<String> open, BooleanSupplier diverged, Clock clock) {
         this.clock = clock;
         this.open = open;
         this.diverged = diverged;
@@ -98,7 +98,7 @@ public final class Peers implements ServerInterceptor {
             return refuse(call, Status.UNAVAILABLE.withDescription("state_diverged: this server's state has diverged; use another server"));
         }
         if (service.equals(EnrollmentGrpc.SERVICE_NAME)) {
-            Context context = Context.current().withValue(PASSED_ON, headers.containsKey(Admission.PASSED_ON));
+            Context context = Context.current().withValue(PASSED_ON, headers.containsKey(EnrollmentForwarder.PASSED_ON));
             return Contexts.interceptCall(context, call, headers, next);
         }
         String kind = KIND_OF_SERVICE.getOrDefault(service, "");

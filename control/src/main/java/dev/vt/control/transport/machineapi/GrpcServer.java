@@ -9,7 +9,7 @@ import dev.vt.control.crypto.ca.AuthoritySet;
 import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.fleet.enrollment.Enroller;
-import dev.vt.control.fleet.enrollment.Renewer;
+import dev.vt.control.fleet.enrollment.CertificateRenewer;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
@@ -42,8 +42,8 @@ import org.slf4j.LoggerFactory;
  * The server on the gRPC port, which serves both the machine API and the public API. Calls run on virtual threads and
  * may block.
  */
-public final class PlaneServer implements NodeLinks, AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(PlaneServer.class);
+public final class GrpcServer implements NodeLinks, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(GrpcServer.class);
     /**
      * Raised to SEVERE so that client errors are not logged as warnings. The reference prevents the JDK from collecting
      * the logger and its level.
@@ -77,8 +77,8 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
             Sources.StatusIntake statuses,
             Sources.Storage storage,
             Sources.StorageIntake storageReports,
-            Sources.Machines machines,
-            Sources.VmIntake machineReports,
+            Sources.StandaloneVms vms,
+            Sources.VmIntake vmReports,
             Sources.RouteBackends routes,
             Sources.Certificates certificates,
             Sources.SecretFiles secrets,
@@ -112,7 +112,7 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
     private volatile @Nullable Server server;
     private volatile boolean stopped;
 
-    public PlaneServer(Wiring wiring) {
+    public GrpcServer(Wiring wiring) {
         this.wiring = wiring;
         AuthorityNotices notices = new AuthorityNotices(wiring.authorities());
         this.nodes = new NodeStreams(
@@ -125,8 +125,8 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
                 wiring.statuses(),
                 wiring.storage(),
                 wiring.storageReports(),
-                wiring.machines(),
-                wiring.machineReports(),
+                wiring.vms(),
+                wiring.vmReports(),
                 notices,
                 wiring.clock(),
                 wiring.ids());
@@ -139,8 +139,8 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
                 wiring.certificates(),
                 notices);
         this.tail = new LogTail(wiring.state());
-        tail.add(nodes::show);
-        tail.add(edges::show);
+        tail.add(nodes::onEvent);
+        tail.add(edges::onEvent);
     }
 
     /**
@@ -154,8 +154,8 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
             InetSocketAddress listen,
             SslContext tls,
             Enroller enroller,
-            Renewer renewer,
-            Admission admission,
+            CertificateRenewer renewer,
+            EnrollmentForwarder forwarder,
             List<ServerServiceDefinition> open,
             @Nullable ForServers forServers) {
         Set<String> openNames = open.stream()
@@ -165,7 +165,7 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(listen)
                 .sslContext(tls)
                 .executor(executor)
-                .intercept(new Peers(
+                .intercept(new PeerAuthenticator(
                         wiring.nodes(),
                         wiring.edges(),
                         new Servers(wiring.state()),
@@ -173,7 +173,7 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
                         () -> stopped,
                         wiring.clock()))
                 .addServices(open)
-                .addService(new EnrollmentService(enroller, renewer, admission))
+                .addService(new EnrollmentService(enroller, renewer, forwarder))
                 .addService(new NodePlaneService(
                         nodes,
                         wiring.execs(),
@@ -181,7 +181,7 @@ public final class PlaneServer implements NodeLinks, AutoCloseable {
                         wiring.secrets(),
                         wiring.pullTokens(),
                         wiring.jobKeys(),
-                        new Transfers(wiring.migrations())))
+                        new MigrationRelay(wiring.migrations())))
                 .addService(new EdgePlaneService(edges))
                 .maxConcurrentCallsPerConnection(MAX_CALLS)
                 .maxInboundMessageSize(MAX_MESSAGE)

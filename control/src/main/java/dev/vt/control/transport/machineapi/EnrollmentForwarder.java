@@ -6,12 +6,12 @@ import io.grpc.Metadata;
 import java.util.Optional;
 
 /** Forwards enrollment requests to the leader, which alone can record them. Thread-safe. */
-public interface Admission {
+public interface EnrollmentForwarder {
     /** Marks a request that another server forwarded. The receiver does not forward it again. */
     Metadata.Key<String> PASSED_ON = Metadata.Key.of("vt-passed-on", Metadata.ASCII_STRING_MARSHALLER);
 
     /** Never forwards. The event log refuses the write if this server is not the leader. */
-    Admission HERE = new Admission() {
+    EnrollmentForwarder HERE = new EnrollmentForwarder() {
         @Override
         public boolean isHere() {
             return true;
