@@ -138,8 +138,8 @@ final class NetworkGoldens extends GoldenCases {
                         problem(
                                 409,
                                 "ipv4_pool_exhausted",
-                                "every IPv4 address of the pool is taken or cools down",
-                                "an operator adds some to network.ipv4_pool")));
+                                "every IPv4 address in the pool is allocated or in cooldown",
+                                "ask an operator to add addresses to network.ipv4_pool")));
         both(
                 "ipv4-disable",
                 "ipv4 disable --yes",

@@ -38,7 +38,8 @@ final class LeaderWrites implements RegistryLeader {
         } catch (ProblemException e) {
             throw new RegistryException(Code.UNAVAILABLE, e.problem().detail());
         } catch (IOException e) {
-            throw new RegistryException(Code.UNAVAILABLE, "the connection to the leader was lost before it responded; try again");
+            throw new RegistryException(
+                    Code.UNAVAILABLE, "the connection to the leader was lost before it responded; try again");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RegistryException(Code.UNAVAILABLE, "the server is stopping");

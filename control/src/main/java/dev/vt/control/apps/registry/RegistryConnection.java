@@ -7,7 +7,7 @@ import dev.vt.images.client.RegistryTrust;
 import java.util.List;
 
 /**
- * What a server or node needs to pull from an external registry.
+ * The credentials and connection settings for pulling from an external registry.
  *
  * @param caPem CA certificates to trust in addition to the system's; may be empty
  * @param privateHosts the registries that may have private addresses

@@ -44,7 +44,7 @@ final class RegistryHosts {
                         .anyMatch(addresses::contains);
     }
 
-    /** Where this server reaches its own registry; its certificate lists this address. */
+    /** Returns the address of this server's own registry; its certificate lists this address. */
     RegistryHost local() {
         InetAddress address = listen.getAddress();
         if (!address.isAnyLocalAddress()) {
@@ -53,7 +53,7 @@ final class RegistryHosts {
         return RegistryHost.of(address instanceof Inet6Address ? "::1" : "127.0.0.1", listen.getPort());
     }
 
-    /** Where nodes pull from, in order. The host in an image reference is never used: it may be {@code localhost}. */
+    /** Returns the hosts that nodes pull from, in order. The host in a reference is not used: it may be {@code localhost}. */
     List<RegistryHost> forNodes() {
         List<RegistryHost> hosts = new ArrayList<>(servers.get());
         if (hosts.isEmpty() && !settings.advertised().isEmpty()) {

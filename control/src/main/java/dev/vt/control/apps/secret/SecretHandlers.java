@@ -128,8 +128,9 @@ final class SecretHandlers {
                 return handler.handle(call);
             } catch (MasterKeyUnavailableException e) {
                 log.warn("cannot decrypt secrets reason=master_key_unavailable", e);
-                throw new ProblemException(
-                        Problem.of(ErrorCode.MASTER_KEY_UNAVAILABLE, "this server does not have the master key that encrypts secrets"));
+                throw new ProblemException(Problem.of(
+                        ErrorCode.MASTER_KEY_UNAVAILABLE,
+                        "this server does not have the master key that encrypts secrets"));
             }
         };
     }
@@ -168,7 +169,10 @@ final class SecretHandlers {
                             !body.values().isEmpty(),
                             "/values",
                             "has no variables; use confirm-none to confirm that none are needed")
-                    .that(body.values().values().stream().noneMatch(Objects::isNull), "/values", "must not contain null")
+                    .that(
+                            body.values().values().stream().noneMatch(Objects::isNull),
+                            "/values",
+                            "must not contain null")
                     .done();
             return write(call, "import", body.ifVersion(), old -> SecretEdit.replaced(body.values()));
         }

@@ -33,7 +33,8 @@ final class DeployDecider {
             case DeployCommand.Start start ->
                 switch (state) {
                     case DeployState.Absent() -> start(start, facts);
-                    case DeployState.Started started -> Decision.refuse(ErrorCode.INVALID_STATE, "the deploy already exists");
+                    case DeployState.Started started ->
+                        Decision.refuse(ErrorCode.INVALID_STATE, "the deploy already exists");
                 };
             case DeployCommand.ChangeStatus(DeployStatus status, var reason, var detail, var message) ->
                 switch (state) {
@@ -54,9 +55,10 @@ final class DeployDecider {
     private static Decision<DeployEvent> start(DeployCommand.Start command, Facts facts) {
         DeployPlan plan = command.plan();
         if (command.planHash() != null && !command.planHash().equals(plan.hash())) {
-            return Decision.refuse(Problem.of(ErrorCode.PLAN_STALE, "the environment has changed since the plan was created")
-                    .withHint("review the plan again")
-                    .withDetails(Map.of("plan_hash", plan.hash())));
+            return Decision.refuse(
+                    Problem.of(ErrorCode.PLAN_STALE, "the environment has changed since the plan was created")
+                            .withHint("review the plan again")
+                            .withDetails(Map.of("plan_hash", plan.hash())));
         }
         if (plan.isEmpty() && !facts.retry()) {
             return Decision.unchanged();
@@ -66,7 +68,8 @@ final class DeployDecider {
         }
         if (plan.destructive() && facts.guarded() && !facts.admin()) {
             return Decision.refuse(
-                    ErrorCode.PROTECTED_ENV, "destructive changes to a protected environment require an admin of the org");
+                    ErrorCode.PROTECTED_ENV,
+                    "destructive changes to a protected environment require an admin of the org");
         }
         if (!plan.weakenings().isEmpty() && facts.guarded() && !facts.admin()) {
             return Decision.refuse(

@@ -112,7 +112,10 @@ final class DeployHandlers {
                         (body.releaseId() == null) != (body.manifest() == null),
                         "/release_id",
                         "give either release_id or manifest")
-                .that(body.releaseId() == null || body.imageRef() == null, "/image_ref", "is allowed only with a manifest")
+                .that(
+                        body.releaseId() == null || body.imageRef() == null,
+                        "/image_ref",
+                        "is allowed only with a manifest")
                 .done();
         Env env = env(call);
         long head = state.head();
@@ -207,7 +210,8 @@ final class DeployHandlers {
         if (given == null) {
             return Set.of();
         }
-        Checks checks = new Checks().that(!given.isEmpty(), "/process_types", "must name at least one process type, or be absent");
+        Checks checks = new Checks()
+                .that(!given.isEmpty(), "/process_types", "must name at least one process type, or be absent");
         for (int i = 0; i < given.size(); i++) {
             checks.shortName("/process_types/" + i, given.get(i));
         }

@@ -42,7 +42,8 @@ final class AuthorityDecider {
         if (!awaited.isEmpty() && !force) {
             return Decision.refuse(Problem.of(
                             ErrorCode.INVALID_STATE,
-                            awaited.size() + " members have not applied the current CA rotation step and would be cut off")
+                            awaited.size()
+                                    + " members have not applied the current CA rotation step and would be cut off")
                     .withDetails(Map.of(
                             "awaited", awaited.stream().map(AwaitedMember::id).toList()))
                     .withHint("list them with vt cluster authority show; with --force they must enroll again"));

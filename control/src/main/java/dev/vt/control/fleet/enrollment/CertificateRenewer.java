@@ -120,8 +120,8 @@ public final class CertificateRenewer {
             throw new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "the " + member.kind() + " is revoked"));
         }
         KnownCertificate known = known(member).orElseThrow(() -> unauthorized("there is no such member"));
-        Optional<X509Certificate> answered =
-                storedCertificate(member).filter(certificate -> certificate.getPublicKey().equals(next));
+        Optional<X509Certificate> answered = storedCertificate(member)
+                .filter(certificate -> certificate.getPublicKey().equals(next));
         if (answered.isPresent()
                 && CertificateAuthority.fingerprint(answered.get()).equals(known.fingerprint())) {
             observer.renewed(member.kind(), "repeated");
@@ -134,7 +134,8 @@ public final class CertificateRenewer {
         }
         AtomicReference<@Nullable X509Certificate> issued = new AtomicReference<>();
         SystemMutations.Outcome outcome = member.kind().equals("node")
-                ? nodes.renew(member.id(), (draft, replaced) -> issue(draft, member, known, replaced, requestDer, issued))
+                ? nodes.renew(
+                        member.id(), (draft, replaced) -> issue(draft, member, known, replaced, requestDer, issued))
                 : edges.renew(
                         member.id(), (draft, replaced) -> issue(draft, member, known, replaced, requestDer, issued));
         if (outcome instanceof SystemMutations.Outcome.Refused(Problem problem)) {
@@ -207,8 +208,9 @@ public final class CertificateRenewer {
         // issues can be replaced early, once.
         if (authorities.get().issuer().signed(presented)
                 && now.isBefore(from.plus(Duration.between(from, ends).dividedBy(2)))) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.INVALID_STATE, "the certificate cannot be renewed before half of its lifetime has passed"));
+            throw new ProblemException(Problem.of(
+                    ErrorCode.INVALID_STATE,
+                    "the certificate cannot be renewed before half of its lifetime has passed"));
         }
     }
 

@@ -34,7 +34,8 @@ final class EnrollmentDecider {
     private static Decision<EnrollmentEvent> create(EnrollmentCommand.Create create, Instant now) {
         Duration life = Duration.between(now, create.expiresAt());
         return life.compareTo(MIN_LIFE) < 0 || life.compareTo(MAX_LIFE) > 0
-                ? Decision.refuse(ErrorCode.INVALID_ARGUMENT, "the lifetime of a token must be between 5 minutes and 24 hours")
+                ? Decision.refuse(
+                        ErrorCode.INVALID_ARGUMENT, "the lifetime of a token must be between 5 minutes and 24 hours")
                 : Decision.accept(new EnrollmentEvent.Created(create.kind(), create.expiresAt(), create.labels()));
     }
 

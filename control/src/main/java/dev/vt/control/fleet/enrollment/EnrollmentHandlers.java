@@ -78,9 +78,9 @@ final class EnrollmentHandlers {
     private Reply create(Call call) {
         Create body = call.body(Create.class);
         if ("server".equals(body.kind()) && !raft) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.NOT_SUPPORTED, "this server runs in direct mode, so other servers cannot join it")
-                            .withHint("start it with --mode raft"));
+            throw new ProblemException(Problem.of(
+                            ErrorCode.NOT_SUPPORTED, "this server runs in direct mode, so other servers cannot join it")
+                    .withHint("start it with --mode raft"));
         }
         Map<String, String> labels = Objects.requireNonNullElse(body.labels(), Map.of());
         long seconds = Objects.requireNonNullElse(body.expiresInSeconds(), DEFAULT_LIFE.toSeconds());

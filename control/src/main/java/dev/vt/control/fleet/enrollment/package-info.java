@@ -6,7 +6,7 @@
  * POST /v1/enrollment-tokens ─► open ─► consumed (with node.enrolled or edge.enrolled, in one batch)
  *                                  └──► revoked
  * Enrollment.Enroll (gRPC, no client certificate) ─► Enroller ─► certificate, CA, id, overlay address and block
- * Enrollment.Renew  (the same)                    ─► Renewer ─► next certificate, with node. or edge.certificate_renewed
+ * Enrollment.Renew  (the same)                    ─► CertificateRenewer ─► new certificate
  * </pre>
  *
  * <p>Consuming a token is conditional on the version that was read, so exactly one of two machines with the same token

@@ -78,7 +78,11 @@ public final class Inventories {
             throw new IllegalArgumentException("a pool has a value out of range");
         }
         return new Inventory.Pool(
-                reported.name(), reported.kind(), reported.method(), reported.capacityBytes(), cut(reported.degraded(), 256));
+                reported.name(),
+                reported.kind(),
+                reported.method(),
+                reported.capacityBytes(),
+                cut(reported.degraded(), 256));
     }
 
     private static @Nullable String cut(@Nullable String text, int max) {

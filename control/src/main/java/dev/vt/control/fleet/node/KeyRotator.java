@@ -52,7 +52,8 @@ final class KeyRotator implements Reconciler {
         List<SystemMutations.Outcome> outcomes = new ArrayList<>();
         for (Node node : members) {
             if (node.overlayKey().isWanted()) {
-                reportedKey(node).ifPresent(key -> outcomes.add(nodes.activateKey(node.id(), key, now.plus(ACTIVATION_DELAY))));
+                reportedKey(node)
+                        .ifPresent(key -> outcomes.add(nodes.activateKey(node.id(), key, now.plus(ACTIVATION_DELAY))));
             }
         }
         if (members.stream().noneMatch(node -> node.overlayKey().isChanging(now))) {

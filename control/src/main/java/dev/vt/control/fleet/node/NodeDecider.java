@@ -45,14 +45,15 @@ final class NodeDecider {
             case NodeCommand.Await(boolean abandoned, String reason) ->
                 member.admission() != Admission.ENROLLED
                         ? Decision.unchanged()
-                        : Decision.accept(new NodeEvent.StateChanged(
-                                abandoned ? Admission.REVOKED : Admission.ENROLLED,
-                                member.health(),
-                                Json.object(),
-                                reason,
-                                abandoned
-                                        ? "the agent never connected; delete the node and enroll the machine again"
-                                        : "the node is enrolled, but its agent has not connected; start it with vt agent run"));
+                        : Decision.accept(
+                                new NodeEvent.StateChanged(
+                                        abandoned ? Admission.REVOKED : Admission.ENROLLED,
+                                        member.health(),
+                                        Json.object(),
+                                        reason,
+                                        abandoned
+                                                ? "the agent never connected; delete the node and enroll the machine again"
+                                                : "the node is enrolled, but its agent has not connected; start it with vt agent run"));
             case NodeCommand.Confirm() ->
                 member.admission() == Admission.ENROLLED
                         ? Decision.accept(new NodeEvent.StateChanged(
@@ -99,9 +100,10 @@ final class NodeDecider {
         }
         return member.health() == Health.OFFLINE
                 ? Decision.accept(new NodeEvent.Deleted(true))
-                : Decision.refuse(
-                        Problem.of(ErrorCode.INVALID_STATE, "a node that has instances cannot be deleted until it is offline")
-                                .withHint("switch the machine off, or drain it first: vt nodes drain"));
+                : Decision.refuse(Problem.of(
+                                ErrorCode.INVALID_STATE,
+                                "a node that has instances cannot be deleted until it is offline")
+                        .withHint("switch the machine off, or drain it first: vt nodes drain"));
     }
 
     private static Decision<NodeEvent> admit(NodeState.Member member, NodeCommand.Admit admit) {
@@ -149,8 +151,9 @@ final class NodeDecider {
             return Decision.refuse(ErrorCode.INVALID_STATE, "the node is not part of the overlay network");
         }
         return key.isChanging(now)
-                ? Decision.refuse(Problem.of(ErrorCode.ROTATION_IN_PROGRESS, "a key rotation is already in progress on this node")
-                        .withHint("vt overlay matrix"))
+                ? Decision.refuse(
+                        Problem.of(ErrorCode.ROTATION_IN_PROGRESS, "a key rotation is already in progress on this node")
+                                .withHint("vt overlay matrix"))
                 : Decision.accept(new NodeEvent.OverlayKeyRequested(Math.addExact(key.generation(), 1)));
     }
 

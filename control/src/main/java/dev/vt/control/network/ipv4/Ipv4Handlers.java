@@ -97,7 +97,9 @@ final class Ipv4Handlers {
         return pool.ranges().isEmpty()
                 ? Problem.of(ErrorCode.IPV4_POOL_EXHAUSTED, "the cluster has no IPv4 address pool")
                         .withHint("ask an operator to set network.ipv4_pool in the cluster configuration")
-                : Problem.of(ErrorCode.IPV4_POOL_EXHAUSTED, "every IPv4 address in the pool is allocated or in cooldown")
+                : Problem.of(
+                                ErrorCode.IPV4_POOL_EXHAUSTED,
+                                "every IPv4 address in the pool is allocated or in cooldown")
                         .withHint("ask an operator to add addresses to network.ipv4_pool");
     }
 

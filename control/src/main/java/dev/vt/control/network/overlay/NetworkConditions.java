@@ -38,7 +38,8 @@ final class NetworkConditions {
             if (!relayed.contains(pair) && links.via(pair, relayed).isEmpty()) {
                 out.add(new Condition(
                         PARTITION,
-                        pair.one() + " and " + pair.two() + " cannot reach each other, directly or through a third node"));
+                        pair.one() + " and " + pair.two()
+                                + " cannot reach each other, directly or through a third node"));
             }
         }
         if (nodes > MAX_NODES) {

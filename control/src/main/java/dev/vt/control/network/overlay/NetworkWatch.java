@@ -51,6 +51,7 @@ public final class NetworkWatch {
                 .filter(node -> node.state() == Admission.ACTIVE || node.state() == Admission.DRAINING)
                 .toList();
         mesh.forEach(node -> heartbeats.last(node.id()).ifPresent(last -> reported.put(node.id(), last)));
-        return NetworkConditions.of(new PeerLinks(reported, now), state.read(OverlayRelays::all), mesh.size(), ipv4Used());
+        return NetworkConditions.of(
+                new PeerLinks(reported, now), state.read(OverlayRelays::all), mesh.size(), ipv4Used());
     }
 }

@@ -90,7 +90,8 @@ public final class NodeNetworks implements Sources.Networks {
                     "edge.enrolled",
                     "env.egress_set",
                     "env.deleted" -> new AffectedNodes(true, Set.of());
-            default -> new AffectedNodes(AFFECT_ALL_NODES.contains(event.aggregate().type()), Set.of());
+            default ->
+                new AffectedNodes(AFFECT_ALL_NODES.contains(event.aggregate().type()), Set.of());
         };
     }
 

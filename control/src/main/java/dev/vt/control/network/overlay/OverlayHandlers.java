@@ -80,7 +80,8 @@ final class OverlayHandlers {
         ArrayNode rows = out.putArray("nodes");
         for (Node node : all) {
             Optional<Heartbeats.Last> last = heartbeats.last(node.id());
-            JsonNode reported = last.map(each -> each.observed().path("overlay")).orElse(Json.object());
+            JsonNode reported =
+                    last.map(each -> each.observed().path("overlay")).orElse(Json.object());
             ObjectNode row = rows.addObject();
             row.put("node_id", node.id()).put("name", node.name()).put("overlay_ipv6", node.overlayIpv6());
             row.put("device", textOf(reported, "device")).put("problem", textOf(reported, "problem"));

@@ -58,7 +58,11 @@ public final class RpcApi {
      * @throws IllegalArgumentException if a method does not match its operation
      */
     public RpcApi(
-            List<Endpoint> endpoints, Dispatcher dispatcher, IdSource ids, Duration stallTimeout, RpcObserver observer) {
+            List<Endpoint> endpoints,
+            Dispatcher dispatcher,
+            IdSource ids,
+            Duration stallTimeout,
+            RpcObserver observer) {
         this.wiring = new Wiring(dispatcher, ids, stallTimeout, observer);
         Map<String, ServerServiceDefinition.Builder> byName = new LinkedHashMap<>();
         SERVICES.forEach(service -> byName.put(service.getName(), ServerServiceDefinition.builder(service)));

@@ -63,7 +63,8 @@ final class RpcMethod {
             } else if (found.parameters().contains(field.getName())) {
                 inQuery.add(field);
             } else if (found.method() == HttpMethod.GET || found.method() == HttpMethod.DELETE) {
-                throw new IllegalArgumentException(name() + ": " + operation + " has no parameter for " + field.getName());
+                throw new IllegalArgumentException(
+                        name() + ": " + operation + " has no parameter for " + field.getName());
             } else if (field.getOptions().hasExtension(OptionsProto.removesFrom)) {
                 removals.add(checked(field));
             } else {

@@ -84,7 +84,10 @@ final class BlobCalls {
         } catch (IllegalArgumentException e) {
             refuse(out, Status.INVALID_ARGUMENT, "invalid list of blobs");
         } catch (IOException e) {
-            log.info("blobs pushed to another server are not replicated here yet server={}", PeerAuthenticator.currentId(), e);
+            log.info(
+                    "blobs pushed to another server are not replicated here yet server={}",
+                    PeerAuthenticator.currentId(),
+                    e);
             refuse(out, Status.UNAVAILABLE, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -112,12 +112,14 @@ final class EdgeStreams {
         try {
             FromEdge first = stream.receive(HELLO_LIMIT);
             if (first == null || !first.hasHello()) {
-                stream.fail(Status.INVALID_ARGUMENT.withDescription("invalid_argument: the first message must be hello"));
+                stream.fail(
+                        Status.INVALID_ARGUMENT.withDescription("invalid_argument: the first message must be hello"));
                 return;
             }
             EdgeHello hello = first.getHello();
             if (!hello.getEdgeId().equals(edgeId)) {
-                stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: the certificate belongs to another edge"));
+                stream.fail(
+                        Status.PERMISSION_DENIED.withDescription("forbidden: the certificate belongs to another edge"));
                 return;
             }
             EdgeStream link =

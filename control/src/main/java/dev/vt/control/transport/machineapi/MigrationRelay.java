@@ -52,7 +52,8 @@ final class MigrationRelay {
     private void carry(String nodeId, DuplexStream<TransferPiece, TransferPiece> stream) throws InterruptedException {
         TransferPiece first = stream.receive(FIRST_MESSAGE_TIMEOUT);
         if (first == null || !first.hasOperationId() || !parties.test(nodeId, first.getOperationId())) {
-            stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: this node does not take part in the operation"));
+            stream.fail(Status.PERMISSION_DENIED.withDescription(
+                    "forbidden: this node does not take part in the operation"));
             return;
         }
         DuplexStream<TransferPiece, TransferPiece> other = meet(nodeId, first.getOperationId(), stream);

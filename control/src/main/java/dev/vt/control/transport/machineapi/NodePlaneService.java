@@ -101,8 +101,8 @@ final class NodePlaneService extends NodePlaneGrpc.NodePlaneImplBase {
         String nodeId = PeerAuthenticator.currentId();
         answer(out, () -> {
             Sources.JobKey key = jobKeys.open(nodeId, request.getJobId())
-                    .orElseThrow(() ->
-                            new ProblemException(Problem.of(ErrorCode.FORBIDDEN, "the job is not assigned to this node")));
+                    .orElseThrow(() -> new ProblemException(
+                            Problem.of(ErrorCode.FORBIDDEN, "the job is not assigned to this node")));
             return JobCredentialsResponse.newBuilder()
                     // The message takes ownership of the array, as above.
                     .setRepositoryPassword(UnsafeByteOperations.unsafeWrap(key.password()))

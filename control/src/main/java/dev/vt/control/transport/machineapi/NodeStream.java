@@ -75,7 +75,8 @@ final class NodeStream {
     }
 
     /** Must be called once, before any other method. */
-    void use(StreamSender<ToNode> sender) { this.sender = sender;
+    void use(StreamSender<ToNode> sender) {
+        this.sender = sender;
     }
 
     String nodeId() {

@@ -168,12 +168,14 @@ final class NodeStreams implements NodeLinks {
         try {
             FromNode first = stream.receive(HELLO_LIMIT);
             if (first == null || !first.hasHello()) {
-                stream.fail(Status.INVALID_ARGUMENT.withDescription("invalid_argument: the first message must be hello"));
+                stream.fail(
+                        Status.INVALID_ARGUMENT.withDescription("invalid_argument: the first message must be hello"));
                 return;
             }
             NodeHello hello = first.getHello();
             if (!hello.getNodeId().equals(nodeId)) {
-                stream.fail(Status.PERMISSION_DENIED.withDescription("forbidden: the certificate belongs to another node"));
+                stream.fail(
+                        Status.PERMISSION_DENIED.withDescription("forbidden: the certificate belongs to another node"));
                 return;
             }
             NodeStream link = new NodeStream(
@@ -242,7 +244,10 @@ final class NodeStreams implements NodeLinks {
         String nodeId = hello.getNodeId();
         heartbeats.heartbeat(nodeId, clock.instant(), hello.getCursorEventId(), Json.object());
         if (hello.getCursorEventId() > state.head()) {
-            log.warn("node's plan cursor is ahead of this server's event log node={} cursor={}", nodeId, hello.getCursorEventId());
+            log.warn(
+                    "node's plan cursor is ahead of this server's event log node={} cursor={}",
+                    nodeId,
+                    hello.getCursorEventId());
         }
         ObjectNode inventory;
         try {

@@ -65,7 +65,8 @@ public final class PeerAuthenticator implements ServerInterceptor {
      * @param open the services that need no client certificate and do their own access checks
      * @param diverged whether this server's state has diverged, in which case it must not serve
      */
-    PeerAuthenticator(Nodes nodes, Edges edges, Servers servers, Set<String> open, BooleanSupplier diverged, Clock clock) {
+    PeerAuthenticator(
+            Nodes nodes, Edges edges, Servers servers, Set<String> open, BooleanSupplier diverged, Clock clock) {
         this.clock = clock;
         this.open = open;
         this.diverged = diverged;
@@ -95,16 +96,21 @@ public final class PeerAuthenticator implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         if (diverged.getAsBoolean() && !call.getMethodDescriptor().equals(ServerPlaneGrpc.getCompareMethod())) {
-            return refuse(call, Status.UNAVAILABLE.withDescription("state_diverged: this server's state has diverged; use another server"));
+            return refuse(
+                    call,
+                    Status.UNAVAILABLE.withDescription(
+                            "state_diverged: this server's state has diverged; use another server"));
         }
         if (service.equals(EnrollmentGrpc.SERVICE_NAME)) {
-            Context context = Context.current().withValue(PASSED_ON, headers.containsKey(EnrollmentForwarder.PASSED_ON));
+            Context context =
+                    Context.current().withValue(PASSED_ON, headers.containsKey(EnrollmentForwarder.PASSED_ON));
             return Contexts.interceptCall(context, call, headers, next);
         }
         String kind = KIND_OF_SERVICE.getOrDefault(service, "");
         Optional<X509Certificate> certificate = certificate(call);
         if (certificate.isEmpty()) {
-            return refuse(call, Status.UNAUTHENTICATED.withDescription("unauthorized: a client certificate is required"));
+            return refuse(
+                    call, Status.UNAUTHENTICATED.withDescription("unauthorized: a client certificate is required"));
         }
         Optional<MemberIdentity> identity = MemberIdentity.of(certificate.get())
                 .filter(member -> member.kind().equals(kind));

@@ -4,7 +4,7 @@
  * <pre>
  * TLS 1.3 ─► PeerAuthenticator ─► NodePlaneService ─► NodeStreams ─► NodeStream ─► heartbeats, statuses
  *                              └► EdgePlaneService ─► EdgeStreams    StreamSender ◄─ LogTail: a new snapshot is due
- *         without certificate ─► EnrollmentService ─► enrollment.Enroller, enrollment.Renewer
+ *         without certificate ─► EnrollmentService ─► enrollment.Enroller, enrollment.CertificateRenewer
  *         with a bearer token ─► the services of transport.grpc
  * </pre>
  *

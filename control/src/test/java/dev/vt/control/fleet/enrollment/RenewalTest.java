@@ -222,7 +222,7 @@ class RenewalTest {
             RenewRequest tooLate = request(late, key());
             assertThat(refusal(tooLate)).isEqualTo("unauthorized");
             StatusRuntimeException refused = catchThrowableOfType(StatusRuntimeException.class, () -> renew(tooLate));
-            assertThat(refused.getStatus().getDescription()).contains("must enrol again");
+            assertThat(refused.getStatus().getDescription()).contains("must enroll again");
         }
     }
 

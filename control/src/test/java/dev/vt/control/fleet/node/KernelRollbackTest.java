@@ -35,7 +35,8 @@ class KernelRollbackTest {
 
     @Test
     void aTenthOfTwentyBootsOnAllNodesTogetherIsTooMany() {
-        assertThat(next(NEW, reported("vtk-2", 10, 1), reported("vtk-2", 10, 1))).contains("vtk-1");
+        assertThat(next(NEW, reported("vtk-2", 10, 1), reported("vtk-2", 10, 1)))
+                .contains("vtk-1");
         assertThat(next(NEW, reported("vtk-2", 21, 2))).isEmpty();
         assertThat(next(NEW, reported("vtk-2", 19, 19))).isEmpty();
     }
@@ -52,7 +53,7 @@ class KernelRollbackTest {
         try (TestNode node = TestNode.on(server, "worker")) {
             assertThat(set("vtk-2/../../x").code()).isEqualTo("config_invalid");
             assertThat(set("vtk-2").status()).isEqualTo(200);
-            await("told", () -> planned(node).equals(Optional.of("vtk-2")));
+            await("the plan is updated", () -> planned(node).equals(Optional.of("vtk-2")));
             node.observes("{\"kernel\":" + reported("vtk-2", 20, 2) + "}");
             await("set back", () -> planned(node).isEmpty());
             JsonNode now = server.operator().get(CONFIG).json();

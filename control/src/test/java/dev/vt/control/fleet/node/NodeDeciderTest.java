@@ -118,7 +118,7 @@ class NodeDeciderTest {
         NodeCommand rotate = new NodeCommand.RotateKey(now);
 
         assertThat(NodeDecider.decide(node, new NodeCommand.ActivateKey("b", now)))
-                .as("nobody asked for it")
+                .as("no key was requested")
                 .isEqualTo(Decision.unchanged());
         assertThat(NodeDecider.decide(node, rotate)).isEqualTo(Decision.accept(new NodeEvent.OverlayKeyRequested(2)));
         NodeState asked = NodeDecider.evolve(node, new NodeEvent.OverlayKeyRequested(2));

@@ -152,7 +152,7 @@ class NodeMonitorTest {
         assertThat(monitor.reconcile().changed()).isZero();
         log.clock().advance(Duration.ofMinutes(1));
         assertThat(monitor.reconcile().changed()).isEqualTo(1);
-        assertThat(monitor.reconcile().changed()).as("said once").isZero();
+        assertThat(monitor.reconcile().changed()).as("reported once").isZero();
         Node stuck = nodes.find(id).orElseThrow();
         assertThat(stuck.state()).isEqualTo(NodeState.Admission.ENROLLED);
         assertThat(stuck.reasonCode()).isEqualTo("enrolment_stuck");

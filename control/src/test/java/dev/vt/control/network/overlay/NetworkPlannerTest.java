@@ -33,7 +33,7 @@ class NetworkPlannerTest {
         assertThat(network.peers()).extracting(NodeNetwork.Peer::nodeId).containsExactly("node_2", "node_3");
         assertThat(network.peers().getFirst().allowed()).containsExactly("fd00:1:2::2/128", "fd00:1:2:0:102::/80");
         assertThat(network.peers().getFirst().endpoints())
-                .as("IPv6 first (O8)")
+                .as("IPv6 first")
                 .containsExactly("[fd99::2]:51820", "192.0.2.2:51820");
         assertThat(MeshRules.refusal(network)).isEmpty();
     }

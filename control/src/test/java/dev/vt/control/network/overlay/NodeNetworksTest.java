@@ -175,7 +175,7 @@ class NodeNetworksTest {
             two.observes(
                     "{\"overlay\":{\"repairs\":1,\"errors\":3,\"drops\":{\"p2\":4},\"peers\":[{\"state\":\"down\"}]}}");
 
-            await("both have said it", () -> scrape().contains("vt_net_drops{reason=\"p2\"} 9"));
+            await("both nodes have reported", () -> scrape().contains("vt_net_drops{reason=\"p2\"} 9"));
 
             assertThat(scrape())
                     .contains(

@@ -101,7 +101,7 @@ class RelayDecisionsTest {
         String[] direct = {"a>b up 20", "b>a up 20", "c>a up", "c>b up"};
 
         assertThat(decisions.next(cut(healed), List.of(relay), true, healed))
-                .as("it goes on")
+                .as("the relay continues")
                 .isEmpty();
         assertThat(decisions.next(links(healed, direct), List.of(relay), true, healed))
                 .isEmpty();

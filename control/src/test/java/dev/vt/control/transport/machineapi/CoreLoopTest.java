@@ -162,7 +162,7 @@ class CoreLoopTest {
                         .patch(shop.env(), Json.object().put("log_days", 31))
                         .code())
                 .isEqualTo("invalid_argument");
-        await("the plan says so", () -> {
+        await("the plan is updated", () -> {
             NodePlan plan = node.plan();
             return plan != null && plan.logDays().equals(Map.of(shop.envId(), 14));
         });
@@ -172,7 +172,7 @@ class CoreLoopTest {
                         .path("log_redaction")
                         .asBoolean(true))
                 .isFalse();
-        await("they leave secrets in its lines (LG16)", () -> {
+        await("log redaction is off in the plan", () -> {
             NodePlan plan = node.plan();
             return plan != null && plan.unredactedLogs().equals(List.of(shop.envId()));
         });
@@ -217,7 +217,7 @@ class CoreLoopTest {
                         .status())
                 .isEqualTo(200);
 
-        await("the plan says so", () -> {
+        await("the plan is updated", () -> {
             NodePlan plan = node.plan();
             return plan != null
                     && plan.logForwarders()
