@@ -86,7 +86,7 @@ final class ExecCommand extends VtCommand {
                         : "vt exec " + ready.getFirst().str("id") + " -- CMD"));
     }
 
-    /** {@code vt exec revoke <id>}. */
+    /** {@code vt exec revoke}: terminates an exec session. */
     @Command(name = "revoke", description = "Terminate an exec session, including another user's")
     @SuppressWarnings("NullAway.Init")
     static final class Revoke extends VtCommand {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt instances restart} and {@code diagnose}. */
+/** {@code vt instances}: restarts and diagnoses individual instances. */
 final class InstanceCommands {
     private InstanceCommands() {}
 

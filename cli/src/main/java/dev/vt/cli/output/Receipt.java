@@ -188,7 +188,9 @@ public record Receipt(
         };
     }
 
-    /** {@code web: replaces 2}, or {@code v11 -> v12, image 77ab0c12 -> 9c1e6f4d} for a release. */
+    /**
+     * Summarizes a change: {@code web: replaces 2}, or {@code v11 -> v12, image 77ab0c12 -> 9c1e6f4d} for a release.
+     */
     public static String what(Doc change) {
         String name = change.str("name");
         String summary = change.str("summary");

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt releases create} and {@code diff}. */
+/** {@code vt releases}: creates and compares releases. */
 final class ReleaseCommands {
     private ReleaseCommands() {}
 

@@ -43,7 +43,7 @@ public final class ReleaseSource {
         return source;
     }
 
-    /** For {@code releases create}. */
+    /** Selects a manifest and an image, for {@code releases create}. */
     static ReleaseSource ofManifest(@Nullable String manifest, @Nullable String image) {
         ReleaseSource source = new ReleaseSource();
         source.manifest = manifest;
@@ -51,7 +51,7 @@ public final class ReleaseSource {
         return source;
     }
 
-    /** For {@code deploy}, which has the build flags. */
+    /** Sets the build flags, which only {@code deploy} has. */
     public void buildWith(ImageBuild flags) {
         build = flags;
     }

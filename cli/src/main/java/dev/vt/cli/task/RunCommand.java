@@ -24,7 +24,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt run -- CMD}: exits with the command's exit code, or with one that names why there is none. */
+/**
+ * {@code vt run}: runs a one-off command and exits with its exit code, or with 124 after a timeout, 125 if vt fails, or
+ * 130 if it is cancelled.
+ */
 @Command(
         name = "run",
         description = "Run a one-off command in a new instance of the deployed release",

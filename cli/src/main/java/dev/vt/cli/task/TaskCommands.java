@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code vt tasks list}, {@code logs} and {@code cancel}. */
+/** {@code vt tasks}: lists tasks, prints their output and cancels them. */
 final class TaskCommands {
     private TaskCommands() {}
 

@@ -92,7 +92,7 @@ final class UserCommands {
         @Option(
                 names = "--operator",
                 paramLabel = "BOOLEAN",
-                description = "Whether the user is a cluster operator: true or false")
+                description = "Make the user a cluster operator; --operator=false revokes that")
         private @Nullable Boolean operator;
 
         @Override
