@@ -19,8 +19,10 @@ import dev.vt.control.compute.placement.NodePlans;
 import dev.vt.control.compute.placement.PlacementFeature;
 import dev.vt.control.compute.placement.StatusReports;
 import dev.vt.control.compute.placement.TaskCommands;
+import dev.vt.control.compute.placement.VolumeLookup;
 import dev.vt.control.compute.task.TaskFeature;
 import dev.vt.control.compute.task.Tasks;
+import dev.vt.control.compute.vm.PlacementVms;
 import dev.vt.control.compute.vm.VmFeature;
 import dev.vt.control.compute.vm.VmOperations;
 import dev.vt.control.compute.vm.VmPlace;
@@ -72,7 +74,8 @@ public final class ComputeDomain {
             FleetDomain fleet,
             NodeLinks links,
             AppsDomain apps,
-            ExecServers execServers) {
+            ExecServers execServers,
+            VolumeLookup volumes) {
         this.cluster = cluster;
         this.peers = peers;
         this.context = cluster.context;
@@ -90,6 +93,8 @@ public final class ComputeDomain {
                 apps.envs,
                 instances,
                 taskCommands,
+                volumes,
+                new PlacementVms(),
                 fleet.heartbeats,
                 cluster.config,
                 context.clock(),

@@ -83,7 +83,8 @@ final class Domains {
                         options.images(),
                         running::dispatcher,
                         group.registries()));
-        this.compute = new ComputeDomain(cluster, group, iam, fleet, transport, apps, group.execServers());
+        this.compute = new ComputeDomain(
+                cluster, group, iam, fleet, transport, apps, group.execServers(), StorageDomain.volumeLookup());
         this.storage = new StorageDomain(cluster, fleet, apps, compute);
         this.network = new NetworkDomain(cluster, fleet, apps, compute);
         this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());

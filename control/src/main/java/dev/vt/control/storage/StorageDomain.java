@@ -3,6 +3,7 @@ package dev.vt.control.storage;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.compute.ComputeDomain;
+import dev.vt.control.compute.placement.VolumeLookup;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.http.ClusterRole;
@@ -15,6 +16,7 @@ import dev.vt.control.storage.job.JobReports;
 import dev.vt.control.storage.job.VolumeJobFeature;
 import dev.vt.control.storage.job.VolumeJobs;
 import dev.vt.control.storage.move.VolumeMoveFeature;
+import dev.vt.control.storage.volume.PlacementVolumes;
 import dev.vt.control.storage.volume.PoolGauges;
 import dev.vt.control.storage.volume.VolumeFeature;
 import dev.vt.control.storage.volume.VolumeReports;
@@ -54,6 +56,11 @@ public final class StorageDomain {
                 apps.secretDelivery::bundle,
                 cluster.keys,
                 context.random());
+    }
+
+    /** Static because the compute domain, which needs it, is built before this one. */
+    public static VolumeLookup volumeLookup() {
+        return new PlacementVolumes();
     }
 
     public List<Feature> features() {

@@ -4,7 +4,11 @@ import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ProblemException;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 
 /** What other nouns may know of apps. Thread-safe. */
 public final class Apps {
@@ -30,5 +34,13 @@ public final class Apps {
             throw Refusals.deleted();
         }
         return app;
+    }
+
+    /** Returns the names of these apps by id, including deleted ones. */
+    public static Map<String, String> namesById(Handle handle, Collection<String> ids) {
+        return handle.createQuery("SELECT id, name FROM apps WHERE id = ANY(:ids)")
+                .bindArray("ids", String.class, ids)
+                .map((row, context) -> Map.entry(row.getString("id"), row.getString("name")))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

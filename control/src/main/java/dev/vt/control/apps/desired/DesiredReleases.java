@@ -4,8 +4,11 @@ import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.release.Release;
 import dev.vt.control.apps.release.Releases;
 import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.manifest.EffectiveManifest;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +16,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 
 /** The facade for the desired releases of environments. Thread-safe. */
 public final class DesiredReleases {
@@ -62,5 +67,16 @@ public final class DesiredReleases {
 
     public Optional<DesiredProcess> process(Env env, String processType) {
         return Optional.ofNullable(processes(env).get(processType));
+    }
+
+    /** Returns when each desired release of these environments was set, by {@code <env id>/<process type>}. */
+    public static Map<String, Instant> setAt(Handle handle, Collection<String> envIds) {
+        return handle.createQuery(
+                        "SELECT env_id, process_type, updated_at FROM env_desired_releases WHERE env_id = ANY(:envs)")
+                .bindArray("envs", String.class, envIds)
+                .map((row, context) -> Map.entry(
+                        row.getString("env_id") + "/" + row.getString("process_type"),
+                        AggregateRow.instant(row, "updated_at")))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

@@ -5,10 +5,12 @@ import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ProblemException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jdbi.v3.core.Handle;
 
 /** What other nouns may know of environments. Thread-safe. */
 public final class Envs {
@@ -62,5 +64,13 @@ public final class Envs {
                 .map((row, context) -> out.put(row.getString("id"), row.getInt("log_days")))
                 .list());
         return out;
+    }
+
+    /** Returns those of the given environments that are deleted. */
+    public static List<String> deletedAmong(Handle handle, Collection<String> ids) {
+        return handle.createQuery("SELECT id FROM envs WHERE id = ANY(:ids) AND deleted_at IS NOT NULL")
+                .bindArray("ids", String.class, ids)
+                .mapTo(String.class)
+                .list();
     }
 }

@@ -6,6 +6,7 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.Manifest;
 import java.util.Optional;
+import org.jdbi.v3.core.Handle;
 
 /** The facade for releases. Thread-safe. */
 public final class Releases {
@@ -51,5 +52,13 @@ public final class Releases {
                         .mapTo(Integer.class)
                         .one())
                 + 1;
+    }
+
+    /** Returns a release of any org. Core projections may call this. */
+    public static Optional<Release> find(Handle handle, String id) {
+        return handle.createQuery("SELECT * FROM releases WHERE id = :id")
+                .bind("id", id)
+                .map((row, context) -> Release.of(row))
+                .findOne();
     }
 }

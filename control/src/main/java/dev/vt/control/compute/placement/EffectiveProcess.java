@@ -1,8 +1,8 @@
 package dev.vt.control.compute.placement;
 
-import dev.vt.kernel.Json;
+import dev.vt.control.apps.release.ReleaseImage.PlatformDigest;
+import dev.vt.control.apps.release.Releases;
 import dev.vt.manifest.EffectiveManifest;
-import dev.vt.manifest.Manifest;
 import dev.vt.manifest.ProcessSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -37,7 +37,7 @@ final class EffectiveProcess {
             ProcessSpec process,
             String imageRef,
             String imageDigest,
-            List<Platform> platforms,
+            List<PlatformDigest> platforms,
             String manifestHash,
             ProcessPorts ports) {
         Found {
@@ -45,24 +45,22 @@ final class EffectiveProcess {
         }
 
         /** For a process that serves no port. */
-        Found(ProcessSpec process, String imageRef, String imageDigest, List<Platform> platforms, String manifestHash) {
+        Found(
+                ProcessSpec process,
+                String imageRef,
+                String imageDigest,
+                List<PlatformDigest> platforms,
+                String manifestHash) {
             this(process, imageRef, imageDigest, platforms, manifestHash, ProcessPorts.NONE);
         }
 
-        Optional<Platform> platform(String arch) {
+        Optional<PlatformDigest> platform(String arch) {
             return platforms.stream()
                     .filter(platform ->
                             platform.os().equals("linux") && platform.arch().equals(arch))
                     .findFirst();
         }
     }
-
-    /**
-     * One platform of an image.
-     *
-     * @param digest the digest that a node of this platform pulls
-     */
-    record Platform(String os, String arch, String digest) {}
 
     /** Returns empty if the release does not exist or has no such process type. */
     Optional<Found> find(Handle handle, String releaseId, String envName, String processType) {
@@ -79,35 +77,17 @@ final class EffectiveProcess {
 
     /** Like {@link #find}, but bypasses the cache. For projections. */
     static Optional<Found> read(Handle handle, String releaseId, String envName, String processType) {
-        return handle.createQuery("SELECT image_ref, image_digest, resolved_digests, manifest_hash, manifest"
-                        + " FROM releases WHERE id = :id")
-                .bind("id", releaseId)
-                .map((row, context) -> {
-                    Manifest manifest = Manifest.ofNormalized(Json.parse(row.getString("manifest")));
-                    EffectiveManifest effective = manifest.effective(envName);
-                    Optional<ProcessSpec> process = effective.process(processType);
-                    if (process.isEmpty()) {
-                        return Optional.<Found>empty();
-                    }
-                    return Optional.of(new Found(
-                            process.get(),
-                            row.getString("image_ref"),
-                            row.getString("image_digest"),
-                            platforms(row.getString("resolved_digests")),
-                            row.getString("manifest_hash"),
-                            ProcessPorts.of(manifest, effective, process.get())));
-                })
-                .findOne()
-                .flatMap(found -> found);
-    }
-
-    private static List<Platform> platforms(String json) {
-        return Json.parse(json)
-                .valueStream()
-                .map(each -> new Platform(
-                        each.path("os").asText(),
-                        each.path("arch").asText(),
-                        each.path("digest").asText()))
-                .toList();
+        return Releases.find(handle, releaseId).flatMap(release -> {
+            EffectiveManifest effective = release.manifest().effective(envName);
+            return effective
+                    .process(processType)
+                    .map(process -> new Found(
+                            process,
+                            release.imageRef(),
+                            release.image().digest(),
+                            release.image().platforms(),
+                            release.manifestHash(),
+                            ProcessPorts.of(release.manifest(), effective, process)));
+        });
     }
 }

@@ -1,7 +1,6 @@
 package dev.vt.control.compute.placement;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewWrites;
@@ -70,7 +69,11 @@ final class GroupRows {
               PRIMARY KEY (env_id, process_type)
             )""";
 
-    private GroupRows() {}
+    private final VolumeLookup volumes;
+
+    GroupRows(VolumeLookup volumes) {
+        this.volumes = volumes;
+    }
 
     static List<String> ddl() {
         return List.of(ENVS, GROUPS);
@@ -88,7 +91,7 @@ final class GroupRows {
                 || eventType.startsWith(ATTACHMENT);
     }
 
-    static void apply(StoredEvent event, Handle tx) {
+    void apply(StoredEvent event, Handle tx) {
         JsonNode payload = event.payload();
         switch (event.type()) {
             case "env.created" -> insertEnv(event, tx);
@@ -117,11 +120,8 @@ final class GroupRows {
     }
 
     /** Returns the process type of the attachment that the event belongs to. */
-    private static Optional<String> processType(StoredEvent event, Handle tx) {
-        return tx.createQuery("SELECT process_type FROM attachments WHERE id = :id")
-                .bind("id", event.aggregate().id())
-                .mapTo(String.class)
-                .findOne();
+    private Optional<String> processType(StoredEvent event, Handle tx) {
+        return volumes.processType(tx, event.aggregate().id());
     }
 
     private static OffsetDateTime at(StoredEvent event) {
@@ -208,7 +208,7 @@ final class GroupRows {
                 .add();
     }
 
-    private static void setRelease(StoredEvent event, Handle tx) {
+    private void setRelease(StoredEvent event, Handle tx) {
         JsonNode payload = event.payload();
         String processType = payload.path("process_type").asText();
         ensure(event, tx, processType);
@@ -233,7 +233,7 @@ final class GroupRows {
                 .add();
     }
 
-    private static void restart(StoredEvent event, Handle tx) {
+    private void restart(StoredEvent event, Handle tx) {
         String restartId = event.payload().path("restart_id").asText();
         for (JsonNode processType : event.payload().path("process_types")) {
             ensure(event, tx, processType.asText());
@@ -257,7 +257,7 @@ final class GroupRows {
                 .add();
     }
 
-    private static void setSecrets(StoredEvent event, Handle tx) {
+    private void setSecrets(StoredEvent event, Handle tx) {
         env(event, tx, "secrets_version_id = :version")
                 .bind("version", event.payload().path("version_id").asText())
                 .add();
@@ -276,7 +276,7 @@ final class GroupRows {
             String envName) {}
 
     /** Recomputes the group's spec hash. Instances with a different hash are replaced. */
-    private static void rehash(StoredEvent event, Handle tx, String processType) {
+    private void rehash(StoredEvent event, Handle tx, String processType) {
         Optional<Inputs> inputs = tx.createQuery("""
                         SELECT g.release_id, g.restart_id, e.secrets_version_id, g.env_name
                         FROM groups g JOIN env_placement e ON e.env_id = g.env_id
@@ -309,8 +309,9 @@ final class GroupRows {
                 .add();
     }
 
-    private static List<GroupSpecHash.Attachment> attachments(StoredEvent event, Handle tx, String processType) {
-        return Volumes.mounts(tx, String.valueOf(envId(event)), processType).stream()
+    private List<GroupSpecHash.Attachment> attachments(StoredEvent event, Handle tx, String processType) {
+        String envId = String.valueOf(envId(event));
+        return volumes.mounts(tx, envId).getOrDefault(envId + "/" + processType, List.of()).stream()
                 .map(mount -> new GroupSpecHash.Attachment(mount.volumeId(), mount.path(), mount.readOnly()))
                 .toList();
     }

@@ -1,5 +1,7 @@
 package dev.vt.control.compute.placement;
 
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.StateReader;
@@ -13,6 +15,7 @@ import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import dev.vt.scheduler.view.InstanceStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -138,18 +141,24 @@ public final class Instances implements InstanceDirectory {
      * reported it stopped, and that node is not fenced.
      */
     public Optional<String> holding(String volumeId) {
-        return state.read(handle -> handle.createQuery("""
-            SELECT d.id FROM instances_desired d
-              JOIN instances_status s ON s.id = d.id
-              LEFT JOIN nodes n ON n.id = d.node_id AND n.deleted_at IS NULL
-            WHERE NOT d.finished AND d.mounts <> '[]' AND s.status <> 'stopped' AND NOT coalesce(n.fenced, true)
-              AND EXISTS (SELECT 1 FROM json_array_elements(d.mounts::json) AS mount
-                WHERE mount ->> 'volume_id' = :volume)
-            ORDER BY d.id LIMIT 1\
-            """)
-                .bind("volume", volumeId)
-                .mapTo(String.class)
-                .findOne());
+        record Holder(String instanceId, String nodeId) {}
+        return state.read(handle -> {
+            List<Holder> holders = handle.createQuery("""
+                            SELECT d.id, d.node_id FROM instances_desired d JOIN instances_status s ON s.id = d.id
+                            WHERE NOT d.finished AND d.mounts <> '[]' AND s.status <> 'stopped'
+                              AND EXISTS (SELECT 1 FROM json_array_elements(d.mounts::json) AS mount WHERE mount ->> 'volume_id' = :volume)
+                            ORDER BY d.id""")
+                    .bind("volume", volumeId)
+                    .map((row, context) -> new Holder(row.getString("id"), row.getString("node_id")))
+                    .list();
+            Map<String, Node> nodes =
+                    Nodes.byId(handle, holders.stream().map(Holder::nodeId).toList());
+            return holders.stream()
+                    .filter(holder ->
+                            nodes.get(holder.nodeId()) instanceof Node node && !node.deleted() && !node.fenced())
+                    .map(Holder::instanceId)
+                    .findFirst();
+        });
     }
 
     /** Returns the precondition that neither the group nor its instances change before the append. */

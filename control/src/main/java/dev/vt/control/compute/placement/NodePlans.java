@@ -1,7 +1,11 @@
 package dev.vt.control.compute.placement;
 
 import dev.vt.api.node.NodePlan;
+import dev.vt.control.apps.app.Apps;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.transport.machineapi.Sources;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv6Prefix;
@@ -11,7 +15,7 @@ import dev.vt.scheduler.view.DesiredState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
@@ -40,20 +44,40 @@ public final class NodePlans implements Sources.Assignments {
     /** Returns the assignments sorted by instance id. */
     @Override
     public List<NodePlan.Assignment> of(String nodeId) {
-        List<Row> rows = state.read(handle ->
-                handle.createQuery("""
-                        SELECT d.*, n.inventory::json ->> 'arch' AS arch,
-                          d.env_name || '.' || a.name || '.' || o.name AS label
-                        FROM instances_desired d
-                          JOIN instances_status s ON s.id = d.id
-                          JOIN nodes n ON n.id = d.node_id
-                          JOIN apps a ON a.id = d.app_id
-                          JOIN orgs o ON o.id = d.org_id
-                        WHERE d.node_id = :node AND NOT d.finished AND s.status <> 'stopped' ORDER BY d.id""").bind("node", nodeId).map((row, context) -> row(handle, row)).list().stream()
-                        .flatMap(Optional::stream)
-                        .toList());
-        return rows.stream().map(this::assignment).toList();
+        return state.read(handle -> rows(handle, nodeId)).stream()
+                .map(this::assignment)
+                .toList();
     }
+
+    private List<Row> rows(Handle handle, String nodeId) {
+        record Owners(String orgId, String appId) {}
+        List<Owners> owners = handle.createQuery(
+                        "SELECT DISTINCT org_id, app_id FROM instances_desired WHERE node_id = :node AND NOT finished")
+                .bind("node", nodeId)
+                .map((row, context) -> new Owners(row.getString("org_id"), row.getString("app_id")))
+                .list();
+        Optional<Node> node = owners.isEmpty() ? Optional.empty() : Nodes.find(handle, nodeId);
+        if (node.isEmpty()) {
+            return List.of();
+        }
+        Names names = new Names(
+                node.get().inventoryJson().path("arch").asText(""),
+                Orgs.namesById(handle, owners.stream().map(Owners::orgId).toList()),
+                Apps.namesById(handle, owners.stream().map(Owners::appId).toList()));
+        return handle
+                .createQuery("""
+                        SELECT d.* FROM instances_desired d JOIN instances_status s ON s.id = d.id
+                        WHERE d.node_id = :node AND NOT d.finished AND s.status <> 'stopped' ORDER BY d.id""")
+                .bind("node", nodeId)
+                .map((row, context) -> row(handle, row, names))
+                .list()
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** The node's architecture, and the names of its instances' orgs and apps by id. */
+    private record Names(String arch, Map<String, String> orgs, Map<String, String> apps) {}
 
     private record Row(
             WorkloadSpecs.Allocated instance,
@@ -76,7 +100,12 @@ public final class NodePlans implements Sources.Assignments {
                 found.map(process -> WorkloadSpecs.of(row.instance, process)).orElse(null));
     }
 
-    private Optional<Row> row(Handle handle, ResultSet row) throws SQLException {
+    private Optional<Row> row(Handle handle, ResultSet row, Names names) throws SQLException {
+        String org = names.orgs().get(row.getString("org_id"));
+        String app = names.apps().get(row.getString("app_id"));
+        if (org == null || app == null) {
+            return Optional.empty();
+        }
         WorkloadSpecs.Allocated instance = new WorkloadSpecs.Allocated(
                 row.getString("org_id"),
                 row.getString("app_id"),
@@ -89,9 +118,9 @@ public final class NodePlans implements Sources.Assignments {
                 row.getString("group_spec_hash"),
                 row.getString("overlay_ipv6"),
                 Subnet.of(Ipv6Prefix.parse(row.getString("overlay_ipv6"))).resolver(),
-                row.getString("label") + "." + Zone.NAME,
+                String.join(".", row.getString("env_name"), app, org, Zone.NAME),
                 row.getString("driver"),
-                Objects.requireNonNullElse(row.getString("arch"), ""),
+                names.arch(),
                 InstanceEventCodec.mounts(Json.parse(row.getString("mounts"))));
         Optional<EffectiveProcess.Found> found =
                 processes.find(handle, instance.releaseId(), row.getString("env_name"), instance.processType());

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * views its projections read: releases, secrets, nodes, VMs and volumes.
  */
 public final class PlacementFeature implements Feature {
+    private final VolumeLookup volumeLookup;
+    private final VmLookup vmLookup;
     private final NodePlans nodePlans;
     private final EnvMembers members;
     private final VmPlacements vms;
@@ -43,13 +45,17 @@ public final class PlacementFeature implements Feature {
             Envs envs,
             Instances instances,
             TaskCommands commands,
+            VolumeLookup volumeLookup,
+            VmLookup vmLookup,
             Heartbeats heartbeats,
             Supplier<ClusterConfig> config,
             Clock clock,
             IdSource ids) {
+        this.volumeLookup = volumeLookup;
+        this.vmLookup = vmLookup;
         EffectiveProcess processes = new EffectiveProcess();
         SchedulerSettings settings = new SchedulerSettings(config);
-        SnapshotReader snapshots = new SnapshotReader(processes, settings);
+        SnapshotReader snapshots = new SnapshotReader(processes, settings, volumeLookup);
         this.nodePlans = new NodePlans(state, processes, commands::open);
         this.tasks = new TaskInstances(state, snapshots, processes, settings);
         this.scheduled = new ScheduledProcesses(state, processes);
@@ -115,8 +121,8 @@ public final class PlacementFeature implements Feature {
     @Override
     public List<Projection> coreProjections() {
         return List.of(
-                new PlacementProjection(),
-                new ReservationProjection(),
+                new PlacementProjection(volumeLookup),
+                new ReservationProjection(vmLookup),
                 new BackendProjection(),
                 new DeployTargetProjection());
     }

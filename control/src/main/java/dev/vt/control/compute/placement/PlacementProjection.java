@@ -11,6 +11,12 @@ import org.jdbi.v3.core.Handle;
  * reads releases and volume attachments.
  */
 final class PlacementProjection implements Projection {
+    private final GroupRows groups;
+
+    PlacementProjection(VolumeLookup volumes) {
+        this.groups = new GroupRows(volumes);
+    }
+
     @Override
     public String name() {
         return "placement";
@@ -49,7 +55,7 @@ final class PlacementProjection implements Projection {
         } else if (event.type().equals(TaskInstances.PRUNED)) {
             InstanceRows.delete(event.payload().path("instance_id").asText(), tx);
         } else {
-            GroupRows.apply(event, tx);
+            groups.apply(event, tx);
         }
     }
 }

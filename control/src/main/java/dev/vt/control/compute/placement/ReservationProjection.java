@@ -57,6 +57,12 @@ final class ReservationProjection implements Projection {
         )\
         """;
 
+    private final VmLookup vms;
+
+    ReservationProjection(VmLookup vms) {
+        this.vms = vms;
+    }
+
     @Override
     public String name() {
         return "node_reservations";
@@ -138,7 +144,7 @@ final class ReservationProjection implements Projection {
         }
     }
 
-    private static void applyVm(StoredEvent event, Handle tx) {
+    private void applyVm(StoredEvent event, Handle tx) {
         boolean addressed = !event.payload().path("overlay_ipv6").asText().isEmpty();
         String left = event.payload().path("left_node_id").asText();
         if (!left.isEmpty()) {
@@ -152,11 +158,7 @@ final class ReservationProjection implements Projection {
         } else if (event.payload().path("status").asText().equals("deleted")) {
             releaseAddress(event, tx, event.aggregate().id());
         }
-        tx.createQuery("SELECT node_id FROM vms WHERE id = :id AND node_id IS NOT NULL")
-                .bind("id", event.aggregate().id())
-                .mapTo(String.class)
-                .findOne()
-                .ifPresent(nodeId -> recount(event, tx, nodeId));
+        vms.nodeOf(tx, event.aggregate().id()).ifPresent(nodeId -> recount(event, tx, nodeId));
     }
 
     private static void setCapacity(StoredEvent event, Handle tx) {
@@ -211,26 +213,21 @@ final class ReservationProjection implements Projection {
                 .one();
     }
 
-    private static void recount(StoredEvent event, Handle tx, String nodeId) {
+    private void recount(StoredEvent event, Handle tx, String nodeId) {
+        VmLookup.Reserved byVms = vms.reservedOn(tx, nodeId);
         ViewWrites.of(tx)
                 .update("""
-                    UPDATE node_reservations SET (reserved_cpu_millis, reserved_memory_bytes, reserved_disk_bytes,
-                        instances) = (
-                      SELECT coalesce(sum(cpu), 0), coalesce(sum(memory), 0), coalesce(sum(disk), 0),
-                        coalesce(sum(guests), 0)
-                      FROM (
-                        SELECT d.cpu_millis AS cpu, d.memory_bytes + d.overhead_bytes AS memory, d.disk_bytes AS disk,
-                          1 AS guests
-                        FROM instances_desired d JOIN instances_status s ON s.id = d.id
-                        WHERE d.node_id = :node AND NOT d.finished AND s.status <> 'stopped'
-                        UNION ALL
-                        SELECT cpu_millis, memory_bytes + overhead_bytes, 0, 1 FROM vms
-                        WHERE node_id = :node AND status NOT IN ('creating', 'stopped', 'scheduling', 'deleted')
-                        UNION ALL
-                        SELECT 0, 0, disk_bytes, 0 FROM vms WHERE node_id = :node AND status <> 'deleted') AS taken),
-                      last_event_id = :event
-                    WHERE node_id = :node\
-                    """)
+                        UPDATE node_reservations SET (reserved_cpu_millis, reserved_memory_bytes, reserved_disk_bytes, instances) = (
+                          SELECT coalesce(sum(d.cpu_millis), 0) + :cpu, coalesce(sum(d.memory_bytes + d.overhead_bytes), 0) + :memory,
+                            coalesce(sum(d.disk_bytes), 0) + :disk, count(*) + :guests
+                          FROM instances_desired d JOIN instances_status s ON s.id = d.id
+                          WHERE d.node_id = :node AND NOT d.finished AND s.status <> 'stopped'),
+                          last_event_id = :event
+                        WHERE node_id = :node""")
+                .bind("cpu", byVms.cpuMillis())
+                .bind("memory", byVms.memoryBytes())
+                .bind("disk", byVms.diskBytes())
+                .bind("guests", byVms.guests())
                 .bind("node", nodeId)
                 .bind("event", event.eventId())
                 .add();

@@ -2,9 +2,11 @@ package dev.vt.control.compute.placement;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.apps.release.ReleaseImage.PlatformDigest;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.iam.quota.Quotas;
-import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.apply.LogHead;
 import dev.vt.kernel.Json;
@@ -43,6 +45,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +55,10 @@ final class SnapshotReader {
 
     private final EffectiveProcess processes;
     private final SchedulerSettings settings;
+    private final VolumeLookup volumes;
 
-    SnapshotReader(EffectiveProcess processes, SchedulerSettings settings) {
+    SnapshotReader(EffectiveProcess processes, SchedulerSettings settings, VolumeLookup volumes) {
+        this.volumes = volumes;
         this.processes = processes;
         this.settings = settings;
     }
@@ -115,7 +120,7 @@ final class SnapshotReader {
      * Returns the attached volumes, if any group needs them. When only one environment is read, each volume also names
      * the instance of another environment that holds it.
      */
-    private static List<VolumeView> volumes(Handle handle, List<GroupView> groups, String envId) {
+    private List<VolumeView> volumes(Handle handle, List<GroupView> groups, String envId) {
         if (groups.stream()
                 .noneMatch(group -> group.spec() != null && group.spec().inPlace())) {
             return List.of();
@@ -133,7 +138,7 @@ final class SnapshotReader {
                     })
                     .list();
         }
-        return Volumes.attached(handle).stream()
+        return volumes.attached(handle).stream()
                 .map(volume -> new VolumeView(
                         volume.id(), volume.homeNodeId(), volume.usable(), volume.moving(), holders.get(volume.id())))
                 .toList();
@@ -165,8 +170,8 @@ final class SnapshotReader {
         return silent > 1 && silent * 100 > watched * settings.massSuspicionPercent();
     }
 
-    private static List<GroupRow> groups(Handle handle, String envId) {
-        Map<String, List<WorkloadSpec.Mount>> mounts = Volumes.mounts(handle, envId);
+    private List<GroupRow> groups(Handle handle, String envId) {
+        Map<String, List<WorkloadSpec.Mount>> mounts = volumes.mounts(handle, envId);
         return handle.createQuery("""
                         SELECT g.*, e.org_id, e.project_id, e.app_id, e.priority, e.deleted
                         FROM groups g JOIN env_placement e ON e.env_id = g.env_id
@@ -259,7 +264,7 @@ final class SnapshotReader {
     static List<String> architectures(EffectiveProcess.Found found) {
         return found.platforms().stream()
                 .filter(platform -> platform.os().equals("linux"))
-                .map(EffectiveProcess.Platform::arch)
+                .map(PlatformDigest::arch)
                 .sorted()
                 .toList();
     }
@@ -344,16 +349,31 @@ final class SnapshotReader {
 
     /** Returns all nodes with their reserved resources. */
     List<NodeView> nodes(Handle handle, Instant now) {
-        return handle.createQuery("""
-                        SELECT n.id, n.state, n.health, n.labels, n.inventory, n.overlay_ipv6, r.reserved_cpu_millis,
-                          r.reserved_memory_bytes, r.reserved_disk_bytes, r.instances, r.next_address,
+        Map<String, Usage> usage = handle.createQuery("""
+                        SELECT r.*,
                           (SELECT count(*) FROM instances_status s JOIN instances_desired d ON d.id = s.id
-                           WHERE s.failed_at > :since AND d.node_id = n.id) AS boot_failures
-                        FROM nodes n JOIN node_reservations r ON r.node_id = n.id
-                        WHERE n.deleted_at IS NULL ORDER BY n.id""")
+                           WHERE s.failed_at > :since AND d.node_id = r.node_id) AS boot_failures
+                        FROM node_reservations r""")
                 .bind("since", now.minus(BOOT_FAILURE_WINDOW).atOffset(ZoneOffset.UTC))
-                .map((row, context) -> node(row))
-                .list();
+                .map((row, context) -> usage(row))
+                .collect(Collectors.toMap(Usage::nodeId, each -> each));
+        return Nodes.all(handle).stream()
+                .flatMap(node -> Stream.ofNullable(usage.get(node.id())).map(used -> node(node, used)))
+                .toList();
+    }
+
+    private record Usage(String nodeId, Resources reserved, int instances, int bootFailures, long nextAddress) {}
+
+    private static Usage usage(ResultSet row) throws SQLException {
+        return new Usage(
+                row.getString("node_id"),
+                new Resources(
+                        row.getLong("reserved_cpu_millis"),
+                        row.getLong("reserved_memory_bytes"),
+                        row.getLong("reserved_disk_bytes")),
+                row.getInt("instances"),
+                row.getInt("boot_failures"),
+                row.getLong("next_address"));
     }
 
     private static NodeView.DriverView driver(JsonNode said) {
@@ -376,20 +396,17 @@ final class SnapshotReader {
                 .toList();
     }
 
-    private static NodeView node(ResultSet row) throws SQLException {
-        JsonNode inventory = Json.parse(row.getString("inventory"));
+    private static NodeView node(Node node, Usage usage) {
+        JsonNode inventory = node.inventoryJson();
         String arch = inventory.path("arch").asText();
-        Map<String, String> labels = new HashMap<>();
-        Json.parse(row.getString("labels"))
-                .properties()
-                .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+        Map<String, String> labels = new HashMap<>(node.labels());
         labels.putIfAbsent("arch", arch);
         List<NodeView.DriverView> drivers = new ArrayList<>();
         inventory.path("drivers").forEach(driver -> drivers.add(driver(driver)));
         return new NodeView(
-                row.getString("id"),
-                NodeState.of(row.getString("state")),
-                NodeHealth.of(row.getString("health")),
+                node.id(),
+                NodeState.of(node.state().wire()),
+                NodeHealth.of(node.health().wire()),
                 false,
                 false,
                 false,
@@ -402,12 +419,9 @@ final class SnapshotReader {
                         inventory.path("cpu_millis").asLong(),
                         inventory.path("memory_bytes").asLong(),
                         inventory.path("disk_bytes").asLong()),
-                new Resources(
-                        row.getLong("reserved_cpu_millis"),
-                        row.getLong("reserved_memory_bytes"),
-                        row.getLong("reserved_disk_bytes")),
-                row.getInt("instances"),
-                row.getInt("boot_failures"),
-                AddressBlocks.from(row.getString("overlay_ipv6"), row.getLong("next_address")));
+                usage.reserved(),
+                usage.instances(),
+                usage.bootFailures(),
+                AddressBlocks.from(node.overlayIpv6(), usage.nextAddress()));
     }
 }

@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -165,6 +166,30 @@ public final class TaskInstances {
     /** Returns the nodes that the scheduler considers lost. */
     public Set<String> lostNodes() {
         return state.read(snapshots::lostNodes);
+    }
+
+    /** Returns the ids of the task instances that are not finished. */
+    public static List<String> unfinished(Handle handle) {
+        return handle.createQuery("SELECT id FROM instances_desired WHERE NOT finished AND task_id IS NOT NULL")
+                .mapTo(String.class)
+                .list();
+    }
+
+    /** Returns those of the given instances that have not been reported stopped. */
+    public static Set<String> notStoppedAmong(Handle handle, List<String> instanceIds) {
+        return handle.createQuery("SELECT id FROM instances_status WHERE id = ANY(:ids) AND status <> 'stopped'")
+                .bindArray("ids", String.class, instanceIds)
+                .mapTo(String.class)
+                .set();
+    }
+
+    /** Returns the environment's name at the time when the process was deployed, which selected the manifest's overrides. */
+    public static Optional<String> deployedEnvName(Handle handle, String envId, String processType) {
+        return handle.createQuery("SELECT env_name FROM groups WHERE env_id = :env AND process_type = :process")
+                .bind("env", envId)
+                .bind("process", processType)
+                .mapTo(String.class)
+                .findOne();
     }
 
     private static void append(Draft draft, String instanceId, Owner owner, InstanceEvent event) {

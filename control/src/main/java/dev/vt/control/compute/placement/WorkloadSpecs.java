@@ -2,6 +2,7 @@ package dev.vt.control.compute.placement;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.apps.release.ReleaseImage.PlatformDigest;
 import dev.vt.images.ImageReference;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
@@ -130,9 +131,8 @@ final class WorkloadSpecs {
 
     private static WorkloadSpec.Image image(Allocated instance, EffectiveProcess.Found found) {
         ImageReference reference = ImageReference.parse(found.imageRef());
-        String digest = found.platform(instance.arch())
-                .map(EffectiveProcess.Platform::digest)
-                .orElse(found.imageDigest());
+        String digest =
+                found.platform(instance.arch()).map(PlatformDigest::digest).orElse(found.imageDigest());
         return new WorkloadSpec.Image(
                 found.imageRef(),
                 reference.host() + "/" + reference.path(),

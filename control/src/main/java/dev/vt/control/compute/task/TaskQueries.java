@@ -1,5 +1,9 @@
 package dev.vt.control.compute.task;
 
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.compute.placement.TaskInstances;
+import dev.vt.control.fleet.node.Node;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Precondition;
@@ -9,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the views of tasks. Thread-safe. */
@@ -58,23 +64,35 @@ final class TaskQueries {
      * fenced, or until its timeout has passed: an unreachable node may still be running it.
      */
     List<Task> executing(String envId, TaskKind kind, Instant now) {
-        return list(
-                """
-                SELECT t.* FROM tasks t JOIN instances_status s ON s.id = t.instance_id
-                  LEFT JOIN nodes n ON n.id = t.node_id
-                WHERE t.env_id = :env AND t.kind = :kind AND (t.status = 'running'
-                  OR t.reason_code = :lost AND s.status <> 'stopped' AND NOT coalesce(n.fenced, true)
-                    AND t.started_at + t.timeout_seconds * interval '1 second' > :now)
-                ORDER BY t.id""",
-                Map.of(
-                        "env",
-                        envId,
-                        "kind",
-                        kind.word(),
-                        "lost",
-                        TaskPlanner.NODE_LOST,
-                        "now",
-                        now.atOffset(ZoneOffset.UTC)));
+        return state.read(handle -> {
+            List<Task> tasks = handle.createQuery("""
+                            SELECT * FROM tasks WHERE env_id = :env AND kind = :kind AND instance_id IS NOT NULL
+                              AND (status = 'running' OR reason_code = :lost AND started_at + timeout_seconds * interval '1 second' > :now)
+                            ORDER BY id""")
+                    .bind("env", envId)
+                    .bind("kind", kind.word())
+                    .bind("lost", TaskPlanner.NODE_LOST)
+                    .bind("now", now.atOffset(ZoneOffset.UTC))
+                    .map((row, context) -> Task.of(row))
+                    .list();
+            return tasks.stream().allMatch(task -> task.status() == TaskStatus.RUNNING)
+                    ? tasks
+                    : withoutEnded(handle, tasks);
+        });
+    }
+
+    /** Omits each lost task whose instance has since been reported stopped, or whose node is fenced. */
+    private static List<Task> withoutEnded(Handle handle, List<Task> tasks) {
+        Set<String> notStopped = TaskInstances.notStoppedAmong(
+                handle, tasks.stream().map(Task::instanceId).toList());
+        Map<String, Node> nodes =
+                Nodes.byId(handle, tasks.stream().map(Task::nodeId).toList());
+        return tasks.stream()
+                .filter(task -> task.status() == TaskStatus.RUNNING
+                        || (notStopped.contains(task.instanceId())
+                                && nodes.get(task.nodeId()) instanceof Node node
+                                && !node.fenced()))
+                .toList();
     }
 
     /** Returns a run of a scheduled process that a new run would overlap. */
@@ -103,25 +121,29 @@ final class TaskQueries {
 
     /** Finished tasks beyond the retained history, or of deleted environments, whose instances have stopped. */
     List<Task> expired(int limit) {
-        return list("""
-                SELECT t.* FROM (
-                    SELECT *, row_number() OVER (
-                      PARTITION BY env_id, process_type, kind, status = 'skipped' ORDER BY finished_at DESC, id DESC) AS age
-                    FROM tasks WHERE finished_at IS NOT NULL) AS t
-                  JOIN envs e ON e.id = t.env_id
-                  LEFT JOIN instances_desired d ON d.id = t.instance_id
-                WHERE (t.age > :history OR e.deleted_at IS NOT NULL) AND coalesce(d.finished, true)
-                ORDER BY t.id LIMIT :limit""", Map.of("history", HISTORY, "limit", limit));
+        return state.read(handle -> {
+            List<String> envIds = handle.createQuery("SELECT DISTINCT env_id FROM tasks WHERE finished_at IS NOT NULL")
+                    .mapTo(String.class)
+                    .list();
+            return handle.createQuery("""
+                            SELECT * FROM (
+                              SELECT *, row_number() OVER (
+                                PARTITION BY env_id, process_type, kind, status = 'skipped' ORDER BY finished_at DESC, id DESC) AS age
+                              FROM tasks WHERE finished_at IS NOT NULL) AS t
+                            WHERE (age > :history OR env_id = ANY(:deleted)) AND (instance_id IS NULL OR instance_id <> ALL(:unfinished))
+                            ORDER BY id LIMIT :limit""")
+                    .bind("history", HISTORY)
+                    .bindArray("deleted", String.class, Envs.deletedAmong(handle, envIds))
+                    .bindArray("unfinished", String.class, TaskInstances.unfinished(handle))
+                    .bind("limit", limit)
+                    .map((row, context) -> Task.of(row))
+                    .list();
+        });
     }
 
     /** The environment's name at the time when the process was deployed, which selected the manifest's overrides. */
     Optional<String> deployedEnvName(String envId, String processType) {
-        return state.read(handle -> handle.createQuery(
-                        "SELECT env_name FROM groups WHERE env_id = :env AND process_type = :process")
-                .bind("env", envId)
-                .bind("process", processType)
-                .mapTo(String.class)
-                .findOne());
+        return state.read(handle -> TaskInstances.deployedEnvName(handle, envId, processType));
     }
 
     private List<Task> list(String sql, Map<String, ?> bindings) {

@@ -3,6 +3,7 @@ package dev.vt.control.compute.vm;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.images.ImageReference;
 import dev.vt.kernel.Digests;
 import dev.vt.kernel.Json;
@@ -42,10 +43,8 @@ public final class VmPlans {
         if (vms.isEmpty() && passing.isEmpty()) {
             return List.of();
         }
-        String arch = handle.createQuery("SELECT inventory::json ->> 'arch' FROM nodes WHERE id = :node")
-                .bind("node", nodeId)
-                .mapTo(String.class)
-                .findOne()
+        String arch = Nodes.find(handle, nodeId)
+                .map(node -> node.inventoryJson().path("arch").asText(""))
                 .orElse("");
         Map<String, List<String>> snapshots = VmOperations.kept(handle, nodeId);
         return Stream.concat(

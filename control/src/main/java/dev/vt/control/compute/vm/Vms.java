@@ -4,8 +4,11 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
 /** The facade for standalone VMs. Thread-safe. */
@@ -83,5 +86,20 @@ public final class Vms {
                 .map((row, context) -> new Member(
                         row.getString(1), row.getString(2), row.getString(3), row.getBoolean(4), row.getString(5)))
                 .list();
+    }
+
+    /** Returns the node of each live VM that has one, by VM id. */
+    public static Map<String, String> nodes(Handle handle) {
+        return handle.createQuery("SELECT id, node_id FROM vms WHERE node_id IS NOT NULL AND deleted_at IS NULL")
+                .map((row, context) -> Map.entry(row.getString("id"), row.getString("node_id")))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Returns the ids of the VMs that are migrating to the node. */
+    public static Set<String> migratingTo(Handle handle, String nodeId) {
+        return handle.createQuery("SELECT vm_id FROM vm_disks_elsewhere WHERE node_id = :node AND incoming")
+                .bind("node", nodeId)
+                .mapTo(String.class)
+                .set();
     }
 }

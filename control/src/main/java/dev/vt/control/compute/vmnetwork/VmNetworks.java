@@ -3,6 +3,7 @@ package dev.vt.control.compute.vmnetwork;
 import dev.vt.api.node.NodeNetwork.Segment;
 import dev.vt.api.node.NodeNetwork.Station;
 import dev.vt.api.node.WorkloadSpec.Joined;
+import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.Digests;
 import java.nio.charset.StandardCharsets;
@@ -57,16 +58,9 @@ public final class VmNetworks {
         if (networks.isEmpty()) {
             return List.of();
         }
-        Map<String, String> homes = new TreeMap<>();
-        handle.createQuery("SELECT id, node_id FROM vms WHERE node_id IS NOT NULL AND deleted_at IS NULL")
-                .map((row, context) -> homes.put(row.getString(1), row.getString(2)))
-                .list();
+        Map<String, String> homes = Vms.nodes(handle);
         // A VM that is live-migrating to this node needs its networks on arrival.
-        Set<String> coming = handle.createQuery(
-                        "SELECT vm_id FROM vm_disks_elsewhere WHERE node_id = :node AND incoming")
-                .bind("node", nodeId)
-                .mapTo(String.class)
-                .set();
+        Set<String> coming = Vms.migratingTo(handle, nodeId);
         return networks.stream()
                 .filter(network -> network.members().stream()
                         .anyMatch(member -> nodeId.equals(homes.get(member.vmId())) || coming.contains(member.vmId())))

@@ -14,7 +14,9 @@ import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -176,5 +178,18 @@ public final class Nodes {
 
     static NewEvent encode(String nodeId, NodeEvent event) {
         return new NewEvent(Node.key(nodeId), NodeEventCodec.type(event), Owner.NONE, NodeEventCodec.payload(event));
+    }
+
+    /** Returns the nodes with these ids, including deleted ones. */
+    public static Map<String, Node> byId(Handle handle, Collection<String> ids) {
+        return handle.createQuery("SELECT * FROM nodes WHERE id = ANY(:ids)")
+                .bindArray("ids", String.class, ids)
+                .map((row, context) -> Node.of(row))
+                .collect(Collectors.toMap(Node::id, node -> node));
+    }
+
+    /** Returns the node even if it is deleted. */
+    public static Optional<Node> find(Handle handle, String id) {
+        return Optional.ofNullable(byId(handle, List.of(id)).get(id));
     }
 }

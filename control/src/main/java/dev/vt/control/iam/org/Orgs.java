@@ -11,8 +11,12 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 
 /** The facade for orgs: looks them up and creates them. Thread-safe. */
 public final class Orgs {
@@ -71,5 +75,13 @@ public final class Orgs {
 
     static NewEvent encode(AggregateKey org, OrgEvent event) {
         return new NewEvent(org, OrgEventCodec.type(event), Owner.org(org.id()), OrgEventCodec.payload(event));
+    }
+
+    /** Returns the names of these orgs by id, including deleted ones. */
+    public static Map<String, String> namesById(Handle handle, Collection<String> ids) {
+        return handle.createQuery("SELECT id, name FROM orgs WHERE id = ANY(:ids)")
+                .bindArray("ids", String.class, ids)
+                .map((row, context) -> Map.entry(row.getString("id"), row.getString("name")))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

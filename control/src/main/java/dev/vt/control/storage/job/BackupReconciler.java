@@ -246,15 +246,13 @@ final class BackupReconciler implements Reconciler {
      * with its backups.
      */
     private List<String> erasable(Instant deletedBefore) {
-        return state.read(handle -> handle.createQuery("""
-                        SELECT v.id FROM volumes v WHERE v.status = 'deleted' AND (v.deleted_at < :before OR v.erased)
-                          AND EXISTS (SELECT 1 FROM backups b WHERE b.volume_id = v.id AND b.deleted_at IS NULL
-                            AND b.status IN ('succeeded', 'failed'))
-                        ORDER BY v.id LIMIT :most""")
-                .bind("before", deletedBefore.atOffset(ZoneOffset.UTC))
-                .bind("most", MOST)
-                .mapTo(String.class)
-                .list());
+        return state.read(handle -> {
+            List<String> withBackups = handle.createQuery(
+                            "SELECT DISTINCT volume_id FROM backups WHERE deleted_at IS NULL AND status IN ('succeeded', 'failed')")
+                    .mapTo(String.class)
+                    .list();
+            return Volumes.freedAmong(handle, withBackups, deletedBefore, MOST);
+        });
     }
 
     /** Prunes the backups and destroys their key, which makes every copy of them unreadable. */

@@ -2,20 +2,25 @@ package dev.vt.control.storage.job;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
-import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.storage.volume.Attachment;
+import dev.vt.control.storage.volume.Volume;
+import dev.vt.control.storage.volume.Volumes;
 import dev.vt.kernel.Json;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
 /** The HTTP endpoint that lists the volumes that would be lost with a node, each with its latest backup. */
 final class ImpactHandlers {
@@ -37,45 +42,47 @@ final class ImpactHandlers {
     private Reply impact(Call call) {
         String nodeId = call.pathParameter("node_id");
         return state.read(handle -> {
-            boolean known = handle.createQuery("SELECT EXISTS (SELECT 1 FROM nodes WHERE id = :id)")
-                    .bind("id", nodeId)
-                    .mapTo(Boolean.class)
-                    .one();
-            if (!known) {
+            if (Nodes.find(handle, nodeId).isEmpty()) {
                 throw Refusals.notFound();
             }
             ObjectNode out = Json.object().put("node_id", nodeId);
-            ArrayNode volumes = out.putArray("volumes");
-            handle.createQuery("""
-                            SELECT v.id, v.org_id, v.env_id, v.name, v.size_bytes, v.status, a.process_type, b.id AS backup_id,
-                              b.created_at AS backup_at
-                            FROM volumes v
-                              LEFT JOIN attachments a ON a.volume_id = v.id AND a.deleted_at IS NULL
-                              LEFT JOIN LATERAL (SELECT id, created_at FROM backups WHERE volume_id = v.id
-                                AND status = 'succeeded' AND deleted_at IS NULL ORDER BY created_at DESC, id DESC LIMIT 1) b
-                                ON true
-                            WHERE v.home_node_id = :node AND v.status <> 'deleted' AND v.deleted_at IS NULL
-                            ORDER BY v.id LIMIT :most""")
-                    .bind("node", nodeId)
-                    .bind("most", MOST)
-                    .map((row, context) -> volume(row))
-                    .forEach(volumes::add);
+            ArrayNode items = out.putArray("volumes");
+            List<Volume> volumes = Volumes.onNode(handle, nodeId, MOST);
+            Map<String, Backup> backups = latestBackups(handle, volumes);
+            volumes.forEach(volume -> items.add(json(volume, backups.get(volume.id()))));
             return Reply.ok(out);
         });
     }
 
+    /** Returns the latest successful backup of each volume that has one, by volume id. */
+    private static Map<String, Backup> latestBackups(Handle handle, List<Volume> volumes) {
+        return handle.createQuery("""
+                        SELECT DISTINCT ON (volume_id) * FROM backups
+                        WHERE volume_id = ANY(:volumes) AND status = 'succeeded' AND deleted_at IS NULL
+                        ORDER BY volume_id, created_at DESC, id DESC""")
+                .bindArray(
+                        "volumes",
+                        String.class,
+                        volumes.stream().map(Volume::id).toList())
+                .map((row, context) -> Backup.of(row))
+                .collect(Collectors.toMap(backup -> backup.made().volumeId(), backup -> backup));
+    }
+
     /** A backup holds the data as of its start, so its age is the potential data loss. */
-    private ObjectNode volume(ResultSet row) throws SQLException {
-        Instant at = AggregateRow.nullableInstant(row, "backup_at");
+    private ObjectNode json(Volume volume, @Nullable Backup backup) {
+        Instant at = backup == null ? null : backup.row().createdAt();
+        Attachment attachment = volume.attachment();
         return Json.object()
-                .put("volume_id", row.getString("id"))
-                .put("org_id", row.getString("org_id"))
-                .put("env_id", row.getString("env_id"))
-                .put("name", row.getString("name"))
-                .put("size_bytes", row.getLong("size_bytes"))
-                .put("status", row.getString("status"))
-                .put("process_type", row.getString("process_type"))
-                .put("last_backup_id", row.getString("backup_id"))
+                .put("volume_id", volume.id())
+                .put("org_id", volume.row().orgId())
+                .put("env_id", volume.row().envId())
+                .put("name", volume.name())
+                .put("size_bytes", volume.definition().sizeBytes())
+                .put("status", volume.status().word())
+                .put(
+                        "process_type",
+                        attachment == null ? null : attachment.definition().processType())
+                .put("last_backup_id", backup == null ? null : backup.id())
                 .put("last_backup_at", at == null ? null : at.toString())
                 .put(
                         "loss_seconds",

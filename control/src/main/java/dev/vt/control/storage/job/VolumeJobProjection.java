@@ -1,6 +1,8 @@
 package dev.vt.control.storage.job;
 
 import dev.vt.control.framework.resource.AggregateTable;
+import dev.vt.control.storage.volume.VolumeDefinition;
+import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import java.sql.ResultSet;
@@ -8,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -157,16 +160,10 @@ final class VolumeJobProjection implements Projection {
      * deleted.
      */
     private static void putVolume(String volumeId, Handle tx, Map<String, @Nullable Object> row) {
-        record Volume(long size, String name, String fsUuid, String node) {}
-        Volume volume = tx.createQuery("SELECT size_bytes, name, fs_uuid, home_node_id FROM volumes WHERE id = :id")
-                .bind("id", volumeId)
-                .map((found, context) ->
-                        new Volume(found.getLong(1), found.getString(2), found.getString(3), found.getString(4)))
-                .findOne()
-                .orElse(new Volume(0, "", "", ""));
-        row.put("volume_size", volume.size());
-        row.put("volume_name", volume.name());
-        row.put("fs_uuid", volume.fsUuid());
-        row.put("node_id", volume.node());
+        Optional<VolumeDefinition> volume = Volumes.definition(tx, volumeId);
+        row.put("volume_size", volume.map(VolumeDefinition::sizeBytes).orElse(0L));
+        row.put("volume_name", volume.map(VolumeDefinition::name).orElse(""));
+        row.put("fs_uuid", volume.map(VolumeDefinition::fsUuid).orElse(""));
+        row.put("node_id", volume.map(VolumeDefinition::homeNodeId).orElse(""));
     }
 }

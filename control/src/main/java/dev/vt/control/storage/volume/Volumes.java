@@ -2,7 +2,7 @@ package dev.vt.control.storage.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.Inventory;
-import dev.vt.api.node.WorkloadSpec;
+import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.compute.placement.Instances;
@@ -17,6 +17,8 @@ import dev.vt.eventlog.Owner;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.manifest.EffectiveManifest;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,22 +91,43 @@ public final class Volumes {
                 .findOne();
     }
 
-    /**
-     * Where a volume is.
-     *
-     * @param usable whether an instance may be started with it
-     * @param moving whether none may run with it
-     */
-    public record Standing(String id, String homeNodeId, boolean usable, boolean moving) {}
+    /** Returns the definition of a volume, even if it is deleted. Core projections may call this. */
+    public static Optional<VolumeDefinition> definition(Handle handle, String id) {
+        return handle.createQuery("SELECT * FROM volumes WHERE id = :id")
+                .bind("id", id)
+                .map((row, context) -> Volume.of(row, null).definition())
+                .findOne();
+    }
 
-    /** Of the living ones that are attached; within the caller's transaction. */
-    public static List<Standing> attached(Handle handle) {
+    /** Returns the live volumes whose home is the node, sorted by id. */
+    public static List<Volume> onNode(Handle handle, String nodeId, int limit) {
+        Map<String, Attachment> attachments = handle.createQuery("""
+                        SELECT a.* FROM attachments a JOIN volumes v ON v.id = a.volume_id
+                        WHERE v.home_node_id = :node AND a.deleted_at IS NULL""")
+                .bind("node", nodeId)
+                .map((row, context) -> Attachment.of(row))
+                .collect(Collectors.toMap(attachment -> attachment.definition().volumeId(), attachment -> attachment));
         return handle.createQuery("""
-                        SELECT v.id, v.home_node_id, v.made AND v.status NOT IN ('error', 'creating'), a.held
-                        FROM volumes v JOIN attachments a ON a.volume_id = v.id AND a.deleted_at IS NULL
-                        WHERE v.deleted_at IS NULL ORDER BY v.id""")
-                .map((row, context) ->
-                        new Standing(row.getString(1), row.getString(2), row.getBoolean(3), row.getBoolean(4)))
+                        SELECT * FROM volumes WHERE home_node_id = :node AND status <> 'deleted' AND deleted_at IS NULL
+                        ORDER BY id LIMIT :limit""")
+                .bind("node", nodeId)
+                .bind("limit", limit)
+                .map((row, context) -> Volume.of(row, attachments.get(row.getString("id"))))
+                .list();
+    }
+
+    /**
+     * Returns those of the given volumes whose data is freed, and that were deleted before the given time or together with their backups.
+     * Sorted by id.
+     */
+    public static List<String> freedAmong(Handle handle, List<String> ids, Instant deletedBefore, int limit) {
+        return handle.createQuery("""
+                        SELECT id FROM volumes WHERE id = ANY(:ids) AND status = 'deleted' AND (deleted_at < :before OR erased)
+                        ORDER BY id LIMIT :limit""")
+                .bindArray("ids", String.class, ids)
+                .bind("before", deletedBefore.atOffset(ZoneOffset.UTC))
+                .bind("limit", limit)
+                .mapTo(String.class)
                 .list();
     }
 
@@ -141,32 +164,6 @@ public final class Volumes {
     public Set<String> processesWithVolumes(String envId) {
         Set<String> out = new HashSet<>();
         attachments(envId).forEach(attachment -> out.add(attachment.definition().processType()));
-        return out;
-    }
-
-    /** What a process type mounts, by volume id; within the caller's transaction, for core projections too. */
-    public static List<WorkloadSpec.Mount> mounts(Handle handle, String envId, String processType) {
-        return mounts(handle, envId).getOrDefault(envId + "/" + processType, List.of());
-    }
-
-    /**
-     * What process types mount, each by volume id, under {@code <env id>/<process type>}.
-     *
-     * @param envId of one environment; empty: of all
-     */
-    public static Map<String, List<WorkloadSpec.Mount>> mounts(Handle handle, String envId) {
-        Map<String, List<WorkloadSpec.Mount>> out = new HashMap<>();
-        handle.createQuery("""
-                        SELECT a.env_id, a.process_type, a.volume_id, a.mount_path, a.read_only, v.fs_uuid
-                        FROM attachments a JOIN volumes v ON v.id = a.volume_id
-                        WHERE a.deleted_at IS NULL AND (:env = '' OR a.env_id = :env)
-                        ORDER BY a.volume_id""")
-                .bind("env", envId)
-                .map((row, context) -> out.computeIfAbsent(
-                                row.getString(1) + "/" + row.getString(2), key -> new ArrayList<>())
-                        .add(new WorkloadSpec.Mount(
-                                row.getString(3), row.getString(4), row.getBoolean(5), row.getString(6))))
-                .list();
         return out;
     }
 
@@ -415,9 +412,8 @@ public final class Volumes {
     }
 
     private String appName(Env env) {
-        return state.read(handle -> handle.createQuery("SELECT name FROM apps WHERE id = :id")
-                .bind("id", env.row().appId())
-                .mapTo(String.class)
-                .one());
+        String appId = Objects.requireNonNull(env.row().appId());
+        return Objects.requireNonNull(
+                state.read(handle -> Apps.namesById(handle, List.of(appId))).get(appId));
     }
 }

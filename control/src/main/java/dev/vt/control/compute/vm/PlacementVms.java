@@ -1,0 +1,28 @@
+package dev.vt.control.compute.vm;
+
+import dev.vt.control.compute.placement.VmLookup;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+
+/** Answers placement's queries on VMs. A VM reserves CPU and memory during a run, and its disk until it is deleted. Stateless. */
+public final class PlacementVms implements VmLookup {
+    @Override
+    public Optional<String> nodeOf(Handle handle, String vmId) {
+        return handle.createQuery("SELECT node_id FROM vms WHERE id = :id AND node_id IS NOT NULL")
+                .bind("id", vmId)
+                .mapTo(String.class)
+                .findOne();
+    }
+
+    @Override
+    public Reserved reservedOn(Handle handle, String nodeId) {
+        return handle.createQuery("""
+                        SELECT coalesce(sum(cpu_millis) FILTER (WHERE runs), 0), coalesce(sum(memory_bytes + overhead_bytes) FILTER (WHERE runs), 0),
+                          coalesce(sum(disk_bytes), 0), count(*) FILTER (WHERE runs)
+                        FROM (SELECT *, status NOT IN ('creating', 'stopped', 'scheduling') AS runs
+                              FROM vms WHERE node_id = :node AND status <> 'deleted') AS present""")
+                .bind("node", nodeId)
+                .map((row, context) -> new Reserved(row.getLong(1), row.getLong(2), row.getLong(3), row.getInt(4)))
+                .one();
+    }
+}
