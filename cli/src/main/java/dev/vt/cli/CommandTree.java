@@ -32,7 +32,7 @@ public final class CommandTree {
     }
 
     private final CommandRegistry registry = CommandRegistry.of(CommandProvider.all());
-    private final Map<CommandSpec, CommandDefinition> definitions = new IdentityHashMap<>();
+    private final IdentityHashMap<CommandSpec, CommandDefinition> definitions = new IdentityHashMap<>();
     private final @Nullable Shell shell;
 
     private CommandTree(@Nullable Shell shell) {
