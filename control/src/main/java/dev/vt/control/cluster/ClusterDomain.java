@@ -7,11 +7,11 @@ import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.cluster.event.EventFeature;
 import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.membership.ClusterFeature;
-import dev.vt.control.cluster.membership.Clusters;
 import dev.vt.control.cluster.membership.LeaderTerm;
 import dev.vt.control.cluster.membership.Maintenance;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.cluster.membership.StateComparison;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.cluster.metric.MetricFeature;
 import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.cluster.metric.StoreGauges;
@@ -70,7 +70,8 @@ public final class ClusterDomain {
         this.keys = keys;
         this.authorities = new CurrentAuthorities(
                 store, store, keys, () -> config.get().certificates().life(), clock);
-        this.term = new LeaderTerm(self, store, clusters, () -> store.store().leads(), clock, ids, random);
+        this.term = new LeaderTerm(
+                self, store, clusters, servers, () -> store.store().leads(), clock, ids, random);
         this.context = new ServerContext(
                 store,
                 new Mutations(store, store, term, () -> config.get().retention().idempotency(), clock, ids),
@@ -112,8 +113,9 @@ public final class ClusterDomain {
                         serverId,
                         context.clock(),
                         peers.comparison()::isDiverged,
-                        peers.comparison()::understands),
-                new ConfigFeature(context.mutations(), store, clusters, config, serverId, peers::isRaft),
+                        peers.comparison()::featureLevelOf),
+                new ConfigFeature(
+                        context.mutations(), store, clusters, config, serverId, servers::names, peers::isRaft),
                 events,
                 new MetricFeature(metrics, () -> {
                     storeGauges.run();

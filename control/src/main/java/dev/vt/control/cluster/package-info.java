@@ -1,5 +1,5 @@
 /**
- * The control plane itself: its event store, servers, configuration, backups, event stream, metrics and health. {@link
+ * The control plane itself: its event store, cluster record, servers, configuration, backups, event stream, metrics and health. {@link
  * dev.vt.control.cluster.ClusterDomain} wires the domain.
  */
 @NullMarked

@@ -14,6 +14,7 @@ import dev.vt.control.compute.log.LogFeature;
 import dev.vt.control.compute.log.LogForwarding;
 import dev.vt.control.compute.log.LogGauges;
 import dev.vt.control.compute.log.LogQueries;
+import dev.vt.control.compute.placement.InstanceGauges;
 import dev.vt.control.compute.placement.Instances;
 import dev.vt.control.compute.placement.NodePlans;
 import dev.vt.control.compute.placement.PlacementFeature;
@@ -195,7 +196,9 @@ public final class ComputeDomain {
     }
 
     public List<Runnable> gauges() {
-        return List.of(new LogGauges(cluster.metrics, fleet.nodes, fleet.heartbeats));
+        return List.of(
+                new InstanceGauges(cluster.metrics, context.state()),
+                new LogGauges(cluster.metrics, fleet.nodes, fleet.heartbeats));
     }
 
     private ClusterConfig.Limits limits() {

@@ -15,6 +15,7 @@ import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.KernelRollback;
 import dev.vt.control.fleet.node.NodeConditions;
 import dev.vt.control.fleet.node.NodeFeature;
+import dev.vt.control.fleet.node.NodeGauges;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.fleet.node.StartGauges;
@@ -52,7 +53,7 @@ public final class FleetDomain {
                 edges,
                 heartbeats,
                 presence,
-                cluster.authorities::inForce,
+                cluster.authorities::activeFingerprints,
                 peers.comparison()::followers,
                 cluster.serverId);
     }
@@ -110,7 +111,8 @@ public final class FleetDomain {
     }
 
     public List<Runnable> gauges() {
-        return List.of(new StartGauges(cluster.metrics, nodes, heartbeats));
+        return List.of(
+                new NodeGauges(cluster.metrics, context.state()), new StartGauges(cluster.metrics, nodes, heartbeats));
     }
 
     private ClusterConfig.Detection detection() {

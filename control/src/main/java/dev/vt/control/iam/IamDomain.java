@@ -9,9 +9,9 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.AuditFeature;
 import dev.vt.control.iam.audit.DenyAudits;
 import dev.vt.control.iam.audit.ReadAudits;
+import dev.vt.control.iam.auth.CallerCache;
 import dev.vt.control.iam.auth.CredentialChanges;
 import dev.vt.control.iam.auth.Gatekeeper;
-import dev.vt.control.iam.auth.KnownCallers;
 import dev.vt.control.iam.auth.Owners;
 import dev.vt.control.iam.auth.PasswordHash;
 import dev.vt.control.iam.auth.RateLimiter;
@@ -94,7 +94,7 @@ public final class IamDomain {
     /** Creates the gate that authenticates and authorizes every API call. */
     public Gate gate(CredentialChanges changes) {
         return new Gatekeeper(
-                new KnownCallers(authenticator, changes, context.clock()),
+                new CallerCache(authenticator, changes, context.clock()),
                 new Owners(context.state()),
                 limiter,
                 options.limits(),

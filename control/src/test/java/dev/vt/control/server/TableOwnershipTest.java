@@ -24,6 +24,13 @@ class TableOwnershipTest {
     private static final Pattern TABLE =
             Pattern.compile("(?:\\b(?:FROM|JOIN|UPDATE|INTO)\\s+|ListQuery\\.of\\(\\s*\")([a-z_0-9]+)");
 
+    /**
+     * The one exception. Authentication runs on every request, so it joins tokens with users, and members with orgs, instead of making a round
+     * trip for each. The packages that own those tables also import {@code iam.auth}, so calling their facades would create cycles.
+     */
+    private static final Set<String> AUTHENTICATOR_TABLES =
+            Set.of("tokens", "users", "org_members", "orgs", "service_principals");
+
     @Test
     void onlyTheOwningPackageNamesATable() throws IOException {
         Map<String, String> owners = owners();
@@ -37,7 +44,7 @@ class TableOwnershipTest {
                 String owner = owners.get(table.group(1));
                 if (reader.equals(owner)) {
                     own++;
-                } else if (owner != null) {
+                } else if (owner != null && !isException(source, table.group(1))) {
                     foreign.add(source.getFileName() + " reads " + table.group(1) + " of " + owner);
                 }
             }
@@ -45,6 +52,10 @@ class TableOwnershipTest {
 
         assertThat(own).as("queries that the scan recognized").isGreaterThan(100);
         assertThat(String.join("\n", foreign)).isEmpty();
+    }
+
+    private static boolean isException(Path source, String table) {
+        return source.endsWith("iam/auth/TokenAuthenticator.java") && AUTHENTICATOR_TABLES.contains(table);
     }
 
     private static Map<String, String> owners() {

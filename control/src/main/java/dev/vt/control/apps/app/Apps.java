@@ -7,6 +7,7 @@ import dev.vt.kernel.ProblemException;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
 
@@ -42,5 +43,12 @@ public final class Apps {
                 .bindArray("ids", String.class, ids)
                 .map((row, context) -> Map.entry(row.getString("id"), row.getString("name")))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Returns the ids of all deleted apps. */
+    public static Set<String> deletedIds(Handle handle) {
+        return handle.createQuery("SELECT id FROM apps WHERE deleted_at IS NOT NULL")
+                .mapTo(String.class)
+                .set();
     }
 }

@@ -1,6 +1,6 @@
 package dev.vt.control.apps.registry;
 
-import dev.vt.control.cluster.blob.BlobShelf;
+import dev.vt.control.cluster.blob.BlobServer;
 import dev.vt.control.cluster.blob.BlobTransport;
 import dev.vt.control.cluster.blob.BlobUpkeep;
 import dev.vt.control.cluster.blob.ReplicatedBlobs;
@@ -68,7 +68,7 @@ public final class RegistryFeature implements Feature {
         Others others = wiring.others();
         this.blobs = others == null
                 ? null
-                : new ReplicatedBlobs(store, others.group(), others.transport(), ReplicatedBlobs.Patience.DEFAULT);
+                : new ReplicatedBlobs(store, others.group(), others.transport(), ReplicatedBlobs.Timeouts.DEFAULT);
         Repositories repositories = new Repositories(wiring.state(), wiring.mutations(), wiring.leadership());
         this.service = new RegistryService(
                 store,
@@ -82,7 +82,11 @@ public final class RegistryFeature implements Feature {
                         repositories,
                         () -> wiring.dispatcher().get().mayBeStale()));
         this.upkeep = new BlobUpkeep(
-                wiring.state(), store, blobs, others == null ? limit -> true : others.newest(), wiring.clock());
+                new ReferencedBlobs(wiring.state()),
+                store,
+                blobs,
+                others == null ? limit -> true : others.newest(),
+                wiring.clock());
     }
 
     @Override
@@ -106,11 +110,11 @@ public final class RegistryFeature implements Feature {
     }
 
     /** Returns the blobs that other servers may request. Requires {@link Wiring#others}. */
-    public BlobShelf shelf() {
+    public BlobServer shelf() {
         if (blobs == null) {
             throw new IllegalStateException("blobs are not replicated in direct mode");
         }
-        return new BlobShelf(store, blobs);
+        return new BlobServer(store, blobs);
     }
 
     /**

@@ -151,7 +151,7 @@ final class Repositories implements RegistryCatalog {
             Map<String, Long> parts = new HashMap<>();
             manifest.blobs().forEach(blob -> parts.put(blob.digest().toString(), blob.size()));
             parts.put(manifest.digest().toString(), manifest.sizeBytes());
-            long more = Quotas.unheld(handle, orgId, Dimension.MAX_IMAGE_BYTES, parts);
+            long more = Quotas.uncounted(handle, orgId, Dimension.MAX_IMAGE_BYTES, parts);
             draft.require(Quotas.more(orgId, Map.of(Dimension.MAX_IMAGE_BYTES, more)));
             if (known.isEmpty()) {
                 draft.require(

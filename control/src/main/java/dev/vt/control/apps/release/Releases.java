@@ -1,11 +1,13 @@
 package dev.vt.control.apps.release;
 
+import dev.vt.control.apps.app.Apps;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.kernel.ProblemException;
 import dev.vt.manifest.Manifest;
 import java.util.Optional;
+import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
 /** The facade for releases. Thread-safe. */
@@ -60,5 +62,19 @@ public final class Releases {
                 .bind("id", id)
                 .map((row, context) -> Release.of(row))
                 .findOne();
+    }
+
+    /** Returns the index and platform digests of the images that the releases of existing apps use. Scans all releases. */
+    public static Set<String> imageDigests(Handle handle) {
+        // Read first, so that a concurrent change can only make the result too large.
+        Set<String> deletedApps = Apps.deletedIds(handle);
+        return handle.createQuery("""
+                        WITH live AS (SELECT image_digest, resolved_digests FROM releases WHERE app_id <> ALL(:deleted))
+                        SELECT image_digest FROM live
+                        UNION
+                        SELECT d.value ->> 'digest' FROM live, jsonb_array_elements(resolved_digests::jsonb) d""")
+                .bindArray("deleted", String.class, deletedApps)
+                .mapTo(String.class)
+                .set();
     }
 }

@@ -42,9 +42,9 @@ public final class BackupFeature implements Feature {
             String self,
             Clock clock) {
         ClusterBackups backups = new ClusterBackups(state);
-        BackupShelf shelf = new BackupShelf(directory, log, keys, replay);
-        this.handlers = new BackupHandlers(mutations, state, backups, shelf, reads, self);
-        this.reconciler = new BackupReconciler(backups, shelf, system, keep, self, clock);
+        BackupDirectory files = new BackupDirectory(directory, log, keys, replay);
+        this.handlers = new BackupHandlers(mutations, state, backups, files, reads, self);
+        this.reconciler = new BackupReconciler(backups, files, system, keep, self, clock);
     }
 
     @Override

@@ -38,7 +38,7 @@ final class BackupHandlers {
     private final Mutations mutations;
     private final StateReader state;
     private final ClusterBackups backups;
-    private final BackupShelf shelf;
+    private final BackupDirectory files;
     private final ReadAudits reads;
     private final String self;
     /** Allows one verification at a time, because each starts its own database. */
@@ -48,13 +48,13 @@ final class BackupHandlers {
             Mutations mutations,
             StateReader state,
             ClusterBackups backups,
-            BackupShelf shelf,
+            BackupDirectory files,
             ReadAudits reads,
             String self) {
         this.mutations = mutations;
         this.state = state;
         this.backups = backups;
-        this.shelf = shelf;
+        this.files = files;
         this.reads = reads;
         this.self = self;
     }
@@ -90,11 +90,11 @@ final class BackupHandlers {
         return mutations.run(
                 call,
                 draft -> {
-                    List<ClusterBackup> underWay = backups.in(ClusterBackup.Status.REQUESTED);
-                    if (!underWay.isEmpty()) {
+                    List<ClusterBackup> inProgress = backups.in(ClusterBackup.Status.REQUESTED);
+                    if (!inProgress.isEmpty()) {
                         draft.refuse(Problem.of(ErrorCode.SNAPSHOT_IN_PROGRESS, "a backup is already in progress")
-                                .withDetails(
-                                        Map.of("backup_id", underWay.getFirst().id())));
+                                .withDetails(Map.of(
+                                        "backup_id", inProgress.getFirst().id())));
                         return;
                     }
                     String id = draft.newId("cbak");
@@ -112,8 +112,8 @@ final class BackupHandlers {
     /** Verifies a backup. This works only on the server that created it, which has the only copy of the file. */
     private Reply verify(Call call) {
         ClusterBackup backup = find(call);
-        ClusterBackup.Made made = backup.made();
-        if (made == null || backup.status() != ClusterBackup.Status.SUCCEEDED) {
+        ClusterBackup.Summary summary = backup.summary();
+        if (summary == null || backup.status() != ClusterBackup.Status.SUCCEEDED) {
             throw new ProblemException(Problem.of(
                     ErrorCode.INVALID_STATE, "the backup is " + backup.status().wire()));
         }
@@ -129,13 +129,13 @@ final class BackupHandlers {
         try {
             reads.record(call, "cluster_backup.verify", backup.id());
             List<String> differences =
-                    shelf.has(backup.id()) ? shelf.verify(backup.id(), made) : List.of("the backup file is missing");
+                    files.has(backup.id()) ? files.verify(backup.id(), summary) : List.of("the backup file is missing");
             ObjectNode out = Json.object()
                     .put("server_id", self)
                     .put("backup_id", backup.id())
                     .put("clean", differences.isEmpty())
-                    .put("last_event_id", made.lastEventId())
-                    .put("chain_hash", made.chainHash());
+                    .put("last_event_id", summary.lastEventId())
+                    .put("chain_hash", summary.chainHash());
             ArrayNode list = out.putArray("differences");
             differences.forEach(list::add);
             return Reply.ok(out);

@@ -12,7 +12,7 @@ final class BackupPlanner {
      * @param succeeded the successful backups of all servers, oldest first
      * @param keep at least one
      */
-    static List<ClusterBackup> tooMany(List<ClusterBackup> succeeded, String serverId, int keep) {
+    static List<ClusterBackup> toPrune(List<ClusterBackup> succeeded, String serverId, int keep) {
         List<ClusterBackup> own = succeeded.stream()
                 .filter(backup -> serverId.equals(backup.serverId()))
                 .toList();

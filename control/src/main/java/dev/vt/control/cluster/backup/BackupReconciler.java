@@ -23,7 +23,7 @@ final class BackupReconciler implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(BackupReconciler.class);
 
     private final ClusterBackups backups;
-    private final BackupShelf shelf;
+    private final BackupDirectory files;
     private final SystemMutations system;
     private final IntSupplier keep;
     private final String self;
@@ -31,13 +31,13 @@ final class BackupReconciler implements Reconciler {
 
     BackupReconciler(
             ClusterBackups backups,
-            BackupShelf shelf,
+            BackupDirectory files,
             SystemMutations system,
             IntSupplier keep,
             String self,
             Clock clock) {
         this.backups = backups;
-        this.shelf = shelf;
+        this.files = files;
         this.system = system;
         this.keep = keep;
         this.self = self;
@@ -64,25 +64,25 @@ final class BackupReconciler implements Reconciler {
         List<ClusterBackup> requested = backups.in(Status.REQUESTED);
         List<String> problems = new ArrayList<>();
         for (ClusterBackup backup : requested) {
-            append(backup, make(backup), problems);
+            append(backup, create(backup), problems);
         }
         List<ClusterBackup> succeeded = backups.in(Status.SUCCEEDED);
-        List<ClusterBackup> old = BackupPlanner.tooMany(succeeded, self, keep.getAsInt());
+        List<ClusterBackup> old = BackupPlanner.toPrune(succeeded, self, keep.getAsInt());
         old.forEach(backup -> append(backup, ClusterBackupEvents.pruned(backup.id()), problems));
         sweep();
         return new ReconcileReport(
                 requested.size() + succeeded.size(), requested.size() + old.size() - problems.size(), problems);
     }
 
-    private NewEvent make(ClusterBackup backup) {
+    private NewEvent create(ClusterBackup backup) {
         try {
-            ClusterBackup.Made made = shelf.make(backup.id(), clock.instant());
+            ClusterBackup.Summary summary = files.create(backup.id(), clock.instant());
             log.info(
                     "control plane backed up backup={} event={} bytes={}",
                     backup.id(),
-                    made.lastEventId(),
-                    made.sizeBytes());
-            return ClusterBackupEvents.succeeded(backup.id(), self, made);
+                    summary.lastEventId(),
+                    summary.sizeBytes());
+            return ClusterBackupEvents.succeeded(backup.id(), self, summary);
         } catch (IOException | EventStoreException e) {
             log.error("cannot create a backup backup={}", backup.id(), e);
             return ClusterBackupEvents.failed(backup.id(), self, e.getClass().getSimpleName());
@@ -109,7 +109,7 @@ final class BackupReconciler implements Reconciler {
                 .map(ClusterBackup::id)
                 .collect(Collectors.toSet());
         try {
-            shelf.keepOnly(named);
+            files.keepOnly(named);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot remove old backups", e);
         }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param note the requester's note; may be empty
  * @param serverId the server whose data directory holds the file; null until the backup is attempted
  * @param reason why it failed; null unless it failed
- * @param made the contents of the file; null unless it succeeded
+ * @param summary the contents of the file; null unless it succeeded
  */
 record ClusterBackup(
         AggregateRow row,
@@ -22,7 +22,7 @@ record ClusterBackup(
         String note,
         @Nullable String serverId,
         @Nullable String reason,
-        @Nullable Made made) {
+        @Nullable Summary summary) {
     enum Status {
         /** The leader has not created it yet. */
         REQUESTED,
@@ -48,7 +48,7 @@ record ClusterBackup(
      * @param lastEventId the newest event in the file
      * @param chainHash the chain hash of that event
      */
-    record Made(long sizeBytes, String sha256, long lastEventId, String chainHash, long events, long sideRecords) {}
+    record Summary(long sizeBytes, String sha256, long lastEventId, String chainHash, long events, long sideRecords) {}
 
     static AggregateKey key(String id) {
         return new AggregateKey("cluster_backup", id);
@@ -64,7 +64,7 @@ record ClusterBackup(
                 row.getString("reason"),
                 chain == null
                         ? null
-                        : new Made(
+                        : new Summary(
                                 row.getLong("size_bytes"),
                                 row.getString("sha256"),
                                 row.getLong("archived_event_id"),
@@ -88,13 +88,13 @@ record ClusterBackup(
         if (reason != null) {
             out.put("reason", reason);
         }
-        if (made != null) {
-            out.put("size_bytes", made.sizeBytes())
-                    .put("sha256", made.sha256())
-                    .put("last_event_id", made.lastEventId())
-                    .put("chain_hash", made.chainHash())
-                    .put("events", made.events())
-                    .put("side_records", made.sideRecords());
+        if (summary != null) {
+            out.put("size_bytes", summary.sizeBytes())
+                    .put("sha256", summary.sha256())
+                    .put("last_event_id", summary.lastEventId())
+                    .put("chain_hash", summary.chainHash())
+                    .put("events", summary.events())
+                    .put("side_records", summary.sideRecords());
         }
         return out;
     }

@@ -21,19 +21,19 @@ final class ClusterBackupEvents {
         return event(id, CREATED, payload);
     }
 
-    static NewEvent succeeded(String id, String serverId, ClusterBackup.Made made) {
+    static NewEvent succeeded(String id, String serverId, ClusterBackup.Summary summary) {
         return event(
                 id,
                 STATUS_CHANGED,
                 Json.object()
                         .put("status", "succeeded")
                         .put("server_id", serverId)
-                        .put("size_bytes", made.sizeBytes())
-                        .put("sha256", made.sha256())
-                        .put("last_event_id", made.lastEventId())
-                        .put("chain_hash", made.chainHash())
-                        .put("events", made.events())
-                        .put("side_records", made.sideRecords()));
+                        .put("size_bytes", summary.sizeBytes())
+                        .put("sha256", summary.sha256())
+                        .put("last_event_id", summary.lastEventId())
+                        .put("chain_hash", summary.chainHash())
+                        .put("events", summary.events())
+                        .put("side_records", summary.sideRecords()));
     }
 
     static NewEvent failed(String id, String serverId, String reason) {

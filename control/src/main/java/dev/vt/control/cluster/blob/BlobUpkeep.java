@@ -1,6 +1,5 @@
 package dev.vt.control.cluster.blob;
 
-import dev.vt.control.framework.resource.StateReader;
 import dev.vt.images.OciDigest;
 import dev.vt.images.registry.BlobRef;
 import dev.vt.images.registry.RegistryStore;
@@ -36,21 +35,21 @@ public final class BlobUpkeep implements AutoCloseable {
     }
 
     private static final Logger log = LoggerFactory.getLogger(BlobUpkeep.class);
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
-    private static final Duration LOOK_AT_ALL = Duration.ofMinutes(1);
-    private static final Duration COLLECT = Duration.ofHours(1);
-    private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration FULL_SCAN_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration COLLECT_INTERVAL = Duration.ofHours(1);
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
     /**
      * The grace period for unreferenced blobs. A push takes at most a minute from its first blob check to its event,
      * but the client's uploads may take much longer.
      */
-    static final Duration KEPT_UNNAMED = Duration.ofDays(1);
+    static final Duration GRACE_PERIOD = Duration.ofDays(1);
 
     private static final int WINDOW = 16;
 
-    private final StateReader state;
+    private final BlobReferences references;
     private final RegistryStore store;
-    private final @Nullable BlobFetch fetch;
+    private final @Nullable BlobFetcher fetch;
     private final Confirmation newest;
     private final Clock clock;
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -60,10 +59,14 @@ public final class BlobUpkeep implements AutoCloseable {
 
     /** @param blobs null for a single server, which has no peers to fetch from */
     public BlobUpkeep(
-            StateReader state, RegistryStore store, @Nullable ReplicatedBlobs blobs, Confirmation newest, Clock clock) {
-        this.state = state;
+            BlobReferences references,
+            RegistryStore store,
+            @Nullable ReplicatedBlobs blobs,
+            Confirmation newest,
+            Clock clock) {
+        this.references = references;
         this.store = store;
-        this.fetch = blobs == null ? null : blobs.fetching();
+        this.fetch = blobs == null ? null : blobs.fetcher();
         this.newest = newest;
         this.clock = clock;
     }
@@ -82,18 +85,18 @@ public final class BlobUpkeep implements AutoCloseable {
                     boolean all = System.nanoTime() - nextAll >= 0;
                     catchUp(all);
                     if (all) {
-                        nextAll = System.nanoTime() + LOOK_AT_ALL.toNanos();
+                        nextAll = System.nanoTime() + FULL_SCAN_INTERVAL.toNanos();
                     }
                     if (System.nanoTime() - nextCollect >= 0) {
-                        nextCollect = System.nanoTime() + LOOK_AT_ALL.toNanos();
+                        nextCollect = System.nanoTime() + FULL_SCAN_INTERVAL.toNanos();
                         if (collect().isPresent()) {
-                            nextCollect = System.nanoTime() + COLLECT.toNanos();
+                            nextCollect = System.nanoTime() + COLLECT_INTERVAL.toNanos();
                         }
                     }
                 } catch (RuntimeException e) {
                     log.warn("cannot reconcile the registry's blobs, trying again", e);
                 }
-            } while (!closing.await(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS));
+            } while (!closing.await(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -107,38 +110,35 @@ public final class BlobUpkeep implements AutoCloseable {
         if (fetch == null) {
             return;
         }
-        long changed =
-                state.read(handle -> handle.createQuery("SELECT COALESCE(MAX(last_event_id), 0) FROM repositories")
-                        .mapTo(Long.class)
-                        .one());
+        long changed = references.lastChange();
         long after = all ? 0 : seen;
         if (changed <= after) {
             return;
         }
-        List<BlobRef> named = state.read(handle -> NamedBlobs.of(handle, after, clock.instant()));
+        List<BlobRef> referenced = references.find(after, clock.instant());
         seen = changed;
-        int lacking = 0;
-        Deque<CompletableFuture<Boolean>> coming = new ArrayDeque<>();
-        for (BlobRef blob : named) {
+        int missing = 0;
+        Deque<CompletableFuture<Boolean>> transfers = new ArrayDeque<>();
+        for (BlobRef blob : referenced) {
             if (closing.getCount() == 0) {
                 return;
             }
             if (store.file(blob.digest()).isEmpty()) {
-                coming.add(fetch.start(blob));
+                transfers.add(fetch.start(blob));
             }
-            if (coming.size() >= WINDOW && !isHere(coming.remove())) {
-                lacking++;
+            if (transfers.size() >= WINDOW && !awaitFetched(transfers.remove())) {
+                missing++;
             }
         }
-        for (CompletableFuture<Boolean> each : coming) {
-            lacking += isHere(each) ? 0 : 1;
+        for (CompletableFuture<Boolean> each : transfers) {
+            missing += awaitFetched(each) ? 0 : 1;
         }
-        if (lacking > 0) {
-            log.warn("referenced blobs are not available on any reachable server blobs={}", lacking);
+        if (missing > 0) {
+            log.warn("referenced blobs are not available on any reachable server blobs={}", missing);
         }
     }
 
-    private static boolean isHere(CompletableFuture<Boolean> fetched) {
+    private static boolean awaitFetched(CompletableFuture<Boolean> fetched) {
         try {
             return fetched.join();
         } catch (CompletionException e) {
@@ -149,15 +149,14 @@ public final class BlobUpkeep implements AutoCloseable {
 
     /** Deletes unreferenced blobs and returns their number, or empty if the views cannot be confirmed as up to date. */
     OptionalInt collect() throws InterruptedException {
-        Instant before = clock.instant().minus(KEPT_UNNAMED);
-        if (!newest.confirm(CONFIRM_WITHIN)) {
+        Instant before = clock.instant().minus(GRACE_PERIOD);
+        if (!newest.confirm(CONFIRM_TIMEOUT)) {
             return OptionalInt.empty();
         }
-        Set<OciDigest> named = state.read(handle -> NamedBlobs.of(handle, 0, before)).stream()
-                .map(BlobRef::digest)
-                .collect(Collectors.toUnmodifiableSet());
+        Set<OciDigest> referenced =
+                references.find(0, before).stream().map(BlobRef::digest).collect(Collectors.toUnmodifiableSet());
         try {
-            int gone = store.collect(named, before);
+            int gone = store.collect(referenced, before);
             if (gone > 0) {
                 log.info("deleted unreferenced blobs files={}", gone);
             }

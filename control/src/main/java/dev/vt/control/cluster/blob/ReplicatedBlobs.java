@@ -48,36 +48,36 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
     /**
      * The timeouts of replication.
      *
-     * @param answers for asking other servers which blobs they have
-     * @param content for fetching blobs from another server
-     * @param majority for replicating a push to a majority of voters
+     * @param query for asking other servers which blobs they have
+     * @param fetch for fetching blobs from another server
+     * @param replicate for replicating a push to a majority of voters
      */
-    public record Patience(Duration answers, Duration content, Duration majority) {
+    public record Timeouts(Duration query, Duration fetch, Duration replicate) {
         /** Their sum is below the 60 s that a forwarded request waits for the leader. */
-        public static final Patience DEFAULT =
-                new Patience(Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(30));
+        public static final Timeouts DEFAULT =
+                new Timeouts(Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(30));
     }
 
     private static final Logger log = LoggerFactory.getLogger(ReplicatedBlobs.class);
-    private static final Duration SPREAD_WITHIN = Duration.ofMinutes(30);
-    private static final int SPREADING_AT_ONCE = 64;
+    private static final Duration SPREAD_TIMEOUT = Duration.ofMinutes(30);
+    private static final int MAX_CONCURRENT_SPREADS = 64;
 
     private final RegistryStore store;
     private final Group group;
     private final BlobTransport transport;
-    private final Patience patience;
-    private final BlobFetch fetch;
-    private final Semaphore spreading = new Semaphore(SPREADING_AT_ONCE);
+    private final Timeouts timeouts;
+    private final BlobFetcher fetch;
+    private final Semaphore spreading = new Semaphore(MAX_CONCURRENT_SPREADS);
 
-    public ReplicatedBlobs(RegistryStore store, Group group, BlobTransport transport, Patience patience) {
+    public ReplicatedBlobs(RegistryStore store, Group group, BlobTransport transport, Timeouts timeouts) {
         this.store = store;
         this.group = group;
         this.transport = transport;
-        this.patience = patience;
-        this.fetch = new BlobFetch(store, group::others, transport);
+        this.timeouts = timeouts;
+        this.fetch = new BlobFetcher(store, group::others, transport);
     }
 
-    BlobFetch fetching() {
+    BlobFetcher fetcher() {
         return fetch;
     }
 
@@ -110,7 +110,7 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
         for (Server server : others) {
             Thread.ofVirtual().name("blob-question").start(() -> answers.add(find(server, repository, digests)));
         }
-        long deadline = System.nanoTime() + patience.answers().toNanos();
+        long deadline = System.nanoTime() + timeouts.query().toNanos();
         for (int i = 0; i < others.size(); i++) {
             Map<OciDigest, Long> answer = poll(answers, deadline);
             if (answer == null) {
@@ -134,12 +134,12 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
 
     @Override
     public boolean fetch(List<BlobRef> blobs) {
-        List<CompletableFuture<Boolean>> coming =
+        List<CompletableFuture<Boolean>> transfers =
                 blobs.stream().map(fetch::start).toList();
-        long deadline = System.nanoTime() + patience.content().toNanos();
+        long deadline = System.nanoTime() + timeouts.fetch().toNanos();
         try {
             boolean all = true;
-            for (CompletableFuture<Boolean> each : coming) {
+            for (CompletableFuture<Boolean> each : transfers) {
                 all &= each.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
             }
             return all;
@@ -166,9 +166,9 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
         if (have < needed) {
             asked.forEach(server -> Thread.ofVirtual()
                     .name("blob-keep")
-                    .start(() -> answers.add(keeps(server, blobs, patience.majority()))));
+                    .start(() -> answers.add(keeps(server, blobs, timeouts.replicate()))));
         }
-        long deadline = System.nanoTime() + patience.majority().toNanos();
+        long deadline = System.nanoTime() + timeouts.replicate().toNanos();
         for (int left = asked.size(); have < needed; left--) {
             Boolean kept = left == 0 ? null : poll(answers, deadline);
             if (kept == null) {
@@ -187,7 +187,7 @@ public final class ReplicatedBlobs implements BlobPeers, AutoCloseable {
             }
             Thread.ofVirtual().name("blob-spread").start(() -> {
                 try {
-                    keeps(server, List.of(blob), SPREAD_WITHIN);
+                    keeps(server, List.of(blob), SPREAD_TIMEOUT);
                 } finally {
                     spreading.release();
                 }

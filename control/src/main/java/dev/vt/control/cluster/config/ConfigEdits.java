@@ -1,7 +1,7 @@
 package dev.vt.control.cluster.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;

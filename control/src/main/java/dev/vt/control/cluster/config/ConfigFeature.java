@@ -1,6 +1,6 @@
 package dev.vt.control.cluster.config;
 
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -8,7 +8,9 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Registers the configuration. It must be registered before any feature whose projection reads the configuration. */
 public final class ConfigFeature implements Feature {
@@ -16,6 +18,7 @@ public final class ConfigFeature implements Feature {
 
     /**
      * @param serverId this server's id
+     * @param serverNames the names of all servers, by id
      * @param raft whether the log is in Raft mode
      */
     public ConfigFeature(
@@ -24,9 +27,10 @@ public final class ConfigFeature implements Feature {
             Clusters clusters,
             ConfigWatch watch,
             String serverId,
+            Supplier<SortedMap<String, String>> serverNames,
             BooleanSupplier raft) {
         ConfigRevisions revisions = new ConfigRevisions(state);
-        ConfigStatus status = new ConfigStatus(state, revisions, watch, serverId);
+        ConfigStatus status = new ConfigStatus(serverNames, revisions, watch, serverId);
         this.handlers = new ConfigHandlers(mutations, clusters, revisions, watch, raft, status);
     }
 

@@ -31,7 +31,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
     private static final int MAX_TEXTS = 8;
 
     /** A validation error. It never quotes the value. */
-    record Wrong(String code, String message) {}
+    record Invalid(String code, String message) {}
 
     static ConfigKey of(String section, RecordComponent component) {
         Key rules = Objects.requireNonNull(component.getAnnotation(Key.class), "no @Key on " + component);
@@ -53,7 +53,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         return component.getType();
     }
 
-    JsonNode byDefault() {
+    JsonNode defaultValue() {
         if (type() == boolean.class) {
             return BooleanNode.valueOf(rules.value() == 1);
         }
@@ -71,14 +71,14 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
     }
 
     /** Validates a value. Returns empty if it is valid. */
-    Optional<Wrong> wrong(JsonNode value) {
+    Optional<Invalid> validate(JsonNode value) {
         if (type() == boolean.class) {
             return value.isBoolean() ? Optional.empty() : wrongType("true or false");
         }
         if (type() == String.class && !rules.form().isEmpty()) {
             return value.isTextual() && value.asText().matches(rules.form())
                     ? Optional.empty()
-                    : Optional.of(new Wrong("not_allowed", "must be a string that matches " + rules.form()));
+                    : Optional.of(new Invalid("not_allowed", "must be a string that matches " + rules.form()));
         }
         if (type() == String.class) {
             return value.isTextual() ? word(value) : wrongType("one of " + words());
@@ -99,38 +99,38 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
                 value.canConvertToLong() && value.longValue() >= rules.min() && value.longValue() <= rules.max();
         return inRange
                 ? Optional.empty()
-                : Optional.of(new Wrong("out_of_range", "must be from " + rules.min() + " to " + rules.max()));
+                : Optional.of(new Invalid("out_of_range", "must be from " + rules.min() + " to " + rules.max()));
     }
 
-    private Optional<Wrong> word(JsonNode value) {
+    private Optional<Invalid> word(JsonNode value) {
         return words().contains(value.asText())
                 ? Optional.empty()
-                : Optional.of(new Wrong("not_allowed", "must be one of " + words()));
+                : Optional.of(new Invalid("not_allowed", "must be one of " + words()));
     }
 
-    private Optional<Wrong> list(JsonNode values) {
+    private Optional<Invalid> list(JsonNode values) {
         if (!rules.form().isEmpty()) {
             return texts(values);
         }
         Set<String> seen = new HashSet<>();
         for (JsonNode value : values) {
             if (!value.isTextual() || !words().contains(value.asText()) || !seen.add(value.asText())) {
-                return Optional.of(new Wrong("not_allowed", "may contain only " + words() + ", each at most once"));
+                return Optional.of(new Invalid("not_allowed", "may contain only " + words() + ", each at most once"));
             }
         }
-        return seen.isEmpty() ? Optional.of(new Wrong("not_allowed", "must not be empty")) : Optional.empty();
+        return seen.isEmpty() ? Optional.of(new Invalid("not_allowed", "must not be empty")) : Optional.empty();
     }
 
     /**
      * Validates a list of strings, which may be empty. The text before the first {@code =} is the entry's name and must
      * be unique.
      */
-    private Optional<Wrong> texts(JsonNode values) {
+    private Optional<Invalid> texts(JsonNode values) {
         Set<String> names = new HashSet<>();
         for (JsonNode value : values) {
             boolean fits = value.isTextual() && value.asText().matches(rules.form());
             if (!fits || !names.add(value.asText().replaceFirst("=.*$", "")) || names.size() > MAX_TEXTS) {
-                return Optional.of(new Wrong(
+                return Optional.of(new Invalid(
                         "not_allowed",
                         "must contain at most " + MAX_TEXTS + " distinct strings that match " + rules.form()));
             }
@@ -144,7 +144,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
     }
 
     /** Validates a list of integers, which may be empty. */
-    private Optional<Wrong> numbers(JsonNode values) {
+    private Optional<Invalid> numbers(JsonNode values) {
         Set<Integer> seen = new HashSet<>();
         for (JsonNode value : values) {
             boolean inRange = value.isIntegralNumber()
@@ -152,7 +152,7 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
                     && value.intValue() >= rules.min()
                     && value.intValue() <= rules.max();
             if (!inRange || !seen.add(value.intValue()) || seen.size() > MAX_NUMBERS) {
-                return Optional.of(new Wrong(
+                return Optional.of(new Invalid(
                         "not_allowed",
                         "must contain at most " + MAX_NUMBERS + " distinct integers from " + rules.min() + " to "
                                 + rules.max()));
@@ -165,8 +165,8 @@ record ConfigKey(String section, String name, RecordComponent component, Key rul
         return new TreeSet<>(List.of(rules.oneOf()));
     }
 
-    private static Optional<Wrong> wrongType(String wanted) {
-        return Optional.of(new Wrong("invalid_type", "must be " + wanted));
+    private static Optional<Invalid> wrongType(String wanted) {
+        return Optional.of(new Invalid("invalid_type", "must be " + wanted));
     }
 
     /** Converts a validated JSON value to the component's type. */

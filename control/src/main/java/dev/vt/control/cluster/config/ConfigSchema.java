@@ -121,7 +121,7 @@ final class ConfigSchema {
                             keys.stream().map(ConfigKey::name).sorted().toList();
                     violations.add(unknown(section + "." + member.getKey(), member.getKey(), known, section + "."));
                 } else {
-                    key.wrong(member.getValue())
+                    key.validate(member.getValue())
                             .ifPresent(wrong ->
                                     violations.add(new Violation(wrong.code(), key.path(), wrong.message(), null)));
                 }
@@ -146,7 +146,7 @@ final class ConfigSchema {
             ObjectNode members = out.putObject(section);
             for (ConfigKey key : keys) {
                 JsonNode given = document.path(section).path(key.name());
-                members.set(key.name(), given.isMissingNode() ? key.byDefault() : given);
+                members.set(key.name(), given.isMissingNode() ? key.defaultValue() : given);
             }
         });
         return out;
@@ -160,8 +160,8 @@ final class ConfigSchema {
         ObjectNode known = complete(document);
         for (ConfigKey key : keys()) {
             ObjectNode section = (ObjectNode) known.get(key.section());
-            if (key.wrong(section.get(key.name())).isPresent()) {
-                section.set(key.name(), key.byDefault());
+            if (key.validate(section.get(key.name())).isPresent()) {
+                section.set(key.name(), key.defaultValue());
             }
         }
         return build(known);

@@ -23,11 +23,11 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
      *
      * @param revision 0 if the configuration was never set
      */
-    record InForce(long revision, ClusterConfig config) {}
+    record Active(long revision, ClusterConfig config) {}
 
     private final ConfigRevisions revisions;
     private final LogWatch watch;
-    private volatile InForce inForce = new InForce(0, ClusterConfig.DEFAULT);
+    private volatile Active active = new Active(0, ClusterConfig.DEFAULT);
     /** The configuration at start-up, which still applies for keys that require a restart. */
     private volatile ClusterConfig atStart = ClusterConfig.DEFAULT;
 
@@ -39,13 +39,13 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
     /** Loads the current configuration and starts following changes. Call it once, after the store is open. */
     public void start() {
         refresh();
-        atStart = inForce.config();
+        atStart = active.config();
         watch.start();
     }
 
     @Override
     public ClusterConfig get() {
-        return inForce.config();
+        return active.config();
     }
 
     /**
@@ -58,13 +58,13 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
                 .orElse(ClusterConfig.DEFAULT);
     }
 
-    InForce inForce() {
-        return inForce;
+    Active active() {
+        return active;
     }
 
     /** Returns the changed keys that take effect only when this server restarts. */
     List<String> awaitingRestart() {
-        ClusterConfig now = inForce.config();
+        ClusterConfig now = active.config();
         ClusterConfig then = atStart;
         return ConfigSchema.keys().stream()
                 .filter(key -> key.rules().restart())
@@ -77,8 +77,8 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
     /** Loads the newest revision immediately, for a caller that has just committed one. */
     synchronized void refresh() {
         Optional<ConfigRevision> newest = revisions.newest();
-        if (newest.isPresent() && newest.get().revision() > inForce.revision()) {
-            inForce = new InForce(
+        if (newest.isPresent() && newest.get().revision() > active.revision()) {
+            active = new Active(
                     newest.get().revision(), ConfigSchema.lenient(newest.get().document()));
             log.info("configuration applied revision={}", newest.get().revision());
         }

@@ -1,6 +1,8 @@
 package dev.vt.control.cluster.membership;
 
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.metadata.ClusterProjection;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -29,7 +31,7 @@ public final class ClusterFeature implements Feature {
      * @param group the Raft group; null in direct mode
      * @param config the active Raft configuration
      * @param diverged whether a server's state has diverged, so that it must be reseeded
-     * @param understands the feature level that another server supports; 0 if it has not reported recently
+     * @param featureLevelOf the feature level that another server supports; 0 if it has not reported recently
      */
     public ClusterFeature(
             Mutations mutations,
@@ -43,12 +45,12 @@ public final class ClusterFeature implements Feature {
             String self,
             Clock clock,
             Predicate<String> diverged,
-            ToIntFunction<String> understands) {
+            ToIntFunction<String> featureLevelOf) {
         Servers servers = new Servers(state);
         this.handlers =
                 new ClusterHandlers(mutations, state, clusters, servers, maintenance, reads, group, config, self);
         List<Reconciler> all = new ArrayList<>();
-        all.add(new FeatureLevelReconciler(state, clusters, system, FeatureLevels.SUPPORTED, understands));
+        all.add(new FeatureLevelReconciler(state, clusters, system, FeatureLevels.SUPPORTED, featureLevelOf));
         if (group != null) {
             all.add(new MembershipController(
                     group, servers, system, self, config, clock, new SecureRandom()::nextDouble, diverged));

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.membership.ServerDecider.Command;
 import dev.vt.control.cluster.membership.Servers.Server;
+import dev.vt.control.cluster.metadata.Cluster;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.ca.Authorities;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;

@@ -1,5 +1,7 @@
 package dev.vt.control.cluster.membership;
 
+import dev.vt.control.cluster.metadata.Cluster;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;

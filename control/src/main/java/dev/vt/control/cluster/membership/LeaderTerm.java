@@ -1,6 +1,8 @@
 package dev.vt.control.cluster.membership;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.cluster.metadata.Cluster;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.Leadership;
 import dev.vt.eventlog.Actor;
 import dev.vt.eventlog.AppendResult;
@@ -60,6 +62,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
     private final Self self;
     private final EventLog eventLog;
     private final Clusters clusters;
+    private final Servers servers;
     private final BooleanSupplier holdsLock;
     private final Clock clock;
     private final IdSource ids;
@@ -75,6 +78,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
             Self self,
             EventLog eventLog,
             Clusters clusters,
+            Servers servers,
             BooleanSupplier holdsLock,
             Clock clock,
             IdSource ids,
@@ -82,6 +86,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
         this.self = self;
         this.eventLog = eventLog;
         this.clusters = clusters;
+        this.servers = servers;
         this.holdsLock = holdsLock;
         this.clock = clock;
         this.ids = ids;
@@ -117,14 +122,14 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
     private void watch() {
         try {
             do {
-                look();
+                poll();
             } while (!closing.await(POLL.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void look() {
+    private void poll() {
         boolean leads = holdsLock.getAsBoolean();
         if (!leads && epoch > 0) {
             log.warn("leadership lost epoch={}", epoch);
@@ -157,7 +162,7 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
             events.add(created(clusterId));
         }
         // This applies to the first server, a server restored from a backup, and one that takes over a shared database.
-        if (!clusters.hasServer(self.serverId())) {
+        if (servers.find(self.serverId()).isEmpty()) {
             events.add(joined());
         }
         ObjectNode term = Json.object().put("server_id", self.serverId()).put("epoch", current + 1);

@@ -31,13 +31,13 @@ import org.slf4j.LoggerFactory;
  * Reconciles the Raft group with the server records. It adds joined servers as observers, promotes observers that have
  * caught up until there are enough voters, demotes ineligible voters, and removes servers that left or failed. It makes
  * one change at a time, the most urgent first, and records the result. A failed change is retried with backoff
- * ({@link Retry}).
+ * ({@link Backoff}).
  */
 final class MembershipController implements Reconciler {
     private static final Logger log = LoggerFactory.getLogger(MembershipController.class);
     private static final Duration UNREACHABLE_AFTER = Duration.ofSeconds(15);
-    private static final int DETAIL = 500;
-    private static final Duration CHANGE_WITHIN = Duration.ofSeconds(60);
+    private static final int MAX_DETAIL_LENGTH = 500;
+    private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(60);
 
     private final Supplier<RaftMembership> group;
     private final Servers servers;
@@ -48,7 +48,7 @@ final class MembershipController implements Reconciler {
     private final DoubleSupplier random;
     private final Predicate<String> diverged;
     /** The backoff of {@link #tried}. Both are used only by the reconciler's thread. */
-    private Retry retry = Retry.NONE;
+    private Backoff backoff = Backoff.NONE;
 
     private String problem = "";
     private Optional<Step> tried = Optional.empty();
@@ -81,7 +81,7 @@ final class MembershipController implements Reconciler {
 
     @Override
     public Duration period() {
-        return retry.until(clock.instant(), config.get().compareEvery());
+        return backoff.until(clock.instant(), config.get().compareEvery());
     }
 
     @Override
@@ -105,24 +105,24 @@ final class MembershipController implements Reconciler {
                 config.get().removeFailedAfter());
         if (failed.isPresent()) {
             // The event triggers another run, which removes the server from the group.
-            return ReconcileReport.of(known.size(), changed + giveUp(failed.get()));
+            return ReconcileReport.of(known.size(), changed + removeFailed(failed.get()));
         }
         Optional<Step> step = plan.next();
         if (!step.equals(tried)) {
-            retry = Retry.NONE;
+            backoff = Backoff.NONE;
             tried = step;
         }
-        if (step.isEmpty() || !retry.isDue(clock.instant())) {
+        if (step.isEmpty() || !backoff.isDue(clock.instant())) {
             return ReconcileReport.of(known.size(), changed);
         }
         try {
             change(membership, seen, step.get());
         } catch (MembershipException e) {
-            retry = retry.failed(clock.instant(), random.getAsDouble());
+            backoff = backoff.failed(clock.instant(), random.getAsDouble());
             problem = step.get() + ": " + e.getMessage();
             return new ReconcileReport(known.size(), changed, List.of(problem));
         }
-        retry = Retry.NONE;
+        backoff = Backoff.NONE;
         return ReconcileReport.of(known.size(), changed + 1 + record(membership, membership.current(), servers.live()));
     }
 
@@ -145,10 +145,10 @@ final class MembershipController implements Reconciler {
 
     private void change(RaftMembership membership, Membership seen, Step step) {
         switch (step) {
-            case Step.Add(String id, String address) -> membership.addObserver(seen, id, address, CHANGE_WITHIN);
-            case Step.Promote(String id) -> membership.promote(seen, id, CHANGE_WITHIN);
-            case Step.Demote(String id) -> membership.demote(seen, id, CHANGE_WITHIN);
-            case Step.Remove(String id) -> membership.remove(seen, id, CHANGE_WITHIN);
+            case Step.Add(String id, String address) -> membership.addObserver(seen, id, address, CHANGE_TIMEOUT);
+            case Step.Promote(String id) -> membership.promote(seen, id, CHANGE_TIMEOUT);
+            case Step.Demote(String id) -> membership.demote(seen, id, CHANGE_TIMEOUT);
+            case Step.Remove(String id) -> membership.remove(seen, id, CHANGE_TIMEOUT);
             case Step.HandOver(String to) ->
                 membership.transferLeadership(to, config.get().transferWithin());
         }
@@ -202,7 +202,7 @@ final class MembershipController implements Reconciler {
         if (!id.equals(self)) {
             return "";
         }
-        return retry.isStuck() ? "membership_stuck" : tooFew ? "voters_below_desired" : "";
+        return backoff.isStuck() ? "membership_stuck" : tooFew ? "voters_below_desired" : "";
     }
 
     private ObjectNode state(String state, String condition) {
@@ -211,7 +211,7 @@ final class MembershipController implements Reconciler {
             case "" -> payload;
             case "membership_stuck" ->
                 payload.put("reason_code", condition)
-                        .put("detail", problem.substring(0, Math.min(DETAIL, problem.length())));
+                        .put("detail", problem.substring(0, Math.min(MAX_DETAIL_LENGTH, problem.length())));
             case "voters_below_desired" ->
                 payload.put("reason_code", condition)
                         .put("detail", "fewer servers may have a vote than raft.desired_voters: join one, or lower it");
@@ -223,7 +223,7 @@ final class MembershipController implements Reconciler {
         };
     }
 
-    private int giveUp(Server server) {
+    private int removeFailed(Server server) {
         log.warn("removing a failed server server={}", server.id());
         SystemMutations.Outcome outcome = system.asSystem(
                 "membership",

@@ -83,7 +83,7 @@ record MembershipPlan(
         return voters.stream()
                 .sorted(Comparator.comparing((String id) -> id.equals(self))
                         .thenComparing(this::reaches)
-                        .thenComparing(id -> !isDoubled(id))
+                        .thenComparing(id -> !sharesZone(id))
                         .thenComparing(Comparator.reverseOrder()))
                 .flatMap(id -> withoutVote(id, new Step.Demote(id)).stream())
                 .findFirst();
@@ -99,21 +99,21 @@ record MembershipPlan(
                 .map(Membership.Member::id)
                 .filter(id -> up.getOrDefault(id, Duration.ZERO).compareTo(config.promoteAfterUp()) >= 0)
                 .filter(id -> lag.getOrDefault(id, Long.MAX_VALUE) <= config.promoteMaxLag())
-                .min(Comparator.<String, Boolean>comparing(id -> !bringsZone(id))
+                .min(Comparator.<String, Boolean>comparing(id -> !addsZone(id))
                         .thenComparing(lag::get)
                         .thenComparing(Comparator.naturalOrder()))
                 .map(Step.Promote::new);
     }
 
     /** Returns whether the server has a zone that no voter is in. */
-    private boolean bringsZone(String id) {
+    private boolean addsZone(String id) {
         String zone = zone(id);
         return !zone.isEmpty()
                 && seen.voters().stream().noneMatch(voter -> zone(voter.id()).equals(zone));
     }
 
     /** Returns whether another voter is in the server's zone. */
-    private boolean isDoubled(String id) {
+    private boolean sharesZone(String id) {
         String zone = zone(id);
         return !zone.isEmpty()
                 && seen.voters().stream()

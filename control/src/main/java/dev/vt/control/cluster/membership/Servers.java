@@ -2,6 +2,7 @@ package dev.vt.control.cluster.membership;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.cluster.metadata.Cluster;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
@@ -15,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The facade for servers: looks them up and builds their events. Thread-safe. */
@@ -62,6 +65,13 @@ public final class Servers {
                         row.getString("zone"),
                         addresses(row.getString("addresses"))))
                 .list());
+    }
+
+    /** Returns the names of the servers that have not left, by id. */
+    public SortedMap<String, String> names() {
+        SortedMap<String, String> names = new TreeMap<>();
+        live().forEach(server -> names.put(server.id(), server.name()));
+        return names;
     }
 
     public Optional<Server> find(String id) {

@@ -130,7 +130,7 @@ public final class StateComparison implements AutoCloseable {
     }
 
     /** Returns the feature level that a server reported in the last round, or 0 if it did not respond. */
-    public int understands(String serverId) {
+    public int featureLevelOf(String serverId) {
         return levels.getOrDefault(serverId, 0);
     }
 

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jdbi.v3.core.Handle;
 
 /** The server's metrics registry. Counters and timers are lock-free; gauges are set before each scrape. Thread-safe. */
 public final class ServerMetrics
@@ -60,6 +61,19 @@ public final class ServerMetrics
 
         public static Reading of(long value, String... labels) {
             return new Reading(Arrays.asList(labels), (double) value);
+        }
+
+        /** Runs a query whose last column is an integer value and whose other columns are the labels. */
+        public static List<Reading> query(Handle handle, String sql) {
+            return handle.createQuery(sql)
+                    .map((row, context) -> {
+                        String[] labels = new String[row.getMetaData().getColumnCount() - 1];
+                        for (int i = 0; i < labels.length; i++) {
+                            labels[i] = row.getString(i + 1);
+                        }
+                        return of(row.getLong(labels.length + 1), labels);
+                    })
+                    .list();
         }
 
         /** @param value 0 to 1 */

@@ -1,5 +1,7 @@
 package dev.vt.control.cluster.store;
 
+import dev.vt.control.cluster.metadata.Cluster;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AppendResult;
 import dev.vt.eventlog.ApplyHaltedException;
@@ -33,8 +35,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class ControlStore implements StateReader, EventLog, EventReader, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ControlStore.class);
-    private static final Duration VISIBLE_WITHIN = Duration.ofSeconds(2);
-    private static final Duration NEWER_WITHIN = Duration.ofMillis(100);
+    private static final Duration READ_OWN_WRITE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofMillis(100);
     private static final Set<String> UNREACHABLE = Set.of("08", "53", "57", "58");
 
     private @Nullable volatile EventStore store;
@@ -68,7 +70,7 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
 
     @Override
     public AppendResult append(Batch batch) {
-        holdLevel(batch);
+        requireFeatureLevel(batch);
         try {
             return visible(store().log().append(batch));
         } catch (ApplyHaltedException e) {
@@ -85,11 +87,11 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
     private AppendResult visible(AppendResult result) {
         try {
             if (result instanceof AppendResult.Applied(long first, long last)) {
-                if (!await(last, VISIBLE_WITHIN)) {
+                if (!await(last, READ_OWN_WRITE_TIMEOUT)) {
                     log.info("this server is behind the leader event={}", last);
                 }
             } else if (result instanceof AppendResult.Rejected && !store().leads()) {
-                awaitBeyond(head(), NEWER_WITHIN);
+                awaitBeyond(head(), CATCH_UP_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -100,7 +102,7 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
     /**
      * Refuses events that not all servers can read yet. A feature that writes such events should check the level first.
      */
-    private void holdLevel(Batch batch) {
+    private void requireFeatureLevel(Batch batch) {
         int needed = batch.events().stream()
                 .mapToInt(event -> schemas.level(event.type(), event.version()))
                 .max()
@@ -115,10 +117,7 @@ public final class ControlStore implements StateReader, EventLog, EventReader, A
 
     /** Returns the cluster's feature level, which all servers support. */
     public int featureLevel() {
-        return read(handle -> handle.createQuery("SELECT feature_level FROM clusters ORDER BY id LIMIT 1")
-                .mapTo(Integer.class)
-                .findOne()
-                .orElse(1));
+        return new Clusters(this).current().map(Cluster::featureLevel).orElse(1);
     }
 
     @Override

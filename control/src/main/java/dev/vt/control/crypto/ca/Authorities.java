@@ -57,11 +57,11 @@ public final class Authorities {
      * @param trusted the trusted CA certificates, the issuing one first
      * @param since when the current step started; null if the CA was never rotated
      */
-    public record Standing(
+    public record Status(
             AuthorityStep step,
             List<X509Certificate> trusted,
             @Nullable Instant since) {
-        public Standing {
+        public Status {
             trusted = List.copyOf(trusted);
         }
 
@@ -70,7 +70,7 @@ public final class Authorities {
             return trusted.stream().map(CertificateAuthority::fingerprint).toList();
         }
 
-        static Standing of(JsonNode record) {
+        static Status of(JsonNode record) {
             List<X509Certificate> trusted = new ArrayList<>();
             trusted.add(
                     CertificateAuthority.certificate(record.path("certificate").asText()));
@@ -78,7 +78,7 @@ public final class Authorities {
                 trusted.add(
                         CertificateAuthority.certificate(record.path("other").asText()));
             }
-            return new Standing(
+            return new Status(
                     AuthorityStep.of(record.path("step").asText()),
                     trusted,
                     record.has("since") ? Instant.parse(record.path("since").asText()) : null);
@@ -86,8 +86,8 @@ public final class Authorities {
     }
 
     /** Returns the state of the CA, or empty until this server's views contain the CA that the first leader creates. */
-    public static Optional<Standing> standing(StateReader state) {
-        return state.side(KIND, KEY).map(record -> Standing.of(Json.parse(record.content())));
+    public static Optional<Status> status(StateReader state) {
+        return state.side(KIND, KEY).map(record -> Status.of(Json.parse(record.content())));
     }
 
     /** Returns whether this server's views contain the CA yet. */
@@ -97,9 +97,7 @@ public final class Authorities {
 
     /** Returns the SHA-256 of the issuing CA's certificate in hexadecimal, or an empty string if there is no CA yet. */
     public static String fingerprint(StateReader state) {
-        return standing(state)
-                .map(standing -> standing.fingerprints().getFirst())
-                .orElse("");
+        return status(state).map(status -> status.fingerprints().getFirst()).orElse("");
     }
 
     /**
@@ -136,7 +134,7 @@ public final class Authorities {
                 .map(found -> Json.parse(found.content()))
                 .orElseThrow(() -> new CertificateAuthorityException("the cluster has no certificate authority", null));
         return new AuthoritySet(
-                open(record, keys, life, clock), Standing.of(record).trusted());
+                open(record, keys, life, clock), Status.of(record).trusted());
     }
 
     /**
@@ -184,7 +182,7 @@ public final class Authorities {
         record.put("step", step.wire()).put("since", draft.now().toString());
         draft.side(new SideOperation.Put(KIND, KEY, Json.bytes(record), null));
         ObjectNode payload = Json.object().put("step", step.wire());
-        Standing.of(record).fingerprints().forEach(payload.putArray("fingerprints")::add);
+        Status.of(record).fingerprints().forEach(payload.putArray("fingerprints")::add);
         draft.append(new NewEvent(cluster, CHANGED, Owner.NONE, payload));
     }
 

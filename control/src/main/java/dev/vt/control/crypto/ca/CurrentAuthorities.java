@@ -23,7 +23,7 @@ public final class CurrentAuthorities implements Supplier<AuthoritySet>, AutoClo
     private final Supplier<Duration> life;
     private final Clock clock;
     private volatile @Nullable AuthoritySet current;
-    private volatile List<String> inForce = List.of();
+    private volatile List<String> activeFingerprints = List.of();
     private @Nullable LogWatch watch;
 
     /** @param life the lifetime of issued certificates, read for each certificate */
@@ -65,7 +65,7 @@ public final class CurrentAuthorities implements Supplier<AuthoritySet>, AutoClo
             AuthoritySet now = Authorities.open(state, keys, life, clock);
             current = now;
             apply.run();
-            inForce = now.fingerprints();
+            activeFingerprints = now.fingerprints();
         });
         watch = made;
         made.start();
@@ -74,8 +74,8 @@ public final class CurrentAuthorities implements Supplier<AuthoritySet>, AutoClo
     /**
      * Returns the fingerprints of the CAs that this server has fully installed, the issuer's first; empty until it has.
      */
-    public List<String> inForce() {
-        return inForce;
+    public List<String> activeFingerprints() {
+        return activeFingerprints;
     }
 
     @Override

@@ -31,8 +31,8 @@ public final class RaftTls {
         try {
             managers = new Managers(
                     identity,
-                    OwnKey.manager(identity.key(), List.of(identity.certificate(), identity.authority())),
-                    CurrentTrust.in(identity.authorities()));
+                    KeyManagers.manager(identity.key(), List.of(identity.certificate(), identity.authority())),
+                    ReloadingTrustManager.in(identity.authorities()));
         } catch (GeneralSecurityException e) {
             throw new CertificateAuthorityException("cannot set up TLS between servers", e);
         }
@@ -49,14 +49,14 @@ public final class RaftTls {
     }
 
     public X509ExtendedKeyManager keys() {
-        return new CurrentKeys(() -> {
+        return new ReloadingKeyManager(() -> {
             Managers current = managers;
             return current == null ? null : current.keys;
         });
     }
 
     public X509ExtendedTrustManager trust() {
-        return new CurrentTrust(this::installed, this::requireMember, RaftTls::requireServer);
+        return new ReloadingTrustManager(this::installed, this::requireMember, RaftTls::requireServer);
     }
 
     private X509ExtendedTrustManager installed() throws CertificateException {

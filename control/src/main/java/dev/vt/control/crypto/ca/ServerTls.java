@@ -26,18 +26,18 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Thread-safe.
  */
 public final class ServerTls {
-    private record Shown(X509Certificate certificate, X509ExtendedKeyManager keys) {}
+    private record Presented(X509Certificate certificate, X509ExtendedKeyManager keys) {}
 
     private final List<String> names;
     private final List<String> addresses;
     private volatile X509ExtendedTrustManager trusted;
-    private volatile Shown shown;
+    private volatile Presented presented;
 
     private ServerTls(CertificateAuthority authority, Collection<String> names, Collection<String> addresses) {
         this.names = List.copyOf(names);
         this.addresses = List.copyOf(addresses);
-        this.trusted = CurrentTrust.in(List.of(authority.certificate()));
-        this.shown = show(authority.serverIdentity(this.names, this.addresses));
+        this.trusted = ReloadingTrustManager.in(List.of(authority.certificate()));
+        this.presented = present(authority.serverIdentity(this.names, this.addresses));
     }
 
     /**
@@ -70,33 +70,34 @@ public final class ServerTls {
 
     /** Returns the certificate that the next handshake presents. */
     public X509Certificate certificate() {
-        return shown.certificate();
+        return presented.certificate();
     }
 
     /** Issues a new key and certificate for the same names, used from the next handshake on. */
     void renew(CertificateAuthority authority) {
-        shown = show(authority.serverIdentity(names, addresses));
+        presented = present(authority.serverIdentity(names, addresses));
     }
 
     /** Trusts these CAs from the next handshake on. */
     void trust(Collection<X509Certificate> authorities) {
-        trusted = CurrentTrust.in(authorities);
+        trusted = ReloadingTrustManager.in(authorities);
     }
 
-    private CurrentTrust trust() {
-        return new CurrentTrust(() -> trusted, CurrentTrust.Condition.NONE, CurrentTrust.Condition.NONE);
+    private ReloadingTrustManager trust() {
+        return new ReloadingTrustManager(
+                () -> trusted, ReloadingTrustManager.Condition.NONE, ReloadingTrustManager.Condition.NONE);
     }
 
-    private static Shown show(CertificateAuthority.Identity identity) {
+    private static Presented present(CertificateAuthority.Identity identity) {
         try {
-            return new Shown(identity.chain().getFirst(), OwnKey.manager(identity.key(), identity.chain()));
+            return new Presented(identity.chain().getFirst(), KeyManagers.manager(identity.key(), identity.chain()));
         } catch (GeneralSecurityException e) {
             throw new CertificateAuthorityException("cannot set up this server's key", e);
         }
     }
 
-    private CurrentKeys keys() {
-        return new CurrentKeys(() -> shown.keys());
+    private ReloadingKeyManager keys() {
+        return new ReloadingKeyManager(() -> presented.keys());
     }
 
     private static Set<String> ofThisHost() {

@@ -1,7 +1,7 @@
 package dev.vt.control.fleet.carotation;
 
-import dev.vt.control.cluster.membership.Cluster;
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Cluster;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.ca.Authorities;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
@@ -50,11 +50,11 @@ final class AuthorityController implements Reconciler {
 
     @Override
     public ReconcileReport reconcile() {
-        Optional<Authorities.Standing> standing = Authorities.standing(state);
+        Optional<Authorities.Status> standing = Authorities.status(state);
         if (standing.isEmpty()) {
             return ReconcileReport.NOTHING;
         }
-        Authorities.Standing now = standing.get();
+        Authorities.Status now = standing.get();
         Instant nextAt = AuthorityDecider.nextAt(now.step(), now.since(), overlap.get());
         if (nextAt == null || clock.instant().isBefore(nextAt)) {
             return ReconcileReport.NOTHING;
@@ -64,7 +64,7 @@ final class AuthorityController implements Reconciler {
             return ReconcileReport.of(awaited, 0);
         }
         SystemMutations.Outcome outcome = system.asSystem("authority", draft -> {
-            if (Authorities.standing(state).filter(now::equals).isPresent()) {
+            if (Authorities.status(state).filter(now::equals).isPresent()) {
                 Authorities.advance(draft, state, Cluster.key(clusters.require().id()));
             }
         });

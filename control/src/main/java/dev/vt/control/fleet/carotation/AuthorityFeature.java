@@ -1,7 +1,7 @@
 package dev.vt.control.fleet.carotation;
 
 import dev.vt.control.cluster.config.ClusterConfig;
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;

@@ -2,8 +2,8 @@ package dev.vt.control.fleet.carotation;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.membership.Cluster;
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Cluster;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.ca.Authorities;
 import dev.vt.control.crypto.ca.AuthorityStep;
 import dev.vt.control.crypto.ca.CertificateAuthority;
@@ -93,7 +93,7 @@ final class AuthorityHandlers {
         return change(
                 call,
                 () -> {
-                    Authorities.Standing now = standing();
+                    Authorities.Status now = standing();
                     return AuthorityDecider.advance(now.step(), followers.awaited(now.fingerprints()), force);
                 },
                 draft -> Authorities.advance(
@@ -127,12 +127,12 @@ final class AuthorityHandlers {
         return operation.substring(operation.lastIndexOf('.') + 1);
     }
 
-    private Authorities.Standing standing() {
-        return Authorities.standing(state).orElseThrow();
+    private Authorities.Status standing() {
+        return Authorities.status(state).orElseThrow();
     }
 
     private ObjectNode json() {
-        Authorities.Standing now = standing();
+        Authorities.Status now = standing();
         List<String> fingerprints = now.fingerprints();
         Instant nextAt = AuthorityDecider.nextAt(now.step(), now.since(), overlap.get());
         ObjectNode out = Json.object()

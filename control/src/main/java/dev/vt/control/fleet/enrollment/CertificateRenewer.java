@@ -1,6 +1,6 @@
 package dev.vt.control.fleet.enrollment;
 
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.cluster.metric.RenewalObserver;
 import dev.vt.control.crypto.ca.AuthoritySet;
 import dev.vt.control.crypto.ca.CertificateAuthority;

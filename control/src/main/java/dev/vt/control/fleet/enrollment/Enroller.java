@@ -1,9 +1,9 @@
 package dev.vt.control.fleet.enrollment;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.membership.Clusters;
 import dev.vt.control.cluster.membership.ServerAddresses;
 import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.ca.AuthoritySet;
 import dev.vt.control.crypto.ca.CertificateAuthority;
 import dev.vt.control.crypto.ca.InvalidRequestException;

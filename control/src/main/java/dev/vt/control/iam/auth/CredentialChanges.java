@@ -52,10 +52,10 @@ public final class CredentialChanges implements ChangeListener {
     }
 
     private boolean concerns(NewEvent event) {
-        return types.computeIfAbsent(event.type(), this::makesACaller);
+        return types.computeIfAbsent(event.type(), this::affectsCallers);
     }
 
-    private boolean makesACaller(String eventType) {
+    private boolean affectsCallers(String eventType) {
         return core.get().stream()
                 .filter(projection -> projection.tables().stream().anyMatch(table -> TABLES.contains(table.name())))
                 .anyMatch(projection -> projection.handles(eventType));

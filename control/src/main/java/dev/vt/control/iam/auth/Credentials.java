@@ -42,7 +42,7 @@ public final class Credentials {
      * @param end when it expires; the record is retained longer, so that an expired credential can be distinguished
      *     from an unknown one
      */
-    public static SideOperation keep(String secret, ObjectNode content, Instant end) {
+    public static SideOperation store(String secret, ObjectNode content, Instant end) {
         return new SideOperation.Put(KIND, TokenSecrets.hash(secret), Json.bytes(content), end.plus(KEPT_AFTER_EXPIRY));
     }
 

@@ -80,7 +80,7 @@ public final class Gatekeeper implements Gate {
         }
         Caller caller = authenticate(knock);
         count(knock, caller, answerHeaders);
-        Optional<Problem> refusal = Rights.refusal(knock.endpoint(), caller, knock.path(), owners::find)
+        Optional<Problem> refusal = Permissions.refusal(knock.endpoint(), caller, knock.path(), owners::find)
                 .or(() -> stepUp(knock, caller));
         if (refusal.isPresent()) {
             denied(knock, caller, refusal.get());
@@ -110,7 +110,7 @@ public final class Gatekeeper implements Gate {
 
     @Override
     public void recheck(Knock knock) {
-        Rights.refusal(knock.endpoint(), credential(knock), knock.path(), owners::find)
+        Permissions.refusal(knock.endpoint(), credential(knock), knock.path(), owners::find)
                 .ifPresent(problem -> {
                     throw new ProblemException(problem);
                 });

@@ -42,7 +42,7 @@ public final class PasswordHash {
     }
 
     /** Returns a dummy hash that matches no password but takes as long to check as a real one. */
-    public static String ofNothing(Cost cost, SecureRandom random) {
+    public static String dummy(Cost cost, SecureRandom random) {
         return phc(cost, randomBytes(SALT_BYTES, random), randomBytes(HASH_BYTES, random));
     }
 

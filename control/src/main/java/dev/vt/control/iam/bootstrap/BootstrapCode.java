@@ -27,7 +27,7 @@ public final class BootstrapCode {
     private static final Logger log = LoggerFactory.getLogger(BootstrapCode.class);
     private static final String FILE = "bootstrap-code";
     private static final Duration LIFE = Duration.ofHours(1);
-    private static final int MAX_WRONG = 5;
+    private static final int MAX_FAILURES = 5;
 
     private final Path file;
     private final Clock clock;
@@ -36,7 +36,7 @@ public final class BootstrapCode {
     private byte @Nullable [] hash;
 
     private Instant expiresAt = Instant.EPOCH;
-    private int wrong;
+    private int failures;
 
     /** No code is valid until {@link #write} is called. */
     public BootstrapCode(Path dataDir, Clock clock, SecureRandom random) {
@@ -59,24 +59,24 @@ public final class BootstrapCode {
         }
         hash = hash(code);
         expiresAt = clock.instant().plus(LIFE);
-        wrong = 0;
+        failures = 0;
         log.info("waiting for the first operator to bootstrap the cluster code_file={}", file);
     }
 
     /** Returns whether the code is correct and has not expired. Counts failed attempts. */
     synchronized boolean accepts(String code) {
         byte[] wanted = hash;
-        if (wanted == null || wrong >= MAX_WRONG || !clock.instant().isBefore(expiresAt)) {
+        if (wanted == null || failures >= MAX_FAILURES || !clock.instant().isBefore(expiresAt)) {
             return false;
         }
         if (MessageDigest.isEqual(wanted, hash(code))) {
             return true;
         }
-        wrong++;
-        if (wrong == MAX_WRONG) {
+        failures++;
+        if (failures == MAX_FAILURES) {
             log.warn(
                     "bootstrap code invalidated after too many failed attempts; restart the server for a new one tries={}",
-                    wrong);
+                    failures);
         }
         return false;
     }

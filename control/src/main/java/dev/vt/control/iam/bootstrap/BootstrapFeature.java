@@ -101,7 +101,7 @@ public final class BootstrapFeature implements Feature {
     private Reply run(Call call) {
         Body body = call.body(Body.class);
         if (users.any()) {
-            if (recovery.waits()) {
+            if (recovery.isPending()) {
                 return recovery.run(call, body);
             }
             throw new ProblemException(alreadyDone());

@@ -76,8 +76,8 @@ public final class Recovery {
         return audit;
     }
 
-    boolean waits() {
-        return code.waits();
+    boolean isPending() {
+        return code.isPending();
     }
 
     Reply run(Call call, BootstrapFeature.Body body) {

@@ -113,7 +113,7 @@ public final class RecoveryAudit implements Reconciler {
                 new ReconcileReport(1, 0, List.of(problem.code().code()));
             case SystemMutations.Outcome.Applied applied -> ReconcileReport.of(1, 1);
             case SystemMutations.Outcome.Unchanged unchanged -> {
-                code.tidy();
+                code.deleteIfExpired();
                 yield ReconcileReport.of(1, 0);
             }
         };

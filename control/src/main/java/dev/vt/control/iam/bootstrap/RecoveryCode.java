@@ -33,11 +33,11 @@ final class RecoveryCode {
     private static final String FILE = "recovery-code";
     private static final String OWNER_ONLY = "rw-------";
     private static final Duration LIFE = Duration.ofHours(1);
-    private static final int MAX_WRONG = 5;
+    private static final int MAX_FAILURES = 5;
 
     private final Path file;
     private final Clock clock;
-    private int wrong;
+    private int failures;
 
     RecoveryCode(Path dataDir, Clock clock) {
         this.file = dataDir.resolve(FILE);
@@ -66,7 +66,7 @@ final class RecoveryCode {
     }
 
     /** Returns whether an unexpired code exists. */
-    synchronized boolean waits() {
+    synchronized boolean isPending() {
         return current().isPresent();
     }
 
@@ -79,9 +79,9 @@ final class RecoveryCode {
         if (MessageDigest.isEqual(hash(wanted.get()), hash(code))) {
             return true;
         }
-        wrong++;
-        if (wrong >= MAX_WRONG) {
-            log.warn("recovery code invalidated after too many failed attempts tries={}", wrong);
+        failures++;
+        if (failures >= MAX_FAILURES) {
+            log.warn("recovery code invalidated after too many failed attempts tries={}", failures);
             consume();
         }
         return false;
@@ -89,7 +89,7 @@ final class RecoveryCode {
 
     /** Deletes the code after its use or too many failed attempts. */
     synchronized void consume() {
-        wrong = 0;
+        failures = 0;
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
@@ -103,7 +103,7 @@ final class RecoveryCode {
     }
 
     /** Deletes the code if it has expired. */
-    synchronized void tidy() {
+    synchronized void deleteIfExpired() {
         if (found().isPresent() && current().isEmpty()) {
             consume();
         }

@@ -39,7 +39,7 @@ public final class DeviceFeature implements Feature {
             SecureRandom random) {}
 
     public DeviceFeature(Wiring w) {
-        Families families = new Families(
+        TokenFamilies families = new TokenFamilies(
                 w.state(),
                 new FamilyKey(w.state(), w.keys(), w.random()),
                 w.tokens(),

@@ -33,20 +33,25 @@ final class DeviceFlow {
     }
 
     private final DeviceGrants grants;
-    private final Families families;
+    private final TokenFamilies families;
     private final Users users;
     private final AuthWrites writes;
-    private final PollPace pace;
+    private final PollThrottle throttle;
     private final Clock clock;
     private final SecureRandom random;
 
     DeviceFlow(
-            DeviceGrants grants, Families families, Users users, AuthWrites writes, Clock clock, SecureRandom random) {
+            DeviceGrants grants,
+            TokenFamilies families,
+            Users users,
+            AuthWrites writes,
+            Clock clock,
+            SecureRandom random) {
         this.grants = grants;
         this.families = families;
         this.users = users;
         this.writes = writes;
-        this.pace = new PollPace(clock);
+        this.throttle = new PollThrottle(clock);
         this.clock = clock;
         this.random = random;
     }
@@ -55,7 +60,7 @@ final class DeviceFlow {
         AtomicReference<Started> started = new AtomicReference<>();
         writes.run(Actor.system("auth"), draft -> {
             Started codes = new Started(TokenSecrets.next(TokenSecrets.DEVICE, random), grants.newUserCode());
-            grants.keep(
+            grants.store(
                     draft,
                     codes.deviceCode(),
                     new DeviceGrant(
@@ -73,13 +78,13 @@ final class DeviceFlow {
 
     /** Returns the grant with this user code, if it is pending and has not expired. */
     Optional<DeviceGrant> pending(String userCode) {
-        return pendingKept(userCode).map(DeviceGrants.Kept::grant);
+        return findPending(userCode).map(DeviceGrants.Stored::grant);
     }
 
-    private Optional<DeviceGrants.Kept> pendingKept(String userCode) {
+    private Optional<DeviceGrants.Stored> findPending(String userCode) {
         return grants.byUserCode(userCode)
-                .filter(kept -> kept.grant().status() == DeviceGrant.Status.PENDING)
-                .filter(kept -> !kept.grant().expired(clock.instant()));
+                .filter(stored -> stored.grant().status() == DeviceGrant.Status.PENDING)
+                .filter(stored -> !stored.grant().expired(clock.instant()));
     }
 
     /**
@@ -89,12 +94,12 @@ final class DeviceFlow {
      */
     void decide(String userCode, boolean approve, String userId, Client client) {
         writes.run(new Actor("user", userId), draft -> {
-            DeviceGrants.Kept kept = pendingKept(userCode)
+            DeviceGrants.Stored stored = findPending(userCode)
                     .orElseThrow(() ->
                             new ProblemException(Problem.of(ErrorCode.NOT_FOUND, "no pending request has this code")));
             DeviceGrant.Status decision = approve ? DeviceGrant.Status.APPROVED : DeviceGrant.Status.DENIED;
-            DeviceGrants.replace(draft, kept, kept.grant().decided(decision, userId));
-            Set<String> scopes = Set.copyOf(kept.grant().scopes());
+            DeviceGrants.replace(draft, stored, stored.grant().decided(decision, userId));
+            Set<String> scopes = Set.copyOf(stored.grant().scopes());
             String agent = client.userAgent();
             AuditEntry entry = approve
                     ? AuditEntry.allowed("device.decide", userId, scopes, client.address(), agent)
@@ -110,46 +115,46 @@ final class DeviceFlow {
      * @throws ProblemException {@code authorization_pending}, {@code slow_down}, {@code access_denied},
      *     {@code expired_token} or {@code user_disabled}
      */
-    Families.Issued poll(String deviceCode, Client client) {
-        DeviceGrants.Kept kept = grants.byDeviceCode(deviceCode)
+    TokenFamilies.Issued poll(String deviceCode, Client client) {
+        DeviceGrants.Stored stored = grants.byDeviceCode(deviceCode)
                 .filter(found -> !found.grant().expired(clock.instant()))
                 .orElseThrow(() -> new ProblemException(
                         Problem.of(ErrorCode.EXPIRED_TOKEN, "the device code is unknown, already used or expired")
                                 .withHint("start the sign-in again")));
-        long wait = pace.poll(kept.key());
+        long wait = throttle.poll(stored.key());
         if (wait > 0) {
             throw new ProblemException(Problem.of(ErrorCode.SLOW_DOWN, "poll every " + wait + " seconds")
                     .withDetails(Map.of("interval", wait, "retry_after_seconds", wait)));
         }
-        return switch (kept.grant().status()) {
+        return switch (stored.grant().status()) {
             case PENDING ->
                 throw new ProblemException(
                         Problem.of(ErrorCode.AUTHORIZATION_PENDING, "the request has not been approved or denied yet")
-                                .withDetails(Map.of("retry_after_seconds", pace.interval(kept.key()))));
+                                .withDetails(Map.of("retry_after_seconds", throttle.interval(stored.key()))));
             case DENIED -> {
                 writes.run(
                         Actor.system("auth"),
                         draft -> grants.byDeviceCode(deviceCode).ifPresent(found -> DeviceGrants.remove(draft, found)));
                 throw new ProblemException(Problem.of(ErrorCode.ACCESS_DENIED, "the user denied the request"));
             }
-            case APPROVED -> issue(deviceCode, kept.grant(), client);
+            case APPROVED -> issue(deviceCode, stored.grant(), client);
         };
     }
 
-    private Families.Issued issue(String deviceCode, DeviceGrant grant, Client client) {
+    private TokenFamilies.Issued issue(String deviceCode, DeviceGrant grant, Client client) {
         String userId = Objects.requireNonNull(grant.userId());
         if (users.find(userId).map(User::disabled).orElse(true)) {
             throw new ProblemException(Problem.of(ErrorCode.USER_DISABLED, "the user is disabled"));
         }
-        AtomicReference<Families.Issued> issued = new AtomicReference<>();
+        AtomicReference<TokenFamilies.Issued> issued = new AtomicReference<>();
         writes.run(new Actor("user", userId), draft -> {
-            DeviceGrants.Kept kept = grants.byDeviceCode(deviceCode)
+            DeviceGrants.Stored stored = grants.byDeviceCode(deviceCode)
                     .orElseThrow(() -> new ProblemException(
                             Problem.of(ErrorCode.EXPIRED_TOKEN, "the device code was already used")));
-            DeviceGrants.remove(draft, kept);
+            DeviceGrants.remove(draft, stored);
             Set<String> scopes = Set.copyOf(grant.scopes());
             String nonce = draft.newId("non");
-            issued.set(families.begin(draft, grant.clientName(), scopes, nonce));
+            issued.set(families.create(draft, grant.clientName(), scopes, nonce));
             Audit.allowed(
                     draft,
                     Owner.NONE,

@@ -26,7 +26,7 @@ final class DeviceGrants {
     private static final String ALPHABET = "BCDFGHJKLMNPQRSTVWXZ";
 
     /** A grant with the key and version of its record. */
-    record Kept(String key, int version, DeviceGrant grant) {}
+    record Stored(String key, int version, DeviceGrant grant) {}
 
     private final StateReader state;
     private final SecureRandom random;
@@ -50,7 +50,7 @@ final class DeviceGrants {
         return letters.length() == 8 ? letters.substring(0, 4) + "-" + letters.substring(4) : letters;
     }
 
-    void keep(Draft draft, String deviceCode, DeviceGrant grant) {
+    void store(Draft draft, String deviceCode, DeviceGrant grant) {
         Instant end = Instant.parse(grant.expiresAt());
         String key = TokenSecrets.hash(deviceCode);
         draft.race(new Precondition.Side(KIND, pointer(grant.userCode()), 0))
@@ -62,32 +62,32 @@ final class DeviceGrants {
                         end));
     }
 
-    Optional<Kept> byDeviceCode(String deviceCode) {
+    Optional<Stored> byDeviceCode(String deviceCode) {
         return TokenSecrets.isWellFormed(deviceCode) ? byKey(TokenSecrets.hash(deviceCode)) : Optional.empty();
     }
 
-    Optional<Kept> byUserCode(String userCode) {
+    Optional<Stored> byUserCode(String userCode) {
         return state.side(KIND, pointer(normal(userCode)))
                 .flatMap(
                         record -> byKey(Json.parse(record.content()).path("key").asText()));
     }
 
-    private Optional<Kept> byKey(String key) {
+    private Optional<Stored> byKey(String key) {
         return state.side(KIND, key)
                 .map((SideRecord record) ->
-                        new Kept(key, record.version(), Json.read(record.content(), DeviceGrant.class)));
+                        new Stored(key, record.version(), Json.read(record.content(), DeviceGrant.class)));
     }
 
-    static void replace(Draft draft, Kept kept, DeviceGrant grant) {
-        draft.require(new Precondition.Side(KIND, kept.key(), kept.version()))
-                .side(new SideOperation.Put(KIND, kept.key(), Json.bytes(grant), Instant.parse(grant.expiresAt())));
+    static void replace(Draft draft, Stored stored, DeviceGrant grant) {
+        draft.require(new Precondition.Side(KIND, stored.key(), stored.version()))
+                .side(new SideOperation.Put(KIND, stored.key(), Json.bytes(grant), Instant.parse(grant.expiresAt())));
     }
 
     /** Deletes a grant, so that it issues tokens only once. */
-    static void remove(Draft draft, Kept kept) {
-        draft.require(new Precondition.Side(KIND, kept.key(), kept.version()))
-                .side(new SideOperation.Delete(KIND, kept.key()))
-                .side(new SideOperation.Delete(KIND, pointer(kept.grant().userCode())));
+    static void remove(Draft draft, Stored stored) {
+        draft.require(new Precondition.Side(KIND, stored.key(), stored.version()))
+                .side(new SideOperation.Delete(KIND, stored.key()))
+                .side(new SideOperation.Delete(KIND, pointer(stored.grant().userCode())));
     }
 
     private static String pointer(String userCode) {

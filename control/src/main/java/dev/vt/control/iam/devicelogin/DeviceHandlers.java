@@ -51,11 +51,11 @@ final class DeviceHandlers {
     }
 
     private final DeviceFlow flow;
-    private final Families families;
+    private final TokenFamilies families;
     private final Clock clock;
     private final boolean tls;
 
-    DeviceHandlers(DeviceFlow flow, Families families, Clock clock, boolean tls) {
+    DeviceHandlers(DeviceFlow flow, TokenFamilies families, Clock clock, boolean tls) {
         this.flow = flow;
         this.families = families;
         this.clock = clock;
@@ -97,7 +97,7 @@ final class DeviceHandlers {
                 .put("verification_url", url)
                 .put("verification_url_complete", url + "?code=" + started.userCode())
                 .put("expires_in", DeviceGrants.LIFE.toSeconds())
-                .put("interval", PollPace.INTERVAL_SECONDS));
+                .put("interval", PollThrottle.INTERVAL_SECONDS));
     }
 
     private Reply poll(Call call) {
@@ -106,7 +106,7 @@ final class DeviceHandlers {
         return answer(flow.poll(Objects.requireNonNull(body.deviceCode()), Client.of(call)));
     }
 
-    private Reply answer(Families.Issued issued) {
+    private Reply answer(TokenFamilies.Issued issued) {
         ObjectNode out = Json.object()
                 .put("access_token", issued.pair().accessToken())
                 .put("refresh_token", issued.pair().refreshToken())

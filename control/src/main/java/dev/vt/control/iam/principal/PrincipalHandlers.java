@@ -128,7 +128,7 @@ final class PrincipalHandlers {
                                     new PrincipalCommand.Create(name, clientId, scopes, body.resource()),
                                     facts(draft, call, body.resource())),
                             event -> Principals.encode(orgId, id, event));
-                    principals.keepSecret(draft, id, clientId, draft.newId("cred"), hash, null);
+                    principals.storeSecret(draft, id, clientId, draft.newId("cred"), hash, null);
                     Audit.allowed(draft, call, "service_principal.create", id);
                     draft.created()
                             .id("service_principal", id)
@@ -187,7 +187,7 @@ final class PrincipalHandlers {
                             principal.resource(),
                             "service_principal.rotate");
                     if (changed) {
-                        principals.keepSecret(
+                        principals.storeSecret(
                                 draft,
                                 principal.id(),
                                 principal.clientId(),
@@ -209,7 +209,7 @@ final class PrincipalHandlers {
                             call, draft, principal, new PrincipalCommand.Delete(), null, "service_principal.delete");
                     if (changed) {
                         draft.require(new Precondition.ReleaseAll(principal.key()));
-                        Principals.forgetSecrets(draft, principal.clientId());
+                        Principals.deleteSecrets(draft, principal.clientId());
                     }
                 },
                 id -> Optional.empty());

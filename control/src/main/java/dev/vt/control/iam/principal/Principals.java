@@ -78,7 +78,7 @@ public final class Principals {
      *
      * @param overlapUntil when the previous secret expires, or null for immediately
      */
-    void keepSecret(
+    void storeSecret(
             Draft draft,
             String principalId,
             String clientId,
@@ -106,7 +106,7 @@ public final class Principals {
                         null));
     }
 
-    static void forgetSecrets(Draft draft, String clientId) {
+    static void deleteSecrets(Draft draft, String clientId) {
         draft.side(new SideOperation.Delete(Credentials.KIND, record(clientId)));
     }
 

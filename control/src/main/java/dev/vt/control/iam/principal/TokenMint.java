@@ -132,7 +132,7 @@ final class TokenMint {
         writes.run(new Actor("service_principal", principal.id()), draft -> {
             end[0] = draft.now().plus(LIFE);
             ObjectNode content = Credentials.principal(principal.id(), draft.newId("tok"), scopes, end[0]);
-            draft.side(Credentials.keep(token, content, end[0]));
+            draft.side(Credentials.store(token, content, end[0]));
             Audit.allowed(
                     draft,
                     Owner.org(Objects.requireNonNull(principal.row().orgId())),

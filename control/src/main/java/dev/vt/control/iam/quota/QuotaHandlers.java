@@ -145,14 +145,14 @@ final class QuotaHandlers {
 
     private Reply usage(Call call) {
         String orgId = call.org().orgId();
-        Quotas.Standing standing = state.read(handle -> Quotas.of(handle, orgId));
+        Quotas.Status status = state.read(handle -> Quotas.of(handle, orgId));
         ObjectNode out = Json.object().put("org_id", orgId);
         ArrayNode items = out.putArray("items");
         for (Dimension dimension : Dimension.values()) {
             items.addObject()
                     .put("dimension", dimension.text())
-                    .put("used", standing.usage().getOrDefault(dimension.text(), 0L))
-                    .put("limit", standing.limits().get(dimension.text()));
+                    .put("used", status.usage().getOrDefault(dimension.text(), 0L))
+                    .put("limit", status.limits().get(dimension.text()));
         }
         return Reply.ok(out);
     }

@@ -12,8 +12,8 @@ import org.jdbi.v3.core.Handle;
  */
 public final class Quotas {
     /** An org's limits and usage by dimension. An unlimited dimension is absent from {@code limits}. */
-    public record Standing(Map<String, Long> limits, Map<String, Long> usage) {
-        public Standing {
+    public record Status(Map<String, Long> limits, Map<String, Long> usage) {
+        public Status {
             limits = Map.copyOf(limits);
             usage = Map.copyOf(usage);
         }
@@ -41,7 +41,7 @@ public final class Quotas {
      *
      * @param parts amounts by sharing key, such as layer sizes by digest
      */
-    public static long unheld(Handle handle, String orgId, Dimension dimension, Map<String, Long> parts) {
+    public static long uncounted(Handle handle, String orgId, Dimension dimension, Map<String, Long> parts) {
         if (parts.isEmpty()) {
             return 0;
         }
@@ -59,24 +59,24 @@ public final class Quotas {
     }
 
     /** Returns the limits and usage of every org that has a limit. */
-    public static Map<String, Standing> limited(Handle handle) {
+    public static Map<String, Status> limited(Handle handle) {
         Map<String, Map<String, Long>> limits = new HashMap<>();
         handle.createQuery("SELECT org_id, dimension, limit_value FROM quotas")
                 .map((row, context) -> limits.computeIfAbsent(row.getString(1), org -> new HashMap<>())
                         .put(row.getString(2), row.getLong(3)))
                 .list();
-        Map<String, Standing> out = new HashMap<>();
-        limits.forEach((org, mine) -> out.put(org, new Standing(mine, usage(handle, org))));
+        Map<String, Status> out = new HashMap<>();
+        limits.forEach((org, mine) -> out.put(org, new Status(mine, usage(handle, org))));
         return out;
     }
 
-    static Standing of(Handle handle, String orgId) {
+    static Status of(Handle handle, String orgId) {
         Map<String, Long> limits = new HashMap<>();
         handle.createQuery("SELECT dimension, limit_value FROM quotas WHERE org_id = :org")
                 .bind("org", orgId)
                 .map((row, context) -> limits.put(row.getString(1), row.getLong(2)))
                 .list();
-        return new Standing(limits, usage(handle, orgId));
+        return new Status(limits, usage(handle, orgId));
     }
 
     private static Map<String, Long> usage(Handle handle, String orgId) {

@@ -104,7 +104,7 @@ final class AuthenticatorHandlers {
         AtomicReference<Sessions.Opened> opened = new AtomicReference<>();
         writes.run(call.caller().actor(), draft -> {
             authenticators.remove(draft, user.id());
-            opened.set(sessions.rename(draft, call.caller(), SessionHandlers.session(call.caller())));
+            opened.set(sessions.replaceCookie(draft, call.caller(), SessionHandlers.session(call.caller())));
             Audit.allowed(draft, call, "auth.totp_remove", user.id());
         });
         return SessionHandlers.answer(user, Objects.requireNonNull(opened.get()));

@@ -14,19 +14,19 @@ import java.util.Map;
  * delays that double from 15 seconds to 15 minutes. It tracks at most 20,000 pairs, in memory. Thread-safe.
  */
 final class LoginGuard {
-    private static final int FREE = 5;
+    private static final int MAX_FAILURES = 5;
     private static final Duration WINDOW = Duration.ofMinutes(15);
     private static final Duration FIRST_DELAY = Duration.ofSeconds(15);
     private static final int MAX_PAIRS = 20_000;
 
-    private record Wrong(int count, Instant last, Instant blockedUntil) {}
+    private record Failures(int count, Instant last, Instant blockedUntil) {}
 
     private final Clock clock;
-    private final Map<String, Wrong> wrongs = new LinkedHashMap<>() {
+    private final Map<String, Failures> failures = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Wrong> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Failures> eldest) {
             return size() > MAX_PAIRS;
         }
     };
@@ -38,11 +38,11 @@ final class LoginGuard {
     /** @throws ProblemException {@code rate_limited} during a delay */
     void check(String email, String address) {
         Instant now = clock.instant();
-        synchronized (wrongs) {
-            Wrong wrong = wrongs.get(key(email, address));
-            if (wrong != null && now.isBefore(wrong.blockedUntil())) {
+        synchronized (failures) {
+            Failures failed = failures.get(key(email, address));
+            if (failed != null && now.isBefore(failed.blockedUntil())) {
                 long seconds =
-                        Math.max(1, Duration.between(now, wrong.blockedUntil()).toSeconds());
+                        Math.max(1, Duration.between(now, failed.blockedUntil()).toSeconds());
                 throw new ProblemException(Problem.of(ErrorCode.RATE_LIMITED, "too many incorrect passwords or codes")
                         .withDetails(Map.of("retry_after_seconds", seconds)));
             }
@@ -51,11 +51,11 @@ final class LoginGuard {
 
     void failed(String email, String address) {
         Instant now = clock.instant();
-        synchronized (wrongs) {
-            Wrong old = wrongs.remove(key(email, address));
+        synchronized (failures) {
+            Failures old = failures.remove(key(email, address));
             int count = old == null || old.last().plus(WINDOW).isBefore(now) ? 1 : old.count() + 1;
-            Instant until = count < FREE ? Instant.MIN : now.plus(delay(count - FREE));
-            wrongs.put(key(email, address), new Wrong(count, now, until));
+            Instant until = count < MAX_FAILURES ? Instant.MIN : now.plus(delay(count - MAX_FAILURES));
+            failures.put(key(email, address), new Failures(count, now, until));
         }
     }
 
@@ -66,15 +66,15 @@ final class LoginGuard {
      * @throws ProblemException {@code rate_limited} during a delay
      */
     void take(String account, String address) {
-        synchronized (wrongs) {
+        synchronized (failures) {
             check(account, address);
             failed(account, address);
         }
     }
 
     void succeeded(String email, String address) {
-        synchronized (wrongs) {
-            wrongs.remove(key(email, address));
+        synchronized (failures) {
+            failures.remove(key(email, address));
         }
     }
 

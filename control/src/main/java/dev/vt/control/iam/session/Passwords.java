@@ -23,20 +23,20 @@ import java.util.function.Supplier;
 public final class Passwords {
     public static final String RULE = "must have 12 to 1024 characters";
 
-    private static final int AT_ONCE = 4;
+    private static final int MAX_CONCURRENT_HASHES = 4;
     private static final int WAIT_SECONDS = 10;
 
     private final StateReader state;
     private final PasswordHash.Cost cost;
     private final SecureRandom random;
-    private final Semaphore running = new Semaphore(AT_ONCE);
-    private final String nobody;
+    private final Semaphore running = new Semaphore(MAX_CONCURRENT_HASHES);
+    private final String dummyHash;
 
     public Passwords(StateReader state, PasswordHash.Cost cost, SecureRandom random) {
         this.state = state;
         this.cost = cost;
         this.random = random;
-        this.nobody = PasswordHash.ofNothing(cost, random);
+        this.dummyHash = PasswordHash.dummy(cost, random);
     }
 
     public static boolean acceptable(String password) {
@@ -62,7 +62,7 @@ public final class Passwords {
     boolean matches(Optional<String> userId, String password) {
         Optional<String> hash = userId.flatMap(id -> state.side(Credentials.KIND, record(id)))
                 .map(record -> Json.parse(record.content()).path("hash").asText());
-        boolean matches = bounded(() -> PasswordHash.matches(password, hash.orElse(nobody)));
+        boolean matches = bounded(() -> PasswordHash.matches(password, hash.orElse(dummyHash)));
         return hash.isPresent() && matches;
     }
 
@@ -73,7 +73,7 @@ public final class Passwords {
 
     /** @param phc a result of {@link #hash}; if it is empty, the check takes the same time and fails */
     public boolean matchesHash(String secret, Optional<String> phc) {
-        boolean matches = bounded(() -> PasswordHash.matches(secret, phc.orElse(nobody)));
+        boolean matches = bounded(() -> PasswordHash.matches(secret, phc.orElse(dummyHash)));
         return phc.isPresent() && matches;
     }
 

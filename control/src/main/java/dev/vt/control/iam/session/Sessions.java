@@ -65,29 +65,29 @@ public final class Sessions implements Gatekeeper.SessionUse {
     /** Opens a session for the draft's actor. */
     Opened open(Draft draft) {
         Instant end = draft.now().plus(LIFE);
-        String tokenId = Tokens.begin(draft, "console", "console", Scopes.all(), end);
-        return keep(draft, tokenId, draft.now(), end);
+        String tokenId = Tokens.createSignIn(draft, "console", "console", Scopes.all(), end);
+        return store(draft, tokenId, draft.now(), end);
     }
 
     /** Replaces the session's cookie and records that the user has just authenticated. */
     Opened renew(Draft draft, Caller caller, Caller.SignIn session) {
-        return rename(draft, caller, session, draft.now());
+        return replaceCookie(draft, caller, session, draft.now());
     }
 
     /** Replaces the session's cookie without changing its authentication time. */
-    Opened rename(Draft draft, Caller caller, Caller.SignIn session) {
-        return rename(draft, caller, session, session.authenticatedAt());
+    Opened replaceCookie(Draft draft, Caller caller, Caller.SignIn session) {
+        return replaceCookie(draft, caller, session, session.authenticatedAt());
     }
 
-    private Opened rename(Draft draft, Caller caller, Caller.SignIn session, Instant authenticatedAt) {
+    private Opened replaceCookie(Draft draft, Caller caller, Caller.SignIn session, Instant authenticatedAt) {
         draft.require(new Precondition.Side(Credentials.KIND, session.key(), version(session)))
                 .side(new SideOperation.Delete(Credentials.KIND, session.key()));
-        return keep(draft, caller.tokenId(), authenticatedAt, caller.expiresAt());
+        return store(draft, caller.tokenId(), authenticatedAt, caller.expiresAt());
     }
 
-    private Opened keep(Draft draft, String tokenId, Instant authenticatedAt, Instant end) {
+    private Opened store(Draft draft, String tokenId, Instant authenticatedAt, Instant end) {
         String cookie = TokenSecrets.next(TokenSecrets.SESSION, random);
-        draft.side(Credentials.keep(
+        draft.side(Credentials.store(
                 cookie,
                 Credentials.session(tokenId, authenticatedAt, draft.now().plus(IDLE)),
                 end));

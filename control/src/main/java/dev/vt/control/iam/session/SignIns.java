@@ -72,7 +72,7 @@ public final class SignIns {
         AtomicReference<Sessions.Opened> opened = new AtomicReference<>();
         guarded(LOGIN, user, code, client, draft -> {
             authenticators.use(draft, user.id(), code);
-            tokens.makeRoomForSession(draft, user.id());
+            tokens.evictOldestSessions(draft, user.id());
             opened.set(sessions.open(draft));
             Audit.allowed(
                     draft,

@@ -54,7 +54,7 @@ public final class Tokens {
         String token = TokenSecrets.next(TokenSecrets.PERSONAL, random);
         draft.expect(Token.key(id), 0)
                 .append(encode(id, created))
-                .side(Credentials.keep(
+                .side(Credentials.store(
                         token, Credentials.token(id, draft.actor().id(), created.expiresAt()), created.expiresAt()))
                 .secret(token);
     }
@@ -65,7 +65,7 @@ public final class Tokens {
      * @param kind {@code cli} or {@code console}
      * @return the new token's id
      */
-    public static String begin(Draft draft, String kind, String name, Set<String> scopes, Instant expiresAt) {
+    public static String createSignIn(Draft draft, String kind, String name, Set<String> scopes, Instant expiresAt) {
         String id = draft.newId("tok");
         TokenEvent.Created created =
                 new TokenEvent.Created(kind, name, scopes.stream().toList(), null, expiresAt);
@@ -102,7 +102,7 @@ public final class Tokens {
      * Revokes the oldest sessions so that a new one fits within the limit. The limit keeps revoking all sessions within
      * one batch.
      */
-    public void makeRoomForSession(Draft draft, String userId) {
+    public void evictOldestSessions(Draft draft, String userId) {
         sessions(userId, draft.now()).stream()
                 .skip(MAX_SESSIONS - 1)
                 .forEach(session -> end(draft, userId, session.row().id(), "too many sessions"));

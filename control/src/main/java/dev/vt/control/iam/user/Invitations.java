@@ -52,7 +52,7 @@ public final class Invitations {
                 Credentials.KIND, pointer(userId), old.map(SideRecord::version).orElse(0)));
         old.ifPresent(record -> draft.side(new SideOperation.Delete(
                 Credentials.KIND, Json.parse(record.content()).path("hash").asText())));
-        draft.side(Credentials.keep(
+        draft.side(Credentials.store(
                         token,
                         Json.object()
                                 .put("kind", INVITATION)

@@ -1,9 +1,9 @@
 package dev.vt.control.server.peer;
 
-import dev.vt.control.cluster.membership.Cluster;
-import dev.vt.control.cluster.membership.Clusters;
 import dev.vt.control.cluster.membership.ServerAddresses;
 import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.cluster.metadata.Cluster;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.http.ClusterRole;
 import dev.vt.control.framework.resource.Leadership;
 import java.net.URI;

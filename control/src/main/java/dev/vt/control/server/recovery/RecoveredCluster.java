@@ -1,7 +1,7 @@
 package dev.vt.control.server.recovery;
 
-import dev.vt.control.cluster.membership.Clusters;
 import dev.vt.control.cluster.membership.Servers;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.cluster.store.ControlStore;
 import dev.vt.control.server.Catalogue;
 import dev.vt.eventlog.Actor;

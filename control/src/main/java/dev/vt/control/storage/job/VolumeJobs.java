@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.BackupStore;
 import dev.vt.api.node.VolumeJob;
 import dev.vt.control.cluster.config.ClusterConfig;
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;

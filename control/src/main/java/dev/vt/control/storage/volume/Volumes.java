@@ -11,6 +11,7 @@ import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.http.OrgScope;
+import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Owner;
@@ -415,5 +416,12 @@ public final class Volumes {
         String appId = Objects.requireNonNull(env.row().appId());
         return Objects.requireNonNull(
                 state.read(handle -> Apps.namesById(handle, List.of(appId))).get(appId));
+    }
+
+    /** Returns the creation time, by id, of each existing volume that has backups enabled. */
+    public static Map<String, Instant> createdAtOfBackupEnabled(Handle handle) {
+        return handle.createQuery("SELECT id, created_at FROM volumes WHERE backup_enabled AND deleted_at IS NULL")
+                .map((row, context) -> Map.entry(row.getString("id"), AggregateRow.instant(row, "created_at")))
+                .collectToMap(Map.Entry::getKey, Map.Entry::getValue);
     }
 }

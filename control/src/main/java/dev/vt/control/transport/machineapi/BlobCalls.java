@@ -8,7 +8,7 @@ import dev.vt.api.proto.ServerKeepBlobsRequest;
 import dev.vt.api.proto.ServerKeepBlobsResponse;
 import dev.vt.api.proto.ServerReadBlobRequest;
 import dev.vt.control.cluster.blob.BlobAbsentException;
-import dev.vt.control.cluster.blob.BlobShelf;
+import dev.vt.control.cluster.blob.BlobServer;
 import dev.vt.images.ImageReference;
 import dev.vt.images.OciDigest;
 import dev.vt.images.registry.BlobRef;
@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The blob methods of the {@code ServerPlane} service, which delegate to {@link BlobShelf}. Calls block. */
+/** The blob methods of the {@code ServerPlane} service, which delegate to {@link BlobServer}. Calls block. */
 final class BlobCalls {
     private static final Logger log = LoggerFactory.getLogger(BlobCalls.class);
     private static final int MAX_CONCURRENT_READS = 32;
@@ -37,11 +37,11 @@ final class BlobCalls {
     /** The blobs of one manifest, plus the manifest itself. */
     private static final int MAX_BLOBS = RegistryCatalog.MAX_BLOBS + 1;
 
-    private final BlobShelf shelf;
+    private final BlobServer shelf;
     private final Semaphore reads = new Semaphore(MAX_CONCURRENT_READS);
     private final Semaphore keeps = new Semaphore(MAX_CONCURRENT_KEEPS);
 
-    BlobCalls(BlobShelf shelf) {
+    BlobCalls(BlobServer shelf) {
         this.shelf = shelf;
     }
 

@@ -11,7 +11,7 @@ import dev.vt.api.proto.EdgeHello;
 import dev.vt.api.proto.FromEdge;
 import dev.vt.api.proto.RouteStatus;
 import dev.vt.api.proto.ToEdge;
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.EdgePresence;

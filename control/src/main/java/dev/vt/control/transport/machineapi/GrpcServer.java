@@ -1,10 +1,10 @@
 package dev.vt.control.transport.machineapi;
 
 import dev.vt.api.proto.ToNode;
-import dev.vt.control.cluster.blob.BlobShelf;
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.blob.BlobServer;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.cluster.membership.StateComparison;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.ca.AuthoritySet;
 import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.edge.Edges;
@@ -101,7 +101,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
             Supplier<SnapshotSource> snapshots,
             Supplier<List<ViewDigests>> views,
             Supplier<StateComparison.Followers> followers,
-            BlobShelf blobs,
+            BlobServer blobs,
             List<BindableService> others) {}
 
     private final Wiring wiring;

@@ -9,7 +9,7 @@ import dev.vt.api.proto.FromNode;
 import dev.vt.api.proto.NodeHello;
 import dev.vt.api.proto.Plan;
 import dev.vt.api.proto.ToNode;
-import dev.vt.control.cluster.membership.Clusters;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Inventories;
 import dev.vt.control.fleet.node.NodeEventCodec;

@@ -13,7 +13,7 @@ import dev.vt.api.proto.ServerReadBlobRequest;
 import dev.vt.api.proto.ServerSnapshotChunk;
 import dev.vt.api.proto.ServerSnapshotRequest;
 import dev.vt.api.proto.ServerViewDigests;
-import dev.vt.control.cluster.blob.BlobShelf;
+import dev.vt.control.cluster.blob.BlobServer;
 import dev.vt.control.cluster.membership.FeatureLevels;
 import dev.vt.control.cluster.membership.StateComparison;
 import dev.vt.control.fleet.node.Heartbeats;
@@ -55,7 +55,7 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
             Supplier<List<ViewDigests>> views,
             Heartbeats heartbeats,
             Supplier<StateComparison.Followers> followers,
-            BlobShelf shelf) {
+            BlobServer shelf) {
         this.followers = followers;
         this.heartbeats = heartbeats;
         this.state = state;

@@ -20,7 +20,7 @@ class BackupRequestTest {
     static final TestServer server = TestServer.still();
 
     @Test
-    void oneIsMadeAtATimeAndWhatIsNotMadeIsNotVerified_B1() {
+    void oneIsMadeAtATimeAndWhatIsNotMadeIsNotVerified() {
         TestReply first = server.operator().post(PATH, Json.object());
         assertThat(first.json().at("/resource/status").asText()).isEqualTo("requested");
 
@@ -41,12 +41,12 @@ class BackupRequestTest {
     }
 
     @Test
-    void theOldestOfThisServerGiveWay_B1() {
+    void theOldestOfThisServerGiveWay() {
         List<ClusterBackup> all = List.of(backup(1, "a"), backup(2, "b"), backup(3, "a"), backup(4, "a"));
 
-        assertThat(BackupPlanner.tooMany(all, "a", 2)).containsExactly(all.get(0));
-        assertThat(BackupPlanner.tooMany(all, "a", 3)).isEmpty();
-        assertThat(BackupPlanner.tooMany(all, "b", 1)).isEmpty();
-        assertThat(BackupPlanner.tooMany(all, "c", 1)).isEmpty();
+        assertThat(BackupPlanner.toPrune(all, "a", 2)).containsExactly(all.get(0));
+        assertThat(BackupPlanner.toPrune(all, "a", 3)).isEmpty();
+        assertThat(BackupPlanner.toPrune(all, "b", 1)).isEmpty();
+        assertThat(BackupPlanner.toPrune(all, "c", 1)).isEmpty();
     }
 }

@@ -39,7 +39,7 @@ class ClusterBackupsTest {
         }
     }
 
-    private String made() throws InterruptedException {
+    private String summary() throws InterruptedException {
         String id = server.operator().post(PATH, Json.object()).id();
         assertThat(finished(id).path("status").asText()).isEqualTo("succeeded");
         return id;
@@ -56,7 +56,7 @@ class ClusterBackupsTest {
     }
 
     @Test
-    void aBackupIsMadeAndStandsItsTest_B1() throws InterruptedException, IOException {
+    void aBackupIsMadeAndStandsItsTest() throws InterruptedException, IOException {
         TestReply asked = server.operator().post(PATH, Json.object().put("note", "before the upgrade"));
         assertThat(asked.status()).isEqualTo(202);
         assertThat(asked.json().at("/receipt/wait/kind").asText()).isEqualTo("cluster_backup");
@@ -79,8 +79,8 @@ class ClusterBackupsTest {
     }
 
     @Test
-    void aFileThatWasChangedOrIsGoneIsSaidToBe_B1() throws InterruptedException, IOException {
-        String id = made();
+    void aFileThatWasChangedOrIsGoneIsSaidToBe() throws InterruptedException, IOException {
+        String id = summary();
         Path file = directory().resolve(id + ".vtbackup");
         Files.write(file, new byte[] {0}, StandardOpenOption.APPEND);
         assertThat(server.operator()
@@ -100,7 +100,7 @@ class ClusterBackupsTest {
     }
 
     @Test
-    void onlyTheNewestFilesAreKept_B1() throws InterruptedException, IOException {
+    void onlyTheNewestFilesAreKept() throws InterruptedException, IOException {
         ObjectNode config = Json.object();
         config.putObject("document").putObject("backup").put("control_plane_keep_last", 2);
         assertThat(server.operator()
@@ -110,7 +110,7 @@ class ClusterBackupsTest {
                 .isEqualTo(200);
         List<String> ids = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            ids.add(made());
+            ids.add(summary());
         }
 
         Instant deadline = Instant.now().plus(Duration.ofSeconds(30));

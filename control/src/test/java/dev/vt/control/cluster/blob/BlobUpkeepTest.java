@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.apps.registry.ReferencedBlobs;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestServer;
 import dev.vt.images.MediaTypes;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that a registry in direct mode deletes content only when nothing references it. */
 class BlobUpkeepTest {
-    private static final Duration LATER = BlobUpkeep.KEPT_UNNAMED.plusMinutes(1);
+    private static final Duration LATER = BlobUpkeep.GRACE_PERIOD.plusMinutes(1);
 
     @RegisterExtension
     final TestServer server = TestServer.still();
@@ -52,15 +53,15 @@ class BlobUpkeepTest {
     @Test
     void whatNobodyNamesGoesAfterADay() throws Exception {
         OciDigest orphan = upload("acme/web", "orphan");
-        OciDigest named = push("acme/web", "v1", "named");
+        OciDigest referenced = push("acme/web", "v1", "named");
 
-        server.advance(BlobUpkeep.KEPT_UNNAMED.minusMinutes(5));
+        server.advance(BlobUpkeep.GRACE_PERIOD.minusMinutes(5));
         assertThat(collect()).hasValue(0);
         server.advance(Duration.ofMinutes(6));
         assertThat(collect()).hasValue(1);
 
         assertThat(file(orphan)).doesNotExist();
-        assertThat(file(named)).exists();
+        assertThat(file(referenced)).exists();
         assertThat(file(OciDigest.of("named".getBytes(UTF_8)))).exists();
         assertThat(status("HEAD", "acme/web/blobs/" + orphan)).isEqualTo(404);
         assertThat(status("GET", "acme/web/manifests/v1")).isEqualTo(200);
@@ -250,7 +251,7 @@ class BlobUpkeepTest {
     private BlobUpkeep upkeep(BlobUpkeep.Confirmation newest) throws IOException {
         TestClock now = new TestClock(server.now());
         return new BlobUpkeep(
-                server.control().store(),
+                new ReferencedBlobs(server.control().store()),
                 new RegistryStore(registry(), RegistryLimits.DEFAULT, now),
                 null,
                 newest,

@@ -29,20 +29,20 @@ class ClusterConfigKeysTest {
     @Test
     void everyComponentIsAKeyWithADefaultInItsRange() {
         for (ConfigKey key : ConfigSchema.keys()) {
-            assertThat(key.wrong(key.byDefault())).as(key.path()).isEmpty();
+            assertThat(key.validate(key.defaultValue())).as(key.path()).isEmpty();
             assertThat(key.component().getType())
                     .as(key.path())
                     .isIn(int.class, boolean.class, String.class, List.class, Duration.class, ByteSize.class);
             boolean duration = key.component().getType() == Duration.class;
             assertThat(key.rules().unit() != Key.Unit.NONE).as(key.path()).isEqualTo(duration);
-            assertThat(key.read(ClusterConfig.DEFAULT)).as(key.path()).isEqualTo(key.value(key.byDefault()));
+            assertThat(key.read(ClusterConfig.DEFAULT)).as(key.path()).isEqualTo(key.value(key.defaultValue()));
         }
         assertThat(ConfigSchema.keys().stream().map(ConfigKey::path)).doesNotHaveDuplicates();
     }
 
     /** A key has {@code awaits} exactly when no code reads it. */
     @Test
-    void everyKeyIsReadByACertainComponentOrAwaitsOne_C4() throws IOException, URISyntaxException {
+    void everyKeyIsReadByACertainComponentOrAwaitsOne() throws IOException, URISyntaxException {
         Map<String, Set<String>> readers = readers();
         for (ConfigKey key : ConfigSchema.keys()) {
             String accessor = key.component().getDeclaringRecord().getName().replace('.', '/') + "."

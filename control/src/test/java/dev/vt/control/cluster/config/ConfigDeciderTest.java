@@ -24,7 +24,7 @@ class ConfigDeciderTest {
     }
 
     @Test
-    void theFirstRevisionHoldsEveryKeyAndNamesWhatChanged_C2() {
+    void theFirstRevisionHoldsEveryKeyAndNamesWhatChanged() {
         ConfigEvent event = accepted(
                 ConfigState.initial(), set("{\"raft\": {\"desired_voters\": 5}, \"limits\": {\"page_items\": 100}}"));
 
@@ -36,7 +36,7 @@ class ConfigDeciderTest {
     }
 
     @Test
-    void anEqualDocumentChangesNothing_C2() {
+    void anEqualDocumentChangesNothing() {
         ConfigState state = after("{\"raft\": {\"desired_voters\": 5}}");
 
         assertThat(ConfigDecider.decide(state, set("{\"raft\": {\"desired_voters\": 5}, \"edge\": {}}")))
@@ -53,7 +53,7 @@ class ConfigDeciderTest {
     }
 
     @Test
-    void aRollbackIsANewRevisionAndHeldAgainstTheRulesOfToday_C3() {
+    void aRollbackIsANewRevisionAndHeldAgainstTheRulesOfToday() {
         ConfigState state = after("{\"raft\": {\"desired_voters\": 5}}");
         ConfigEvent back = accepted(
                 state, new ConfigCommand.RollBack(1, ConfigState.initial().document(), null));

@@ -44,7 +44,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void beforeAnybodySaysAnythingTheDefaultsAreInForce_C1() {
+    void beforeAnybodySaysAnythingTheDefaultsAreInForce() {
         TestReply reply = operator.get(CONFIG);
 
         assertThat(reply.header("ETag")).isEqualTo("\"0\"");
@@ -53,7 +53,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void aChangeNeedsIfMatchAndMakesARevision_C2() {
+    void aChangeNeedsIfMatchAndMakesARevision() {
         assertThat(operator.put(CONFIG, body(voters(5))).code()).isEqualTo("if_match_required");
         TestReply first = set(0, voters(5));
         assertThat(first.status()).as(first.toString()).isEqualTo(200);
@@ -73,7 +73,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void anEqualDocumentIsUnchangedEvenWithAStaleRevision_C2() {
+    void anEqualDocumentIsUnchangedEvenWithAStaleRevision() {
         set(0, voters(5));
         TestReply again = set(0, voters(5));
 
@@ -83,7 +83,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void whatIsWrongIsNamedAtOnceAndChangesNothing_C1() {
+    void whatIsWrongIsNamedAtOnceAndChangesNothing() {
         String wrong = "{\"raft\": {\"desired_voter\": 3}, \"detection\": {\"suspect_after_seconds\": 2}}";
         TestReply reply = set(0, wrong);
 
@@ -104,7 +104,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void validateShowsWhatWouldChange_C2() {
+    void validateShowsWhatWouldChange() {
         JsonNode verdict = operator.post(CONFIG + "/validate", body(voters(2))).json();
 
         assertThat(verdict.path("valid").asBoolean()).isTrue();
@@ -114,7 +114,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void revisionsAreReadComparedAndGoneBackTo_C3() {
+    void revisionsAreReadComparedAndGoneBackTo() {
         set(0, voters(5));
         set(1, "{\"raft\": {\"desired_voters\": 7}, \"detection\": {\"flap_changes\": 4}}");
 
@@ -147,7 +147,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void aHundredRevisionsAreReadable_C3() {
+    void aHundredRevisionsAreReadable() {
         for (int i = 0; i < 105; i++) {
             assertThat(set(i, "{\"limits\": {\"exec_per_env\": " + (i + 20) + "}}")
                             .status())
@@ -169,7 +169,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void whatIsLiveIsActedOnAtOnce_C4() {
+    void whatIsLiveIsActedOnAtOnce() {
         byte[] large = new byte[70_000];
         Arrays.fill(large, (byte) ' ');
         large[0] = '{';
@@ -190,7 +190,7 @@ class ConfigHandlersTest {
     }
 
     @Test
-    void statusNamesWhatAwaitsARestart_C4() {
+    void statusNamesWhatAwaitsARestart() {
         set(0, "{\"raft\": {\"heartbeat_ms\": 300}, \"limits\": {\"page_items\": 60}}");
         JsonNode component = operator.get(CONFIG + "/status").json().at("/components/0");
         assertThat(component.path("revision").asInt()).isEqualTo(1);

@@ -69,7 +69,7 @@ class ConfigSchemaTest {
     }
 
     @Test
-    void everythingIsReportedAtOnce_C1() {
+    void everythingIsReportedAtOnce() {
         List<Violation> found = violations("""
                 {"raft": {"desired_voter": 3, "desired_voters": 8}, "detektion": {}, "limits": 7,
                  "scheduler": {"strategy": "random", "driver_order": ["qemu", "qemu"], "rebalance": 1,
@@ -91,7 +91,7 @@ class ConfigSchemaTest {
     }
 
     @Test
-    void rulesBetweenKeysAreReportedTogether_C1() {
+    void rulesBetweenKeysAreReportedTogether() {
         List<Violation> found = violations("""
                 {"detection": {"suspect_after_seconds": 90}, "ha": {"guard_kill_after_seconds": 70}}""");
 
@@ -107,7 +107,7 @@ class ConfigSchemaTest {
     @Test
     void everyRangeIsHeldAtBothEnds() {
         for (ConfigKey key : ConfigSchema.keys()) {
-            if (!key.byDefault().isIntegralNumber()) {
+            if (!key.defaultValue().isIntegralNumber()) {
                 continue;
             }
             for (long outside : new long[] {key.rules().min() - 1, key.rules().max() + 1}) {
@@ -117,13 +117,17 @@ class ConfigSchemaTest {
                         .as(key.path() + " = " + outside)
                         .isInstanceOf(Reading.Invalid.class);
             }
-            assertThat(key.wrong(Json.toTree(key.rules().min()))).as(key.path()).isEmpty();
-            assertThat(key.wrong(Json.toTree(key.rules().max()))).as(key.path()).isEmpty();
+            assertThat(key.validate(Json.toTree(key.rules().min())))
+                    .as(key.path())
+                    .isEmpty();
+            assertThat(key.validate(Json.toTree(key.rules().max())))
+                    .as(key.path())
+                    .isEmpty();
         }
     }
 
     @Test
-    void evenVotersAreAdviceAndNoViolation_C1() {
+    void evenVotersAreAdviceAndNoViolation() {
         ClusterConfig four = ConfigDocuments.of("{\"raft\": {\"desired_voters\": 4}}");
 
         assertThat(ConfigRules.advice(four, true))
@@ -145,7 +149,7 @@ class ConfigSchemaTest {
     }
 
     @Property(tries = 500)
-    void noDocumentIsTooOdd_C1(@ForAll("documents") ObjectNode document) {
+    void noDocumentIsTooOdd(@ForAll("documents") ObjectNode document) {
         switch (ConfigSchema.read(document)) {
             case Reading.Invalid(List<Violation> found) -> assertThat(found).isNotEmpty();
             case Reading.Valid(ObjectNode complete, ClusterConfig config) -> {

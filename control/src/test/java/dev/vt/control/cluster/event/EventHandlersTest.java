@@ -45,7 +45,7 @@ class EventHandlersTest {
     }
 
     @Test
-    void anOrgSeesItsOwnEventsOnlyS29() {
+    void anOrgSeesItsOwnEventsOnly() {
         project("web");
         String other = client.post("/v1/orgs", Json.object().put("name", "events-other"))
                 .id();
@@ -59,7 +59,7 @@ class EventHandlersTest {
     }
 
     @Test
-    void pagesGoOnAfterTheLastEventS26() {
+    void pagesGoOnAfterTheLastEvent() {
         for (int i = 0; i < 5; i++) {
             project("p" + i);
         }
@@ -103,7 +103,7 @@ class EventHandlersTest {
     }
 
     @Test
-    void aStreamSendsWhatHappensAndResumesAfterItsLastEventA15() throws IOException {
+    void aStreamSendsWhatHappensAndResumesAfterItsLastEvent() throws IOException {
         HttpResponse<InputStream> stream = client.stream(org + "/events/stream", "text/event-stream");
         long last;
         try (BufferedReader lines = reader(stream)) {
@@ -181,7 +181,7 @@ class EventHandlersTest {
     }
 
     @Test
-    void aCursorBeyondTheLogIsWaitedForAndThenRefused_S28() throws Exception {
+    void aCursorBeyondTheLogIsWaitedForAndThenRefused() throws Exception {
         long head = Long.parseLong(client.get("/v1/orgs").header("Vt-Event-Id"));
         Thread later = Thread.ofVirtual().start(() -> project("came-in-time"));
 
@@ -196,7 +196,7 @@ class EventHandlersTest {
 
     /** The consumer's cursor advances even if no event matches the filter. */
     @Test
-    void aFilteredConsumerGetsAHeadEveryTenSeconds_S27() throws IOException {
+    void aFilteredConsumerGetsAHeadEveryTenSeconds() throws IOException {
         HttpResponse<InputStream> stream = client.stream(org + "/events/stream?type=nothing.", "text/event-stream");
         try (BufferedReader lines = reader(stream)) {
             Sent first = next(lines);

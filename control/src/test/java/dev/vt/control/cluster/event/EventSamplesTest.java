@@ -100,7 +100,7 @@ class EventSamplesTest {
     }
 
     @Test
-    void everyTypeAndVersionHasASampleAndNoSampleIsUnknown_S24() throws IOException {
+    void everyTypeAndVersionHasASampleAndNoSampleIsUnknown() throws IOException {
         Set<String> known = new TreeSet<>();
         server.control()
                 .eventSchemas()
@@ -113,7 +113,7 @@ class EventSamplesTest {
     }
 
     @Test
-    void everySampleFitsItsClosedSchema_S2() throws IOException {
+    void everySampleFitsItsClosedSchema() throws IOException {
         EventSchemas schemas = server.control().eventSchemas();
         for (Sample sample : samples()) {
             assertThat(schemas.problem(sample.event()))
@@ -127,7 +127,7 @@ class EventSamplesTest {
     }
 
     @Test
-    void everySampleReplaysIntoEveryView_S24() throws IOException, InterruptedException {
+    void everySampleReplaysIntoEveryView() throws IOException, InterruptedException {
         try (TestDatabase database = TestDatabase.create();
                 EventStore store = EventStore.open(
                         database.address(),
@@ -156,7 +156,7 @@ class EventSamplesTest {
 
     /** Projections must be deterministic: they and their helpers may read only the batch and the database. */
     @Test
-    void projectionsDecidersAndPlannersAreDeterministic_S11() throws URISyntaxException {
+    void projectionsDecidersAndPlannersAreDeterministic() throws URISyntaxException {
         Path classes = Path.of(EventFeature.class
                 .getProtectionDomain()
                 .getCodeSource()

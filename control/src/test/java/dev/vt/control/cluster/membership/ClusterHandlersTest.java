@@ -46,7 +46,7 @@ class ClusterHandlersTest {
     }
 
     @Test
-    void inDirectModeTheLeaderStaysAndNobodyVotesV13() {
+    void inDirectModeTheLeaderStaysAndNobodyVotes() {
         JsonNode cluster = operator.get("/v1/cluster").json();
         assertThat(cluster.path("server_id")).isEqualTo(cluster.path("leader_id"));
         String path = "/v1/servers/" + cluster.path("server_id").asText();
@@ -64,7 +64,7 @@ class ClusterHandlersTest {
     }
 
     @Test
-    void theZoneOfAServerIsSaidAndTakenBack_V4() {
+    void theZoneOfAServerIsSaidAndTakenBack() {
         String path = "/v1/servers/"
                 + operator.get("/v1/cluster").json().path("server_id").asText();
         assertThat(operator.get(path).json().path("zone").asText()).isEmpty();
@@ -82,7 +82,7 @@ class ClusterHandlersTest {
     }
 
     @Test
-    void inDirectModeThereIsNoLogToPurgeV13() {
+    void inDirectModeThereIsNoLogToPurge() {
         String path = "/v1/servers/"
                 + operator.get("/v1/cluster").json().path("server_id").asText();
         assertThat(operator.send("POST", path + "/snapshot", null).code()).isEqualTo("not_supported");
@@ -92,7 +92,7 @@ class ClusterHandlersTest {
     }
 
     @Test
-    void everyViewIsRebuiltUnderWritesS18() throws InterruptedException {
+    void everyViewIsRebuiltUnderWrites() throws InterruptedException {
         String org = "/v1/orgs/" + server.orgId();
         operator.post(org + "/projects", Json.object().put("name", "web"));
         JsonNode views = operator.get("/v1/cluster/views").json().path("items");

@@ -89,7 +89,7 @@ class EventCompatibilityTest {
     }
 
     @Test
-    void whatIsClosedGoesOnSayingTheSame_S23() throws IOException {
+    void whatIsClosedGoesOnSayingTheSame() throws IOException {
         Set<String> now = lines();
         if (Boolean.getBoolean("vt.golden.write")) {
             Files.write(LOCK, now);
@@ -100,7 +100,7 @@ class EventCompatibilityTest {
     }
 
     @Test
-    void onlyAnOptionalFieldMayBeAdded_S23() {
+    void onlyAnOptionalFieldMayBeAdded() {
         Set<String> before = new TreeSet<>();
         describe(
                 "a.made@1",

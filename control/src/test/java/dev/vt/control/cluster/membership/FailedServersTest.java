@@ -50,7 +50,7 @@ class FailedServersTest {
     }
 
     @Test
-    void aSilentVoterIsGivenUpAfterTenMinutesAndNoSooner_V6() {
+    void aSilentVoterIsGivenUpAfterTenMinutesAndNoSooner() {
         voters("a", "b", "c");
         for (Duration since = Duration.ZERO; since.compareTo(LIMIT) < 0; since = since.plusSeconds(5)) {
             silence.put("c", since);
@@ -61,7 +61,7 @@ class FailedServersTest {
     }
 
     @Test
-    void aSilentObserverIsGivenUpToo_V6() {
+    void aSilentObserverIsGivenUpToo() {
         voters("a", "b", "c");
         observer("d");
         silence.put("d", LIMIT);
@@ -77,7 +77,7 @@ class FailedServersTest {
     }
 
     @Test
-    void theReachableStayAMajorityOfTheRest_V5() {
+    void theReachableStayAMajorityOfTheRest() {
         voters("a", "b", "c", "d");
         silence.put("c", LIMIT);
         silence.put("d", LIMIT.plusSeconds(1));

@@ -3,6 +3,8 @@ package dev.vt.control.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.vt.control.cluster.metadata.ClusterProjection;
+import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.cluster.store.ControlStore;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.eventlog.AppendResult;
@@ -93,7 +95,7 @@ class FeatureLevelTest {
     }
 
     @Test
-    void aVersionIsWrittenOnlyAtItsLevel_S25() {
+    void aVersionIsWrittenOnlyAtItsLevel() {
         found();
         assertThat(store.append(made(1).build())).isInstanceOf(AppendResult.Applied.class);
         assertThatThrownBy(() -> store.append(made(2).build()))
@@ -111,7 +113,7 @@ class FeatureLevelTest {
     }
 
     @Test
-    void theLevelRisesByOneAndNeverFalls_S25() {
+    void theLevelRisesByOneAndNeverFalls() {
         found();
         reconciler(3).reconcile();
         assertThat(store.featureLevel()).isEqualTo(2);
@@ -123,7 +125,7 @@ class FeatureLevelTest {
     }
 
     @Test
-    void oneServerThatDoesNotUnderstandHoldsAllBack_S25() {
+    void oneServerThatDoesNotUnderstandHoldsAllBack() {
         found();
         log.append(log.batch().event("server", "srv_00000000000000000000000002", "server.joined", joined("b")));
         assertThat(reconciler(2).reconcile().changed()).as("it does not answer").isZero();
@@ -136,7 +138,7 @@ class FeatureLevelTest {
     }
 
     @Test
-    void whoeverHasLeftHoldsNobodyBack_S25() {
+    void whoeverHasLeftHoldsNobodyBack() {
         found();
         log.append(log.batch().event("server", "srv_00000000000000000000000002", "server.joined", joined("b")));
         assertThat(reconciler(2).reconcile().changed()).isZero();
@@ -154,7 +156,7 @@ class FeatureLevelTest {
 
     /** A server of the previous version would halt on an unknown event. */
     @Test
-    void whatIsNotInAClosedLevelIsOfTheOpenOne_S25() {
+    void whatIsNotInAClosedLevelIsOfTheOpenOne() {
         EventSchemas schemas = FeatureLevels.applied(EventSchemas.builder())
                 .resource(ClusterFeature.class, "cluster.events.json")
                 .document(Json.parse("{\"gadget.made@1\": {\"type\": \"object\"}}"))

@@ -87,14 +87,14 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoJoinedIsAddedOneAtATime_V3() {
+    void whoJoinedIsAddedOneAtATime() {
         member("a", true);
         known("a", "b", "c");
         assertThat(next(3)).contains(new Step.Add("b", "h-b:3"));
     }
 
     @Test
-    void theObserverWithTheLeastLagGetsAVote_V4() {
+    void theObserverWithTheLeastLagGetsAVote() {
         member("a", true);
         member("b", false);
         member("c", false);
@@ -106,7 +106,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoIsBehindOrSilentGetsNone_V4() {
+    void whoIsBehindOrSilentGetsNone() {
         member("a", true);
         member("b", false);
         member("c", false);
@@ -117,7 +117,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoCameUpJustNowWaitsForItsVote_V4() {
+    void whoCameUpJustNowWaitsForItsVote() {
         member("a", true);
         member("b", false);
         known("a", "b");
@@ -128,7 +128,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void tooFewThatMayHaveAVoteIsSaid_V5() {
+    void tooFewThatMayHaveAVoteIsSaid() {
         member("a", true);
         member("b", true);
         known("a", "b");
@@ -140,7 +140,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void whoLeftIsRemovedFirst_V6() {
+    void whoLeftIsRemovedFirst() {
         member("a", true);
         member("b", true);
         member("c", true);
@@ -158,7 +158,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void noRemovalLeavesTheReachableWithoutMajority_V5() {
+    void noRemovalLeavesTheReachableWithoutMajority() {
         member("a", true);
         member("b", true);
         member("c", true);
@@ -207,7 +207,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void ofTooManyVotersTheDeadGoesFirstAndTheLeaderLast_V4() {
+    void ofTooManyVotersTheDeadGoesFirstAndTheLeaderLast() {
         member("a", true);
         member("b", true);
         member("c", true);
@@ -218,7 +218,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void aZoneWithoutVoterComesFirstAndLagSecond_V4() {
+    void aZoneWithoutVoterComesFirstAndLagSecond() {
         zones.putAll(Map.of("a", "x", "b", "x", "c", "y"));
         member("a", true);
         member("b", false);
@@ -231,7 +231,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void aServerWithoutAZoneBringsNone_V4() {
+    void aServerWithoutAZoneBringsNone() {
         zones.putAll(Map.of("a", "x", "c", "y"));
         member("a", true);
         member("b", false);
@@ -242,7 +242,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void ofTooManyVotersDoubledZonesGiveFirst_V4() {
+    void ofTooManyVotersDoubledZonesGiveFirst() {
         zones.putAll(Map.of("a", "x", "b", "y", "c", "y", "d", "z"));
         member("a", true);
         member("b", true);
@@ -255,7 +255,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void theLeaderStaysThoughItsZoneIsDoubled_V4() {
+    void theLeaderStaysThoughItsZoneIsDoubled() {
         zones.putAll(Map.of("a", "x", "b", "x", "c", "y", "d", "z"));
         member("a", true);
         member("b", true);
@@ -266,7 +266,7 @@ class MembershipPlanTest {
     }
 
     @Test
-    void theLastVoterStays_V5() {
+    void theLastVoterStays() {
         member("a", true);
         known("b");
         silence.put("b", Duration.ZERO);

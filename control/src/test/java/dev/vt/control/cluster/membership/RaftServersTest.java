@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class RaftServersTest extends RaftServers {
     /** Such a server would replicate the log and get a vote, but could neither lead nor decrypt secrets. */
     @Test
-    void aServerWithoutTheMasterKeyIsNotLetIn_SC11() throws Exception {
+    void aServerWithoutTheMasterKeyIsNotLetIn() throws Exception {
         Server first = founded("a");
         Path foreign = directory.resolve("foreign.key");
         MasterKeyFile.createIfAbsent(foreign, Ids.uuidV7(Clock.systemUTC(), new SecureRandom()), new SecureRandom());
@@ -175,7 +175,7 @@ class RaftServersTest extends RaftServers {
 
     /** An unreachable server is removed after the configured time, here the minimum of one minute. */
     @Test
-    void aServerThatFailedIsRemoved_V6() throws Exception {
+    void aServerThatFailedIsRemoved() throws Exception {
         Server first = founded("a");
         joined("b", first);
         joined("c", first);
@@ -210,7 +210,7 @@ class RaftServersTest extends RaftServers {
 
     /** A server whose log diverges stops serving permanently, while the others continue. */
     @Test
-    void aServerThatDiffersStopsServing_S13() throws Exception {
+    void aServerThatDiffersStopsServing() throws Exception {
         Server first = founded("a");
         joined("b", first);
         joined("c", first);
@@ -252,7 +252,7 @@ class RaftServersTest extends RaftServers {
 
     /** Divergence is also detected when the logs match but a view row differs. */
     @Test
-    void aServerWithAnotherRowStopsServing_S13() throws Exception {
+    void aServerWithAnotherRowStopsServing() throws Exception {
         Server first = founded("a");
         joined("b", first);
         joined("c", first);

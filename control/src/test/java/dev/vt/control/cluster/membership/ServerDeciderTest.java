@@ -83,7 +83,7 @@ class ServerDeciderTest {
     }
 
     @Test
-    void theLastVoterStays_V5() {
+    void theLastVoterStays() {
         Server a = voter("a");
         server("b", true);
         for (Command command : List.of(Command.DEMOTE, Command.REMOVE, Command.LEAVE)) {
@@ -92,7 +92,7 @@ class ServerDeciderTest {
     }
 
     @Test
-    void theReachableStayAMajority_V5() {
+    void theReachableStayAMajority() {
         Server a = voter("a");
         voter("b");
         Server c = voter("c");
@@ -102,7 +102,7 @@ class ServerDeciderTest {
     }
 
     @Test
-    void aVoteThatIsWantedAwayCountsAsGone_V5() {
+    void aVoteThatIsWantedAwayCountsAsGone() {
         voters.addAll(Set.of("a", "b", "c"));
         Server a = server("a", true);
         server("b", false);
@@ -116,7 +116,7 @@ class ServerDeciderTest {
     }
 
     @Test
-    void inDirectModeNobodyVotes_V13() {
+    void inDirectModeNobodyVotes() {
         Server a = server("a", true);
         Facts direct = new Facts(false, live, Set.of("a"), Set.of("a"), "a", Map.of());
         refused(ServerDecider.decide(a, Command.PROMOTE, direct), ErrorCode.NOT_SUPPORTED);

@@ -48,7 +48,7 @@ class MetricsTest {
 
     /** Compares the declared metric families with the scrape of a busy server. */
     @Test
-    void everyFamilyIsDeclaredWithItsLabelsAndHasFewSeries_OB1() {
+    void everyFamilyIsDeclaredWithItsLabelsAndHasFewSeries() {
         String scrape = busyScrape();
         Map<String, Integer> series = new TreeMap<>();
         Set<String> families = new TreeSet<>();
@@ -108,7 +108,7 @@ class MetricsTest {
     }
 
     @Test
-    void whatHasTooManySeriesIsCutAndNothingUndeclaredIsWritten_OB1() {
+    void whatHasTooManySeriesIsCutAndNothingUndeclaredIsWritten() {
         try (ServerMetrics metrics = new ServerMetrics()) {
             for (int i = 0; i < 500; i++) {
                 metrics.answered("GET", "/v1/" + i, 200);

@@ -23,7 +23,7 @@ class CertificateAuthorityTest {
     private final CertificateAuthority authority = CertificateAuthority.create(() -> life, clock);
 
     @Test
-    void memberCertificateNamesItsIdAndKindAndLivesThirtyDays_SC6() throws GeneralSecurityException {
+    void memberCertificateNamesItsIdAndKindAndLivesThirtyDays() throws GeneralSecurityException {
         KeyPair pair = TestRequests.keyPair("secp256r1");
         X509Certificate member = authority.signMember(TestRequests.request(pair), NODE, "node", CLUSTER);
 
@@ -37,7 +37,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
-    void theLifeIsAskedForEachTime_SC6() {
+    void theLifeIsAskedForEachTime() {
         byte[] request = TestRequests.request(TestRequests.keyPair("secp256r1"));
         life = Duration.ofDays(1);
 

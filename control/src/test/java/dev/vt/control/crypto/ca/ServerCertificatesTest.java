@@ -50,7 +50,7 @@ class ServerCertificatesTest {
     }
 
     @Test
-    void theyAreRenewedFromTwoThirdsOn_SC6() {
+    void theyAreRenewedFromTwoThirdsOn() {
         ServerCertificates certificates = certificates();
         certificates.renew();
         X509Certificate first = identity();
@@ -75,7 +75,7 @@ class ServerCertificatesTest {
     }
 
     @Test
-    void theOldAndTheNewAreAcceptedMeanwhile_SC6() {
+    void theOldAndTheNewAreAcceptedMeanwhile() {
         ServerCertificates certificates = certificates();
         certificates.renew();
         X509Certificate[] old = {identity(), authority.certificate()};
@@ -99,15 +99,15 @@ class ServerCertificatesTest {
         ServerCertificates certificates = certificates();
         try (SSLServerSocket listener = (SSLServerSocket)
                 tls.https().getServerSocketFactory().createServerSocket(0, 4, InetAddress.getLoopbackAddress())) {
-            assertThat(shown(listener)).isEqualTo(tls.certificate());
+            assertThat(presented(listener)).isEqualTo(tls.certificate());
             X509Certificate before = tls.certificate();
             clock.advance(Duration.ofDays(20));
             certificates.renew();
-            assertThat(shown(listener)).isEqualTo(tls.certificate()).isNotEqualTo(before);
+            assertThat(presented(listener)).isEqualTo(tls.certificate()).isNotEqualTo(before);
         }
     }
 
-    private X509Certificate shown(SSLServerSocket listener)
+    private X509Certificate presented(SSLServerSocket listener)
             throws IOException, ExecutionException, InterruptedException {
         FutureTask<Void> accept = new FutureTask<>(() -> {
             try (Socket accepted = listener.accept()) {
@@ -121,15 +121,15 @@ class ServerCertificatesTest {
         try (SSLSocket socket = (SSLSocket)
                 client.getSocketFactory().createSocket(listener.getInetAddress(), listener.getLocalPort())) {
             socket.startHandshake();
-            X509Certificate shown = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+            X509Certificate presented = (X509Certificate) socket.getSession().getPeerCertificates()[0];
             accept.get();
-            return shown;
+            return presented;
         }
     }
 
     /** Checks the trusted CAs and the accepted certificates at each step of a rotation. */
     @Test
-    void anAuthorityChangesUnderAServerThatRuns_SC7() {
+    void anAuthorityChangesUnderAServerThatRuns() {
         ServerCertificates certificates = certificates();
         certificates.renew();
         ServerIdentity old = ServerIdentity.load(directory).orElseThrow();

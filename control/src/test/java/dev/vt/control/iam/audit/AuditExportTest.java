@@ -62,7 +62,7 @@ class AuditExportTest {
     }
 
     @Test
-    void everyRecordComesWithItsLinkAndTheHeadIsTheLogsOwn_A1_OB5() {
+    void everyRecordComesWithItsLinkAndTheHeadIsTheLogsOwn() {
         makeTokens(3);
 
         List<JsonNode> lines = export(server.operator(), "/v1/audit/export");
@@ -89,7 +89,7 @@ class AuditExportTest {
     }
 
     @Test
-    void theExportIsInItself_OB5() {
+    void theExportIsInItself() {
         List<JsonNode> lines = export(server.operator(), "/v1/audit/export");
 
         assertThat(records(lines).getLast().at("/event/payload/action").asText())
@@ -97,7 +97,7 @@ class AuditExportTest {
     }
 
     @Test
-    void aChangedRecordProvesNothing_A1() {
+    void aChangedRecordProvesNothing() {
         makeTokens(1);
         ObjectNode record =
                 records(export(server.operator(), "/v1/audit/export")).getLast().deepCopy();
@@ -138,7 +138,7 @@ class AuditExportTest {
     }
 
     @Test
-    void anOrgGetsItsOwnRecordsOnly_A3() {
+    void anOrgGetsItsOwnRecordsOnly() {
         makeTokens(1);
         server.operator().post("/v1/orgs/" + server.orgId() + "/service-principals", principal());
         People.Person owner = People.member(server, "auditor@example.com", "owner");

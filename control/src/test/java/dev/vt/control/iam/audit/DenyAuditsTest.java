@@ -39,7 +39,7 @@ class DenyAuditsTest {
     }
 
     @Test
-    void tenAMinuteAndThenOneThatCountsTheRestS21() {
+    void tenAMinuteAndThenOneThatCountsTheRest() {
         TestClient reader = reader();
         String path = "/v1/orgs/" + server.orgId() + "/members/mem_x";
 
@@ -54,7 +54,7 @@ class DenyAuditsTest {
     }
 
     @Test
-    void theCountIsWrittenWhenTheMinuteIsOverS21() {
+    void theCountIsWrittenWhenTheMinuteIsOver() {
         TestClient reader = reader();
         for (int i = 0; i < 13; i++) {
             reader.delete("/v1/orgs/" + server.orgId() + "/members/mem_x");
@@ -68,7 +68,7 @@ class DenyAuditsTest {
 
     /** Only the leader flushes windows. Whether the flush or the next denial comes first, one summary is written. */
     @Test
-    void aMinuteThatIsOverEndsWithTheNextDenialS21() {
+    void aMinuteThatIsOverEndsWithTheNextDenial() {
         TestClient reader = reader();
         String path = "/v1/orgs/" + server.orgId() + "/members/mem_x";
         for (int i = 0; i < 13; i++) {

@@ -25,7 +25,7 @@ class RevocationTest {
     }
 
     @Test
-    void aRevokedTokenIsDeadAtOnce_S17() {
+    void aRevokedTokenIsDeadAtOnce() {
         for (int i = 0; i < 20; i++) {
             ObjectNode body = Json.object().put("name", "short-" + i);
             body.putArray("scopes").add("projects:read");
@@ -41,7 +41,7 @@ class RevocationTest {
     }
 
     @Test
-    void aMemberWhoseRoleChangedOrWhoIsRemovedHasOtherRightsAtOnce_S17() {
+    void aMemberWhoseRoleChangedOrWhoIsRemovedHasOtherRightsAtOnce() {
         People.Person person = People.member(server, "ann@example.com", "developer");
         TestClient client = person.token(List.of("projects:read", "apps:write"), null);
         assertThat(client.get(projects()).status()).isEqualTo(200);
@@ -65,7 +65,7 @@ class RevocationTest {
     }
 
     @Test
-    void aDisabledUserIsOutAtOnce_S17() {
+    void aDisabledUserIsOutAtOnce() {
         People.Person person = People.member(server, "bea@example.com", "developer");
         TestClient client = person.token(List.of("projects:read"), null);
         assertThat(client.get(projects()).status()).isEqualTo(200);

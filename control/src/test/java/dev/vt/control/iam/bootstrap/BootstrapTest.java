@@ -89,7 +89,7 @@ class BootstrapTest {
     }
 
     @Test
-    void neitherPasswordNorCodeNorTokenIsInAnyEventS3() {
+    void neitherPasswordNorCodeNorTokenIsInAnyEvent() {
         String code = server.bootstrapCode();
         String token = bootstrap(body(code).put("password", "correct horse battery"))
                 .json()

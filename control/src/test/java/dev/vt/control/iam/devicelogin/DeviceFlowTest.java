@@ -79,7 +79,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void aProgramIsLetInByAPersonA18() {
+    void aProgramIsLetInByAPerson() {
         People.Person person = person();
         JsonNode started = start();
 
@@ -98,7 +98,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void pollingTooOftenSlowsDownA18() {
+    void pollingTooOftenSlowsDown() {
         JsonNode started = start();
         poll(started);
 
@@ -125,7 +125,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void theSameNonceGetsTheSameAnswerA19() {
+    void theSameNonceGetsTheSameAnswer() {
         JsonNode tokens = signedIn(person());
         String old = tokens.path("refresh_token").asText();
 
@@ -141,7 +141,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void anotherProcessIsToldToReadAgainA19() {
+    void anotherProcessIsToldToReadAgain() {
         JsonNode tokens = signedIn(person());
         String old = tokens.path("refresh_token").asText();
         TestReply won = refresh(old, NONCE);
@@ -156,7 +156,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void ofManyWhoRefreshAtOnceOneWinsA19() throws InterruptedException, ExecutionException {
+    void ofManyWhoRefreshAtOnceOneWins() throws InterruptedException, ExecutionException {
         String old = signedIn(person()).path("refresh_token").asText();
         List<Callable<TestReply>> racers = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
@@ -178,7 +178,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void aStolenTokenEndsTheFamilyA19() throws InterruptedException {
+    void aStolenTokenEndsTheFamily() throws InterruptedException {
         JsonNode tokens = signedIn(person());
         String old = tokens.path("refresh_token").asText();
         JsonNode next = refresh(old, NONCE).json();
@@ -196,7 +196,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void tokensEndInTheirTimeA19() {
+    void tokensEndInTheirTime() {
         JsonNode tokens = signedIn(person());
         server.advance(Duration.ofMinutes(16));
         assertThat(whoami(tokens)).isEqualTo("token_expired");
@@ -263,7 +263,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void anOldSessionLetsNoProgramInA21() {
+    void anOldSessionLetsNoProgramIn() {
         People.Person person = person();
         TestReply in = form(
                 "/device/sign-in",
@@ -309,7 +309,7 @@ class DeviceFlowTest {
     }
 
     @Test
-    void noTokenOrCodeIsInAnyEventS3() {
+    void noTokenOrCodeIsInAnyEvent() {
         JsonNode started = start();
         People.Person person = person();
         decide(person, started, "approve");

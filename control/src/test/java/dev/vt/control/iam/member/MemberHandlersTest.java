@@ -95,7 +95,7 @@ class MemberHandlersTest {
     }
 
     @Test
-    void aRoleChangeNeedsIfMatchA10() {
+    void aRoleChangeNeedsIfMatch() {
         TestReply added = add(address(), "developer");
         String item = members + "/" + added.id();
 

@@ -28,7 +28,7 @@ class PrincipalDeciderTest {
     }
 
     @Test
-    void aPrincipalReachesNoFurtherThanItsMakerA20() {
+    void aPrincipalReachesNoFurtherThanItsMaker() {
         PrincipalState absent = new PrincipalState.Absent();
 
         assertThat(refusal(PrincipalDecider.decide(absent, create("deploys:write"), DEVELOPER)))

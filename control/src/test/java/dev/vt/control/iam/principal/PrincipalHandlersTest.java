@@ -62,7 +62,7 @@ class PrincipalHandlersTest {
     }
 
     @Test
-    void idAndSecretGiveAnAccessTokenWithoutRefreshA20() {
+    void idAndSecretGiveAnAccessTokenWithoutRefresh() {
         TestReply made = create(null, "apps:read");
         TestReply minted = mint(made);
 
@@ -233,7 +233,7 @@ class PrincipalHandlersTest {
     }
 
     @Test
-    void neitherSecretNorTokenIsInAnyEventS3() {
+    void neitherSecretNorTokenIsInAnyEvent() {
         TestReply made = create(null, "apps:read");
         String secret = made.json().path("secret").asText();
         String token = mint(made).json().path("access_token").asText();

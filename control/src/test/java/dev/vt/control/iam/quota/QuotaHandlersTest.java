@@ -61,7 +61,7 @@ class QuotaHandlersTest {
     }
 
     @Test
-    void settingNeedsIfMatchAndAKnownDimensionA10() {
+    void settingNeedsIfMatchAndAKnownDimension() {
         ObjectNode body = Json.object().put("tier", "small");
 
         assertThat(operator.put(org + "/quotas", body).code()).isEqualTo("if_match_required");
@@ -80,7 +80,7 @@ class QuotaHandlersTest {
     }
 
     @Test
-    void aFullQuotaIsRefusedWithItsNumbersK18() {
+    void aFullQuotaIsRefusedWithItsNumbers() {
         limit(0, "max_envs", 1);
         Shop shop = Shop.on(server);
 
@@ -121,7 +121,7 @@ class QuotaHandlersTest {
     }
 
     @Test
-    void scalingUpMustFitAndScalingDownAlwaysMayK18() {
+    void scalingUpMustFitAndScalingDownAlwaysMay() {
         Shop shop = Shop.on(server);
         shop.deployed(
                 "scale",
@@ -145,7 +145,7 @@ class QuotaHandlersTest {
     }
 
     @Test
-    void aFullQuotaBlocksTheGroupWithItsOwnReasonK18() throws InterruptedException {
+    void aFullQuotaBlocksTheGroupWithItsOwnReason() throws InterruptedException {
         limit(0, "max_instances", 0);
         Shop shop = Shop.on(server);
         shop.deployed("blocked", Shop.MANIFEST.replace("shop.example.com", "blocked.example.com"));
@@ -161,7 +161,7 @@ class QuotaHandlersTest {
     }
 
     @Test
-    void racingRequestsNeverPassALimitK18() throws InterruptedException, ExecutionException {
+    void racingRequestsNeverPassALimit() throws InterruptedException, ExecutionException {
         String project = operator.post(org + "/projects", Json.object().put("name", "race"))
                 .id();
         limit(0, "max_apps", 5);
@@ -185,7 +185,7 @@ class QuotaHandlersTest {
     }
 
     @Test
-    void loweringALimitStopsGrowthOnlyK18() {
+    void loweringALimitStopsGrowthOnly() {
         Shop shop = Shop.on(server);
         limit(0, "max_apps", 0);
 

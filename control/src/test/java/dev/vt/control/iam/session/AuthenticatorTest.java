@@ -89,7 +89,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void theRightPasswordDoesNotForgetWrongCodesA23() {
+    void theRightPasswordDoesNotForgetWrongCodes() {
         TestAuthenticator.confirmed(server, People.user(server, EMAIL));
 
         for (int i = 0; i < 5; i++) {
@@ -118,7 +118,7 @@ class AuthenticatorTest {
     }
 
     @Test
-    void sensitiveActionsAskForThePasswordAgainA21() {
+    void sensitiveActionsAskForThePasswordAgain() {
         People.Person owner = People.member(server, EMAIL, "owner");
         People.user(server, "bob@example.com");
         String members = "/v1/orgs/" + server.orgId() + "/members";

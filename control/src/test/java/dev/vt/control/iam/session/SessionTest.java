@@ -35,7 +35,7 @@ class SessionTest {
     }
 
     @Test
-    void theCookieIsWhatTheContractSaysA21() {
+    void theCookieIsWhatTheContractSays() {
         String email = address();
         People.user(server, email);
 
@@ -48,7 +48,7 @@ class SessionTest {
     }
 
     @Test
-    void unsafeMethodsNeedTheCsrfTokenAndTheSameOriginA21() {
+    void unsafeMethodsNeedTheCsrfTokenAndTheSameOrigin() {
         People.Person person = People.user(server, address());
         TestClient bare = cookieOnly(person);
         String tokens = "/v1/auth/tokens";
@@ -103,7 +103,7 @@ class SessionTest {
     }
 
     @Test
-    void stepUpChangesTheCookieSC15() {
+    void stepUpChangesTheCookie() {
         People.Person person = People.user(server, address());
         TestClient before = person.console();
 
@@ -117,7 +117,7 @@ class SessionTest {
     }
 
     @Test
-    void noSessionFromBeforeCarriesAnotherRoleSC15() {
+    void noSessionFromBeforeCarriesAnotherRole() {
         String email = address();
         People.Person person = People.user(server, email);
         TestClient operator = server.operator();
@@ -164,7 +164,7 @@ class SessionTest {
                 .run(
                         new Actor("user", first.userId()),
                         draft -> IntStream.range(0, 98)
-                                .forEach(i -> Tokens.begin(
+                                .forEach(i -> Tokens.createSignIn(
                                         draft,
                                         "console",
                                         "console",
@@ -215,7 +215,7 @@ class SessionTest {
     }
 
     @Test
-    void fiveWrongPasswordsMakeOneWaitAndUnknownAccountsAnswerTheSameA23() {
+    void fiveWrongPasswordsMakeOneWaitAndUnknownAccountsAnswerTheSame() {
         String known = address();
         People.user(server, known);
 
@@ -248,7 +248,7 @@ class SessionTest {
     }
 
     @Test
-    void noCookieOrPasswordIsInAnyEventS3() {
+    void noCookieOrPasswordIsInAnyEvent() {
         People.Person person = People.user(server, address());
 
         assertThat(server.control().store().read(0, 1000, EventFilter.ALL).events())

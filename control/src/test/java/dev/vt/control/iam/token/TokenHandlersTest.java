@@ -44,7 +44,7 @@ class TokenHandlersTest {
     }
 
     @Test
-    void aTokenHasItsPrefixAnd43CharactersA17() {
+    void aTokenHasItsPrefixAnd43Characters() {
         TestReply made = operator.post(TOKENS, body("apps:read"));
 
         assertThat(made.status()).isEqualTo(201);
@@ -165,7 +165,7 @@ class TokenHandlersTest {
     }
 
     @Test
-    void neitherTokenNorHashIsInAnyEventS3() {
+    void neitherTokenNorHashIsInAnyEvent() {
         String token =
                 operator.post(TOKENS, body("apps:read")).json().path("secret").asText();
         String hash = Digests.sha256Hex(token.getBytes(StandardCharsets.US_ASCII));

@@ -125,7 +125,7 @@ class UserHandlersTest {
     }
 
     @Test
-    void neitherInvitationNorPasswordIsInAnyEventS3() {
+    void neitherInvitationNorPasswordIsInAnyEvent() {
         String email = address();
         TestReply made = operator.post(USERS, Json.object().put("email", email));
         String invitation = made.json().path("secret").asText();

@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * <p>Servers are tried in turn. An interrupted transfer resumes at its offset, from the same or another server. If a
  * resumed blob has the wrong digest, it is fetched once more from the start before the next server is tried.
  */
-final class BlobFetch implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(BlobFetch.class);
-    private static final int AT_ONCE = 4;
+final class BlobFetcher implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(BlobFetcher.class);
+    private static final int MAX_CONCURRENT = 4;
     /** The limit on queued transfers. */
     private static final int MAX_WAITING = 10_000;
 
@@ -45,11 +45,11 @@ final class BlobFetch implements AutoCloseable {
     private final Supplier<List<Server>> others;
     private final BlobTransport transport;
     private final Map<OciDigest, CompletableFuture<Boolean>> running = new ConcurrentHashMap<>();
-    private final Semaphore slots = new Semaphore(AT_ONCE, true);
+    private final Semaphore slots = new Semaphore(MAX_CONCURRENT, true);
     private volatile boolean closed;
 
     /** @param others the servers that may have a blob, in the order to try them */
-    BlobFetch(RegistryStore store, Supplier<List<Server>> others, BlobTransport transport) {
+    BlobFetcher(RegistryStore store, Supplier<List<Server>> others, BlobTransport transport) {
         this.store = store;
         this.others = others;
         this.transport = transport;

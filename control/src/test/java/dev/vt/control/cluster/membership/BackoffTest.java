@@ -9,20 +9,20 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests the backoff: 1 s doubling to 60 s with jitter, and stuck after ten failures. */
-class RetryTest {
+class BackoffTest {
     private static final Instant START = Instant.parse("2030-01-02T03:04:05Z");
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
     private static List<Long> waits(double random, int failures) {
         List<Long> out = new ArrayList<>();
-        Retry retry = Retry.NONE;
+        Backoff backoff = Backoff.NONE;
         Instant now = START;
         for (int i = 0; i < failures; i++) {
-            assertThat(retry.isDue(now)).isTrue();
-            retry = retry.failed(now, random);
-            out.add(Duration.between(now, retry.notBefore()).toMillis());
-            assertThat(retry.isDue(retry.notBefore().minusMillis(1))).isFalse();
-            now = retry.notBefore();
+            assertThat(backoff.isDue(now)).isTrue();
+            backoff = backoff.failed(now, random);
+            out.add(Duration.between(now, backoff.notBefore()).toMillis());
+            assertThat(backoff.isDue(backoff.notBefore().minusMillis(1))).isFalse();
+            now = backoff.notBefore();
         }
         return out;
     }
@@ -35,21 +35,21 @@ class RetryTest {
 
     @Test
     void tenFailuresAreStuckAndASuccessIsNot() {
-        Retry retry = Retry.NONE;
+        Backoff backoff = Backoff.NONE;
         for (int i = 1; i <= 10; i++) {
-            assertThat(retry.isStuck()).isFalse();
-            retry = retry.failed(START, 0.5);
+            assertThat(backoff.isStuck()).isFalse();
+            backoff = backoff.failed(START, 0.5);
         }
-        assertThat(retry.isStuck()).isTrue();
-        assertThat(Retry.NONE.isStuck()).isFalse();
+        assertThat(backoff.isStuck()).isTrue();
+        assertThat(Backoff.NONE.isStuck()).isFalse();
     }
 
     @Test
     void aTryThatIsDueEarlierThanThePeriodIsMadeThen() {
-        assertThat(Retry.NONE.until(START, PERIOD)).isEqualTo(PERIOD);
-        Retry once = Retry.NONE.failed(START, 1);
+        assertThat(Backoff.NONE.until(START, PERIOD)).isEqualTo(PERIOD);
+        Backoff once = Backoff.NONE.failed(START, 1);
         assertThat(once.until(START, PERIOD)).isEqualTo(Duration.ofSeconds(1));
         assertThat(once.until(START.plusSeconds(9), PERIOD)).isEqualTo(Duration.ZERO);
-        assertThat(new Retry(9, START.plusSeconds(60)).until(START, PERIOD)).isEqualTo(PERIOD);
+        assertThat(new Backoff(9, START.plusSeconds(60)).until(START, PERIOD)).isEqualTo(PERIOD);
     }
 }

@@ -13,9 +13,9 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
  * A trust manager that looks up the trusted CAs at each handshake, so that a CA rotation needs no restart.
- * {@link CurrentKeys} does the same for keys. Thread-safe if its parts are.
+ * {@link ReloadingKeyManager} does the same for keys. Thread-safe if its parts are.
  */
-final class CurrentTrust extends X509ExtendedTrustManager {
+final class ReloadingTrustManager extends X509ExtendedTrustManager {
     /** Supplies the current trust manager. */
     @FunctionalInterface
     interface Source {
@@ -34,7 +34,7 @@ final class CurrentTrust extends X509ExtendedTrustManager {
     private final Condition ofClients;
     private final Condition ofServers;
 
-    CurrentTrust(Source source, Condition ofClients, Condition ofServers) {
+    ReloadingTrustManager(Source source, Condition ofClients, Condition ofServers) {
         this.source = source;
         this.ofClients = ofClients;
         this.ofServers = ofServers;

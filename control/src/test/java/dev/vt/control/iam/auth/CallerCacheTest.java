@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the caller cache stores, and what invalidates it (ADR 53). */
-class KnownCallersTest {
+class CallerCacheTest {
     private static final String TOKEN = "vt_pat_" + "a".repeat(43);
 
     private final Hands clock = new Hands();
     private final CredentialChanges changes = new CredentialChanges(() -> List.of(new Tokens()));
     private final Records records = new Records();
-    private final KnownCallers callers = new KnownCallers(records, changes, clock);
+    private final CallerCache callers = new CallerCache(records, changes, clock);
 
     private static final class Hands extends Clock {
         private Instant now = Instant.parse("2030-01-02T03:04:05Z");
@@ -144,7 +144,7 @@ class KnownCallersTest {
     }
 
     @Test
-    void aBatchThatTouchesATokenMakesItWorthNothing_S17() {
+    void aBatchThatTouchesATokenMakesItWorthNothing() {
         callers.authenticate(TOKEN);
         records.revoked = true;
         changes.changed(batch(List.of(event("token.revoked")), List.of()));
@@ -155,7 +155,7 @@ class KnownCallersTest {
     }
 
     @Test
-    void aBatchOfSideRecordsOnlyDoesSo_S17() {
+    void aBatchOfSideRecordsOnlyDoesSo() {
         callers.session(TOKEN);
         changes.changed(batch(List.of(), List.of(new SideOperation.Delete(Credentials.KIND, "key"))));
         callers.session(TOKEN);
@@ -164,7 +164,7 @@ class KnownCallersTest {
     }
 
     @Test
-    void aSnapshotThatIsInstalledDoesSo_V9() {
+    void aSnapshotThatIsInstalledDoesSo() {
         callers.authenticate(TOKEN);
         changes.everything();
         callers.authenticate(TOKEN);

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * the master key, and read by {@code vt server restore --from}. Thread-safe as long as no two threads work on the same
  * id.
  */
-final class BackupShelf {
+final class BackupDirectory {
     private static final String SUFFIX = ".vtbackup";
     private static final String SCRATCH = "verify-";
     private static final String DATABASE = "vt";
@@ -45,7 +45,8 @@ final class BackupShelf {
      * @param directory created with the first backup
      * @param replay replays the log in a database into views, and compares them
      */
-    BackupShelf(Path directory, PostgresAddress log, KeyWrapper keys, Function<PostgresAddress, Verification> replay) {
+    BackupDirectory(
+            Path directory, PostgresAddress log, KeyWrapper keys, Function<PostgresAddress, Verification> replay) {
         this.directory = directory;
         this.log = log;
         this.replay = replay;
@@ -56,14 +57,14 @@ final class BackupShelf {
      * Writes a backup. An existing file is replaced: it is left over from a server that crashed before recording the
      * result.
      */
-    ClusterBackup.Made make(String id, Instant now) throws IOException {
+    ClusterBackup.Summary create(String id, Instant now) throws IOException {
         prepare();
         Path file = file(id);
         Files.deleteIfExists(file);
         LogArchive.Contents[] written = new LogArchive.Contents[1];
         BackupFile.create(file, key, prefix -> id, now, random, plain -> written[0] = LogArchive.write(log, plain));
         LogArchive.Contents contents = written[0];
-        return new ClusterBackup.Made(
+        return new ClusterBackup.Summary(
                 Files.size(file),
                 sha256(file),
                 contents.lastEventId(),
@@ -88,8 +89,8 @@ final class BackupShelf {
      *
      * @return the problems found; empty if the backup is valid
      */
-    List<String> verify(String id, ClusterBackup.Made made) throws IOException {
-        if (!sha256(file(id)).equals(made.sha256())) {
+    List<String> verify(String id, ClusterBackup.Summary summary) throws IOException {
+        if (!sha256(file(id)).equals(summary.sha256())) {
             return List.of("the file does not match its recorded checksum");
         }
         for (Path left : entries()) {
@@ -105,8 +106,8 @@ final class BackupShelf {
             LogArchive.Contents contents = LogArchive.read(postgres.database(DATABASE), content, Long.MAX_VALUE);
             Verification replayed = replay.apply(postgres.address(DATABASE));
             List<String> differences = new ArrayList<>(replayed.differences());
-            if (contents.lastEventId() != made.lastEventId()
-                    || !contents.chainHash().equals(made.chainHash())) {
+            if (contents.lastEventId() != summary.lastEventId()
+                    || !contents.chainHash().equals(summary.chainHash())) {
                 differences.add("the log in the backup ends with event " + contents.lastEventId() + ", chain "
                         + contents.chainHash());
             }

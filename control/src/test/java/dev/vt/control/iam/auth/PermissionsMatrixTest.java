@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * <p>The expected permissions are deliberately repeated here. Each endpoint's scope is a row of
  * {@code golden/access.txt}, and an endpoint without a row fails the test.
  */
-class RightsMatrixTest {
+class PermissionsMatrixTest {
     @RegisterExtension
     final TestServer server = new TestServer();
 
@@ -268,7 +268,7 @@ class RightsMatrixTest {
     }
 
     @Test
-    void idsOfAnotherOrgAreLikeIdsThatNeverWereA3() throws InterruptedException {
+    void idsOfAnotherOrgAreLikeIdsThatNeverWere() throws InterruptedException {
         Shop mine = Shop.on(server);
         Map<String, String> foreign = ids(mine);
         String orgB = server.operator()

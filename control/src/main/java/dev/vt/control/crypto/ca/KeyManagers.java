@@ -12,11 +12,11 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /** Builds a TLS key manager from one private key and its certificate chain. */
-final class OwnKey {
+final class KeyManagers {
     private static final char[] NO_PASSWORD = new char[0];
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    private OwnKey() {}
+    private KeyManagers() {}
 
     static X509ExtendedKeyManager manager(PrivateKey key, List<X509Certificate> chain) throws GeneralSecurityException {
         // This store exists only in memory. By default it would hash its empty password 10,000 times, twice.

@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.membership;
+package dev.vt.control.cluster.metadata;
 
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.AggregateKey;

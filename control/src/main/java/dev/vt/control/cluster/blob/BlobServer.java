@@ -25,11 +25,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Serves other servers' requests for this server's blobs. Thread-safe; runs on the threads of their calls. */
-public final class BlobShelf {
+public final class BlobServer {
     private final RegistryStore store;
     private final ReplicatedBlobs blobs;
 
-    public BlobShelf(RegistryStore store, ReplicatedBlobs blobs) {
+    public BlobServer(RegistryStore store, ReplicatedBlobs blobs) {
         this.store = store;
         this.blobs = blobs;
     }
@@ -58,14 +58,14 @@ public final class BlobShelf {
      * reference them.
      */
     public void keep(List<BlobRef> wanted, Duration limit) throws IOException, InterruptedException {
-        List<CompletableFuture<Boolean>> coming = new ArrayList<>();
+        List<CompletableFuture<Boolean>> transfers = new ArrayList<>();
         for (BlobRef blob : wanted) {
             if (!store.hold(blob.digest())) {
-                coming.add(blobs.fetching().start(blob));
+                transfers.add(blobs.fetcher().start(blob));
             }
         }
         long deadline = System.nanoTime() + limit.toNanos();
-        for (CompletableFuture<Boolean> each : coming) {
+        for (CompletableFuture<Boolean> each : transfers) {
             try {
                 if (!each.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS)) {
                     throw new IOException("no server has a blob that must be replicated");

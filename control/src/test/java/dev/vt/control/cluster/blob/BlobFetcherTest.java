@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests fetching and replicating blobs with peers that disconnect, send wrong content, lack the blob or never stop
  * sending.
  */
-class BlobFetchTest {
+class BlobFetcherTest {
     private static final byte[] CONTENT = new byte[200_000];
     private static final BlobRef BLOB;
 
@@ -107,11 +107,11 @@ class BlobFetchTest {
                 store,
                 new ReplicatedBlobs.Group("self", () -> Set.of("self", "one", "two"), peers::servers),
                 peers,
-                new ReplicatedBlobs.Patience(Duration.ofSeconds(30), Duration.ofSeconds(30), Duration.ofSeconds(30)));
+                new ReplicatedBlobs.Timeouts(Duration.ofSeconds(30), Duration.ofSeconds(30), Duration.ofSeconds(30)));
     }
 
     private boolean fetch() throws Exception {
-        return blobs.fetching().start(BLOB).get(60, TimeUnit.SECONDS);
+        return blobs.fetcher().start(BLOB).get(60, TimeUnit.SECONDS);
     }
 
     private byte[] stored() throws IOException {
@@ -207,7 +207,7 @@ class BlobFetchTest {
     @Test
     void moreThanABlobMayHaveIsNotEvenAskedFor() {
         peers.sources.put("one", GOOD);
-        assertThatThrownBy(() -> blobs.fetching()
+        assertThatThrownBy(() -> blobs.fetcher()
                         .start(new BlobRef(BLOB.digest(), 2 << 20))
                         .get(60, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class);
@@ -221,8 +221,8 @@ class BlobFetchTest {
             awaitUninterruptibly(go);
             return GOOD.from(offset);
         });
-        CompletableFuture<Boolean> first = blobs.fetching().start(BLOB);
-        CompletableFuture<Boolean> second = blobs.fetching().start(BLOB);
+        CompletableFuture<Boolean> first = blobs.fetcher().start(BLOB);
+        CompletableFuture<Boolean> second = blobs.fetcher().start(BLOB);
         go.countDown();
 
         assertThat(first.get(60, TimeUnit.SECONDS)).isTrue();
@@ -241,13 +241,13 @@ class BlobFetchTest {
                 store,
                 new ReplicatedBlobs.Group("self", () -> Set.of("self", "one"), peers::servers),
                 peers,
-                new ReplicatedBlobs.Patience(Duration.ZERO, Duration.ZERO, Duration.ZERO));
+                new ReplicatedBlobs.Timeouts(Duration.ZERO, Duration.ZERO, Duration.ZERO));
 
         assertThatThrownBy(() -> impatient.fetch(List.of(BLOB)))
                 .isInstanceOfSatisfying(
                         RegistryException.class,
                         refused -> assertThat(refused.code()).isEqualTo(RegistryException.Code.UNAVAILABLE));
-        CompletableFuture<Boolean> same = impatient.fetching().start(BLOB);
+        CompletableFuture<Boolean> same = impatient.fetcher().start(BLOB);
         go.countDown();
 
         assertThat(same.get(60, TimeUnit.SECONDS)).isTrue();
@@ -293,7 +293,7 @@ class BlobFetchTest {
                 store,
                 new ReplicatedBlobs.Group("self", () -> Set.of("self"), peers::servers),
                 peers,
-                ReplicatedBlobs.Patience.DEFAULT);
+                ReplicatedBlobs.Timeouts.DEFAULT);
         alone.replicate(List.of(BLOB));
     }
 

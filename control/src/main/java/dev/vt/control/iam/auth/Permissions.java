@@ -18,12 +18,12 @@ import java.util.function.Function;
  * and the token's {@code resource}; anything not allowed is denied. Pure. The additional rules of protected
  * environments are in {@code apps.env.Protection}.
  */
-public final class Rights {
+public final class Permissions {
     /**
      * The read operations that a token bound to part of an org may call on the parents of its resource. The lists are
      * filtered to those parents ({@code ListQuery.in}).
      */
-    private static final Set<String> WAY_DOWN = Set.of(
+    private static final Set<String> PARENT_READS = Set.of(
             "orgs.get",
             "projects.list",
             "projects.get",
@@ -34,7 +34,7 @@ public final class Rights {
             "releases.get",
             "releases.diff");
 
-    private Rights() {}
+    private Permissions() {}
 
     /**
      * @param path the request's path parameters
@@ -94,7 +94,7 @@ public final class Rights {
         if (path.size() == 1 && narrow(caller)) {
             inside = false;
         }
-        if (!inside && !WAY_DOWN.contains(endpoint.operation())) {
+        if (!inside && !PARENT_READS.contains(endpoint.operation())) {
             return Optional.of(Problem.of(
                     ErrorCode.INSUFFICIENT_SCOPE,
                     "the token is bound to " + caller.tokenResource() + ", which does not include this resource"));

@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.membership;
+package dev.vt.control.cluster.metadata;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.crypto.ca.Authorities;
@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
 /** Projects {@code cluster.*} events into the core view {@code clusters}, which has one row. */
-final class ClusterProjection implements Projection {
+public final class ClusterProjection implements Projection {
     private static final AggregateTable TABLE = AggregateTable.of(
             "clusters",
             "name text COLLATE \"C\" NOT NULL",

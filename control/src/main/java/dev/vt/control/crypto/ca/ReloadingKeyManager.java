@@ -13,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  * A key manager that looks up the current key at each handshake, so that a renewed certificate needs no restart.
  * Established connections are not affected. Thread-safe if the supplier is.
  */
-final class CurrentKeys extends X509ExtendedKeyManager {
+final class ReloadingKeyManager extends X509ExtendedKeyManager {
     private final Supplier<@Nullable X509ExtendedKeyManager> keys;
 
     /** @param keys supplies null while there is no key yet */
-    CurrentKeys(Supplier<@Nullable X509ExtendedKeyManager> keys) {
+    ReloadingKeyManager(Supplier<@Nullable X509ExtendedKeyManager> keys) {
         this.keys = keys;
     }
 

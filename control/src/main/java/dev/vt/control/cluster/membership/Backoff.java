@@ -9,8 +9,8 @@ import java.time.Instant;
  * @param failures the number of consecutive failures
  * @param notBefore the earliest time of the next attempt
  */
-record Retry(int failures, Instant notBefore) {
-    static final Retry NONE = new Retry(0, Instant.MIN);
+record Backoff(int failures, Instant notBefore) {
+    static final Backoff NONE = new Backoff(0, Instant.MIN);
 
     private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
     private static final Duration MAX_DELAY = Duration.ofSeconds(60);
@@ -19,11 +19,11 @@ record Retry(int failures, Instant notBefore) {
     private static final int DOUBLINGS = 6;
 
     /** @param random from 0 to 1; scales the delay to between half and all of its value */
-    Retry failed(Instant now, double random) {
+    Backoff failed(Instant now, double random) {
         Duration whole = FIRST_DELAY.multipliedBy(1L << Math.min(failures, DOUBLINGS));
         Duration wait = whole.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : whole;
         long half = wait.toMillis() / 2;
-        return new Retry(failures + 1, now.plusMillis(half + Math.round(half * random)));
+        return new Backoff(failures + 1, now.plusMillis(half + Math.round(half * random)));
     }
 
     boolean isDue(Instant now) {

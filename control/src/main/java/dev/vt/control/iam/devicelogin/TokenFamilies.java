@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * Creates, refreshes and revokes token families. A family is one device login with all the access and refresh tokens
  * issued for it. Thread-safe.
  */
-final class Families {
+final class TokenFamilies {
     private static final Duration ACCESS_LIFE = Duration.ofMinutes(15);
     private static final Duration REFRESH_LIFE = Duration.ofDays(30);
     private static final Duration FAMILY_LIFE = Duration.ofDays(90);
@@ -55,7 +55,7 @@ final class Families {
     private final AuthWrites writes;
     private final Clock clock;
 
-    Families(StateReader state, FamilyKey key, Tokens tokens, Users users, AuthWrites writes, Clock clock) {
+    TokenFamilies(StateReader state, FamilyKey key, Tokens tokens, Users users, AuthWrites writes, Clock clock) {
         this.state = state;
         this.key = key;
         this.tokens = tokens;
@@ -65,13 +65,13 @@ final class Families {
     }
 
     /** Creates a family for the draft's actor and returns its first pair. */
-    Issued begin(Draft draft, String name, Set<String> scopes, String nonce) {
+    Issued create(Draft draft, String name, Set<String> scopes, String nonce) {
         Instant familyEnd = draft.now().plus(FAMILY_LIFE);
-        String family = Tokens.begin(draft, "cli", name, scopes, familyEnd);
-        return keep(draft, family, draft.actor().id(), 1, nonce, familyEnd, scopes);
+        String family = Tokens.createSignIn(draft, "cli", name, scopes, familyEnd);
+        return store(draft, family, draft.actor().id(), 1, nonce, familyEnd, scopes);
     }
 
-    private Issued keep(
+    private Issued store(
             Draft draft,
             String family,
             String subject,
@@ -82,7 +82,7 @@ final class Families {
         FamilyKey.Pair pair = key.pair(draft, family, generation, nonce);
         Instant accessEnd = earlier(draft.now().plus(ACCESS_LIFE), familyEnd);
         Instant refreshEnd = earlier(draft.now().plus(REFRESH_LIFE), familyEnd);
-        draft.side(Credentials.keep(pair.accessToken(), Credentials.access(family, accessEnd), accessEnd))
+        draft.side(Credentials.store(pair.accessToken(), Credentials.access(family, accessEnd), accessEnd))
                 .side(put(
                         TokenSecrets.hash(pair.refreshToken()),
                         RefreshRecord.fresh(family, subject, generation, refreshEnd),
@@ -107,7 +107,7 @@ final class Families {
             throw unknown();
         }
         String hash = TokenSecrets.hash(refreshToken);
-        RefreshRecord record = find(hash).map(Kept::record).orElseThrow(Families::unknown);
+        RefreshRecord record = find(hash).map(Stored::record).orElseThrow(TokenFamilies::unknown);
         Actor actor = new Actor("user", record.subject());
         AtomicReference<Issued> issued = new AtomicReference<>();
         AtomicReference<Problem> refusal = new AtomicReference<>();
@@ -123,12 +123,12 @@ final class Families {
         return Objects.requireNonNull(issued.get());
     }
 
-    private record Kept(RefreshRecord record, int version) {}
+    private record Stored(RefreshRecord record, int version) {}
 
-    private Optional<Kept> find(String hash) {
+    private Optional<Stored> find(String hash) {
         return state.side(Credentials.KIND, hash)
                 .filter(side -> Json.parse(side.content()).path("kind").asText().equals(RefreshRecord.KIND))
-                .map((SideRecord side) -> new Kept(Json.read(side.content(), RefreshRecord.class), side.version()));
+                .map((SideRecord side) -> new Stored(Json.read(side.content(), RefreshRecord.class), side.version()));
     }
 
     private void attempt(
@@ -138,16 +138,16 @@ final class Families {
             Client client,
             AtomicReference<Issued> issued,
             AtomicReference<Problem> refusal) {
-        Kept kept = find(hash).orElseThrow(Families::unknown);
-        RefreshRecord record = kept.record();
-        Token family = living(record);
+        Stored stored = find(hash).orElseThrow(TokenFamilies::unknown);
+        RefreshRecord record = stored.record();
+        Token family = requireActive(record);
         String nonceHash = Digests.sha256Hex(nonce.getBytes(StandardCharsets.UTF_8));
         Set<String> scopes = Set.copyOf(family.scopes());
         switch (record.use(clock.instant(), nonceHash)) {
             case ROTATE -> {
-                draft.require(new Precondition.Side(Credentials.KIND, hash, kept.version()))
+                draft.require(new Precondition.Side(Credentials.KIND, hash, stored.version()))
                         .side(put(hash, record.spent(draft.now(), nonceHash), family.expiresAt()));
-                issued.set(keep(
+                issued.set(store(
                         draft,
                         record.family(),
                         record.subject(),
@@ -185,15 +185,15 @@ final class Families {
         FamilyKey.Pair pair = key.pair(draft, record.family(), record.generation() + 1, nonce);
         JsonNode access = state.side(Credentials.KIND, TokenSecrets.hash(pair.accessToken()))
                 .map(side -> Json.parse(side.content()))
-                .orElseThrow(Families::unknown);
+                .orElseThrow(TokenFamilies::unknown);
         RefreshRecord next =
-                find(TokenSecrets.hash(pair.refreshToken())).map(Kept::record).orElseThrow(Families::unknown);
+                find(TokenSecrets.hash(pair.refreshToken())).map(Stored::record).orElseThrow(TokenFamilies::unknown);
         return new Issued(
                 pair, Instant.parse(access.path("expires_at").asText()), Instant.parse(next.expiresAt()), scopes);
     }
 
-    private Token living(RefreshRecord record) {
-        Token family = tokens.find(record.subject(), record.family()).orElseThrow(Families::unknown);
+    private Token requireActive(RefreshRecord record) {
+        Token family = tokens.find(record.subject(), record.family()).orElseThrow(TokenFamilies::unknown);
         if (family.row().deleted()) {
             throw new ProblemException(Problem.of(ErrorCode.TOKEN_REVOKED, "the sign-in was revoked"));
         }

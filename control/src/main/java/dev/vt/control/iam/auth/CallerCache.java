@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * <p>The two-second limit covers direct mode on a shared PostgreSQL database, where a server is not notified of another
  * server's writes. A revoked token must be refused everywhere within five seconds.
  */
-public final class KnownCallers implements Authenticator {
+public final class CallerCache implements Authenticator {
     private static final Duration MAX_AGE = Duration.ofSeconds(2);
     private static final int MAX_ENTRIES = 10_000;
 
@@ -36,7 +36,7 @@ public final class KnownCallers implements Authenticator {
     private final Map<String, Known> known = new ConcurrentHashMap<>();
 
     /** @param records the authenticator to use on a cache miss */
-    public KnownCallers(Authenticator records, CredentialChanges changes, Clock clock) {
+    public CallerCache(Authenticator records, CredentialChanges changes, Clock clock) {
         this.records = records;
         this.revision = changes::revision;
         this.clock = clock;

@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.membership;
+package dev.vt.control.cluster.metadata;
 
 import dev.vt.control.framework.resource.StateReader;
 import java.util.Optional;
@@ -16,11 +16,6 @@ public final class Clusters {
         return state.read(handle -> handle.createQuery("SELECT * FROM clusters ORDER BY id LIMIT 1")
                 .map((row, context) -> Cluster.of(row))
                 .findOne());
-    }
-
-    /** Whether the server is in the cluster now. */
-    boolean hasServer(String serverId) {
-        return new Servers(state).find(serverId).isPresent();
     }
 
     /** @throws IllegalStateException before the first start has committed */
