@@ -35,22 +35,22 @@ public record Catalogue(ProjectionSet projections, EventSchemas schemas) {
     private static final KeyWrapper NO_KEYS = new KeyWrapper() {
         @Override
         public String primaryKeyId() {
-            throw new IllegalStateException("there are no keys while a log is replayed");
+            throw new IllegalStateException("keys are not available during a replay");
         }
 
         @Override
         public byte[] wrap(byte[] key, byte[] context) {
-            throw new IllegalStateException("there are no keys while a log is replayed");
+            throw new IllegalStateException("keys are not available during a replay");
         }
 
         @Override
         public byte[] unwrap(String masterKeyId, byte[] wrapped, byte[] context) {
-            throw new IllegalStateException("there are no keys while a log is replayed");
+            throw new IllegalStateException("keys are not available during a replay");
         }
 
         @Override
         public byte[] derive(String masterKeyId, byte[] context) {
-            throw new IllegalStateException("there are no keys while a log is replayed");
+            throw new IllegalStateException("keys are not available during a replay");
         }
     };
 
@@ -66,10 +66,10 @@ public record Catalogue(ProjectionSet projections, EventSchemas schemas) {
                 true,
                 nowhere,
                 (image, credentials, route) -> {
-                    throw new IllegalStateException("nothing is resolved while a log is replayed");
+                    throw new IllegalStateException("images cannot be resolved during a replay");
                 },
                 name -> {
-                    throw new IllegalStateException("nothing is looked up while a log is replayed");
+                    throw new IllegalStateException("DNS lookups are not available during a replay");
                 },
                 new PullTokens(NO_KEYS, Clock.systemUTC()),
                 RegistrySettings.NONE,
@@ -81,7 +81,7 @@ public record Catalogue(ProjectionSet projections, EventSchemas schemas) {
         Domains domains = new Domains(options, new Domains.RunningServer() {
             @Override
             public Dispatcher dispatcher() {
-                throw new IllegalStateException("nothing is served while a log is replayed");
+                throw new IllegalStateException("requests are not served during a replay");
             }
 
             @Override

@@ -71,24 +71,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server's life: opens the store, waits until it may serve, serves, and reconciles. Its parts are in {@link Domains}.
+ * The lifecycle of a server: opens the store, waits until it may serve, then serves requests and runs the reconcilers.
+ * {@link Domains} builds its components.
  */
 public final class ControlPlane implements AutoCloseable {
     /**
-     * @param dataDir for the bootstrap code and the authority's certificate
-     * @param self this server in the cluster
-     * @param keys wraps every key that is kept in the database
-     * @param listen HTTP; port 0 takes a free one
-     * @param plainHttp without TLS: loopback only, the caller has checked (A1)
-     * @param grpcListen for nodes and edges
+     * The settings and dependencies of a server.
+     *
+     * @param dataDir holds the bootstrap code and the CA certificate
+     * @param self this server's identity in the cluster
+     * @param keys wraps every key that is stored in the database
+     * @param listen the HTTP address; port 0 selects a free port
+     * @param plainHttp disables TLS; the caller must have checked that {@code listen} is a loopback address
+     * @param grpcListen the address for nodes and edges
      * @param images resolves image references of releases
-     * @param dns where proofs of hostnames are looked for
+     * @param dns looks up the TXT records that prove ownership of hostnames
      * @param pullTokens for the built-in registry
      * @param registries the names of this server, and the registry options of its command line
-     * @param passwordCost of hashes made from now on
-     * @param reconciles false: nothing happens but what is asked for; the views stay as the last command left them
-     * @param raft null: direct mode
-     * @param limits calls per minute; null: as the cluster is configured
+     * @param passwordCost the cost of new password hashes
+     * @param reconciles false disables the reconcilers, so that the views change only through requests
+     * @param raft null in direct mode
+     * @param limits calls per minute; null to use the cluster configuration
      */
     public record Options(
             Path dataDir,
@@ -109,10 +112,10 @@ public final class ControlPlane implements AutoCloseable {
             boolean reconciles) {}
 
     /**
-     * How the log is kept by several servers; null in {@link Options} is direct mode.
+     * The settings for Raft mode.
      *
      * @param seed the gRPC address of the server through which this one joined
-     * @param tls knows this server's identity once there is one
+     * @param tls receives this server's identity once it has one
      */
     public record Raft(RaftOptions options, Optional<URI> seed, RaftTls tls) {}
 
@@ -148,9 +151,9 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /**
-     * Opens the store, serves, and reconciles.
+     * Opens the store, starts serving, and starts the reconcilers.
      *
-     * @throws IllegalArgumentException if the nouns do not fit together; nothing is left running
+     * @throws IllegalArgumentException if the features conflict with each other; nothing is left running
      */
     public static ControlPlane start(Options options) {
         ControlPlane server = new ControlPlane(options);
@@ -235,7 +238,7 @@ public final class ControlPlane implements AutoCloseable {
         return calls;
     }
 
-    /** Certificates of this server are renewed, and follow a change of the authority. */
+    /** Renews this server's certificates before they expire and after a CA rotation. */
     private void followAuthorities(ServerTls tls) {
         ServerCertificates certificates =
                 new ServerCertificates(cluster.authorities, tls, group.member(), options.clock());
@@ -296,7 +299,7 @@ public final class ControlPlane implements AutoCloseable {
         running.push(reconcilers);
     }
 
-    /** Of every noun, and the authority, which is none. */
+    /** Rewraps the sealed records of all features, and those of the CA, which is not a feature. */
     private Rewrapping rewrapping() {
         List<SealedRecords> sealed = new ArrayList<>(domains.collect(Feature::sealedRecords));
         sealed.add(Authorities.RECORDS);
@@ -314,7 +317,7 @@ public final class ControlPlane implements AutoCloseable {
             boolean standby =
                     wait.until(cluster.term::await, () -> group.isRaft() && Authorities.exists(cluster.store));
             if (standby && !group.isRaft()) {
-                log.warn("another server leads; this one answers reads until it does");
+                log.warn("another server is the leader; this one serves reads as a standby");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -326,7 +329,7 @@ public final class ControlPlane implements AutoCloseable {
         checks.put("log", cluster.store.store().halted().isPresent() ? "apply has halted" : "ok");
         checks.put(
                 "leader",
-                group.follows() || cluster.term.epoch().isPresent() ? "ok" : "no server leads that this one knows of");
+                group.follows() || cluster.term.epoch().isPresent() ? "ok" : "no leader is known");
         if (group.comparison().isDiverged()) {
             checks.put("state", "differs from the other servers; it must be seeded again");
         }
@@ -340,37 +343,40 @@ public final class ControlPlane implements AutoCloseable {
     private Dispatcher dispatcher() {
         Dispatcher made = dispatcher;
         if (made == null) {
-            throw new IllegalStateException("the port is not open yet");
+            throw new IllegalStateException("the HTTP server has not started yet");
         }
         return made;
     }
 
-    /** Whether it was asked to leave and is out of the group, so that nobody waits for its vote: it may stop (V7). */
+    /**
+     * Whether this server was asked to leave and has been removed from the Raft group, so that it can stop without
+     * affecting the quorum.
+     */
     public boolean hasLeft() {
         return group.hasLeft();
     }
 
-    /** In Raft mode, once the store is open. */
+    /** Returns the Raft log. Available only in Raft mode, once the store is open. */
     public RaftEventLog raftLog() {
         return group.raftLog();
     }
 
-    /** The port that was taken for nodes and edges. */
+    /** Returns the bound gRPC port, which nodes and edges use. */
     public int grpcPort() {
         return domains.grpc.port();
     }
 
-    /** Which nodes have a stream here; for tests. */
+    /** Returns the streams of the nodes that are connected to this server; for tests. */
     public NodeLinks nodeLinks() {
         return domains.grpc;
     }
 
-    /** The port that was taken. */
+    /** Returns the bound HTTP port. */
     public int httpPort() {
         return httpPort;
     }
 
-    /** Every operation, for enumeration. */
+    /** Returns the endpoints of all features. */
     public List<Endpoint> endpoints() {
         return domains.collect(Feature::endpoints);
     }
@@ -379,17 +385,17 @@ public final class ControlPlane implements AutoCloseable {
         return domains.openApi();
     }
 
-    /** For tests, and for what runs beside HTTP. */
+    /** For tests, and for callers outside the HTTP layer. */
     public ControlStore store() {
         return cluster.store;
     }
 
-    /** For tests that play a controller. */
+    /** For tests that act as a controller. */
     public SystemMutations system() {
         return cluster.context.system();
     }
 
-    /** For tests that do not wait a minute. */
+    /** For tests, which cannot wait a minute for denials to be recorded. */
     public DenyAudits denials() {
         return domains.iam.denials;
     }
@@ -399,17 +405,17 @@ public final class ControlPlane implements AutoCloseable {
         return domains.apps.secretDelivery;
     }
 
-    /** Every view of this server. */
+    /** Returns the projections of all features. */
     public ProjectionSet projections() {
         return domains.projections;
     }
 
-    /** Every event this server knows. */
+    /** Returns the schemas of all event types. */
     public EventSchemas eventSchemas() {
         return domains.schemas;
     }
 
-    /** What HTTP asks of the configuration. */
+    /** The HTTP limits from the cluster configuration. */
     private record ConfiguredLimits(ConfigWatch config) implements HttpLimits {
         @Override
         public int bodyBytes() {
@@ -434,7 +440,7 @@ public final class ControlPlane implements AutoCloseable {
         return out;
     }
 
-    /** Stops taking requests, lets running ones finish, then stops everything else. */
+    /** Stops accepting requests, lets running ones finish, then stops everything else. */
     @Override
     public void close() {
         while (!running.isEmpty()) {

@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This server as one of several: what it knows of the others, and how it reaches them. In direct mode there is no Raft log, and
- * what needs one says so.
+ * This server's view of the other servers, and the clients that reach them. In direct mode there is no Raft log, and
+ * {@link #raftLog} throws.
  */
 final class ServerGroup implements ClusterDomain.Peers {
     private final ControlPlane.Options options;
@@ -48,7 +48,7 @@ final class ServerGroup implements ClusterDomain.Peers {
     private final ClusterRole role;
     private @Nullable RaftEventLog raftLog;
 
-    /** @param cutOff ends what nodes and edges hear from a server whose state is not that of the others */
+    /** @param cutOff disconnects nodes and edges when this server's state has diverged */
     ServerGroup(ControlPlane.Options options, ClusterDomain cluster, Runnable cutOff) {
         this.options = options;
         this.cluster = cluster;
@@ -70,7 +70,7 @@ final class ServerGroup implements ClusterDomain.Peers {
             return new RaftRole(
                     this::raftLog, cluster.term, cluster.servers, cluster.serverId, departures, comparison::isDiverged);
         }
-        // Only one whose database others may share says where it is reached.
+        // A server publishes its addresses only if other servers may share its database.
         return ServerAddresses.parse(options.self().addresses()).isEmpty()
                 ? ClusterRole.ALONE
                 : new SharedRole(cluster.term, cluster.clusters, cluster.servers, cluster.serverId);
@@ -124,21 +124,27 @@ final class ServerGroup implements ClusterDomain.Peers {
         return cluster.servers.find(serverId).flatMap(Servers.Server::addresses).map(ServerAddresses::grpc);
     }
 
-    /** Whether it was asked to leave and is out of the group, so that nobody waits for its vote: it may stop (V7). */
+    /**
+     * Whether this server was asked to leave and has been removed from the Raft group, so that it can stop without
+     * affecting the quorum.
+     */
     boolean hasLeft() {
         return raft != null
                 && departures.ofSelf().filter("left"::equals).isPresent()
                 && raftLog().membership().current().find(cluster.serverId).isEmpty();
     }
 
-    /** Whether it hears a leader. */
+    /** Whether this server knows of a leader. */
     boolean follows() {
         return raft == null
                 ? role.leader().isPresent()
                 : raftLog().sinceLeader().isPresent();
     }
 
-    /** The identity that a join has brought; the first server signs its own. Null in direct mode. */
+    /**
+     * Returns what is needed to renew the identity that this server received when it joined; the first server signs its
+     * own. Null in direct mode.
+     */
     ServerCertificates.@Nullable Member member() {
         if (raft == null) {
             return null;
@@ -156,7 +162,7 @@ final class ServerGroup implements ClusterDomain.Peers {
                 .orElseThrow();
     }
 
-    /** Through which server a command or a connection into an instance goes on. */
+    /** Returns the client for exec calls to other servers. */
     ExecServers execServers() {
         return raft == null
                 ? ExecServers.ALONE
@@ -164,7 +170,7 @@ final class ServerGroup implements ClusterDomain.Peers {
                         this::identity, cluster.term, () -> raftLog().leader(), cluster.servers, cluster.serverId);
     }
 
-    /** Which server writes down that a machine is admitted. */
+    /** Returns the forwarder of enrollment requests, which only the leader records. */
     EnrollmentForwarder admission() {
         return raft == null
                 ? EnrollmentForwarder.HERE
@@ -177,7 +183,7 @@ final class ServerGroup implements ClusterDomain.Peers {
                                 .flatMap(this::grpcAddress));
     }
 
-    /** Whose registries hold the same content; null in direct mode. */
+    /** Returns the servers whose registries replicate this one; null in direct mode. */
     RegistryFeature.@Nullable Others registries() {
         if (raft == null) {
             return null;
@@ -194,9 +200,9 @@ final class ServerGroup implements ClusterDomain.Peers {
     }
 
     /**
-     * Refuses to open what may not serve.
+     * Prevents a diverged server from starting.
      *
-     * @throws DivergedException if its state was found to differ
+     * @throws DivergedException if its state was found to differ from that of the other servers
      */
     void requireUndiverged() {
         if (raft != null && Files.exists(diverged())) {
@@ -204,7 +210,10 @@ final class ServerGroup implements ClusterDomain.Peers {
         }
     }
 
-    /** S13. What differs is not looked at again: after a restart it would be wrong all the same. */
+    /**
+     * Takes this diverged server out of service. The marker file makes that permanent, because a restart does not
+     * repair the state.
+     */
     private void stopServing() {
         DataDir.publish(diverged(), "state_diverged\n");
         cutOff.run();

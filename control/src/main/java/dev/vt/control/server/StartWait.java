@@ -4,28 +4,33 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * How long a starting server waits until it leads, or has what it needs to serve without leading.
+ * How long a starting server waits to become the leader, or to receive the state that it needs to serve as a follower.
  *
- * @param limit on this machine's monotonic clock: the other may jump meanwhile
- * @param needsState whether it cannot serve at all without the state of others
+ * @param limit measured on the monotonic clock, because the wall clock may jump
+ * @param needsState whether it cannot serve at all without state from other servers
  */
 public record StartWait(Duration limit, boolean needsState) {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
-    /** On a shared database, where all state is there already: it serves reads, and goes on waiting in the background. */
+    /**
+     * For a shared database, which already has all state: after the limit the server serves reads and keeps waiting in
+     * the background.
+     */
     public static final StartWait STANDBY = new StartWait(Duration.ofSeconds(20), false);
 
-    /** A server that joined has nothing until a snapshot has come, which takes its time (V9). */
+    /**
+     * For Raft mode: a server that has just joined has no state until it receives a snapshot, which can take minutes.
+     */
     public static final StartWait RAFT = new StartWait(Duration.ofMinutes(10), true);
 
     /** Waits for leadership. */
     @FunctionalInterface
     public interface Leads {
-        /** False if it was not so in time. */
+        /** Returns false on timeout. */
         boolean await(Duration limit) throws InterruptedException;
     }
 
-    /** The state of others did not come in time. */
+    /** Thrown if the cluster's state did not arrive in time. */
     public static final class NoStateException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -35,9 +40,9 @@ public record StartWait(Duration limit, boolean needsState) {
     }
 
     /**
-     * Whether it may serve without leading; false if it leads.
+     * Waits, and returns true if the server may serve as a follower or false if it is the leader.
      *
-     * @throws NoStateException if it may not
+     * @throws NoStateException if it can do neither
      */
     public boolean until(Leads leads, BooleanSupplier state) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();

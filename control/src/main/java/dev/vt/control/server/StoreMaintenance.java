@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The maintenance of this server's store. */
+/** Implements maintenance operations (snapshot, rebuild, verify) on this server's store. */
 public final class StoreMaintenance implements Maintenance {
     private static final Duration DERIVED_WITHIN = Duration.ofSeconds(30);
 
@@ -58,7 +58,7 @@ public final class StoreMaintenance implements Maintenance {
         store.store().rebuild(view);
     }
 
-    /** Derived views that lag are given time first; one that still does is not compared. */
+    /** First waits for derived views to catch up. One that still lags is not compared. */
     @Override
     public Verification verify() {
         try {

@@ -26,7 +26,7 @@ class StartWaitTest {
                 .isTrue();
     }
 
-    /** A server that had joined gave up after 20 s, while its snapshot was on the way. */
+    /** A server that has just joined must wait longer than 20 s for its snapshot. */
     @Test
     void aServerThatJoinedWaitsForTheState() throws InterruptedException {
         AtomicInteger looks = new AtomicInteger();

@@ -24,13 +24,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds answers, and the requests that were accepted, against the OpenAPI document (api.md §10.1): an undeclared status, media
- * type or field fails. For that the document's object schemas are closed here; clients must not close them (A4).
+ * Validates responses and accepted requests against the OpenAPI document: an undeclared status, media type or field
+ * fails the test. To that end the object schemas are closed here; real clients must tolerate unknown fields.
  */
 public final class Contract {
     private static final String ID = "urn:vt:openapi";
 
-    /** Every server of a JVM has the same document, which takes time to make and 25 MB. */
+    /** Shared by all servers in the JVM, because it is slow to build and takes 25 MB. */
     private static @Nullable Compiled shared;
 
     private final JsonNode document;
@@ -71,7 +71,7 @@ public final class Contract {
         }
     }
 
-    /** Objects with properties and nothing said about others take no others. */
+    /** Forbids additional properties in object schemas that list properties and do not mention additional ones. */
     private static void close(JsonNode node) {
         if (node instanceof ObjectNode object
                 && object.path("properties").isObject()

@@ -15,8 +15,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Every form of an event ever written, as {@code src/test/resources/golden/event/<noun>/<type>@<version>[-<variant>].json}. A golden of an old form stays
- * for ever: it must go on to parse. {@code -Dvt.golden.write=true} writes what is new.
+ * Checks events against the golden files
+ * {@code src/test/resources/golden/event/<noun>/<type>@<version>[-<variant>].json}. The golden of an old version is
+ * never deleted, because stored events must still parse. {@code -Dvt.golden.write=true} writes new files.
  */
 public final class EventGoldens {
     private static final Path ROOT =
@@ -25,12 +26,12 @@ public final class EventGoldens {
     private EventGoldens() {}
 
     /**
-     * Holds a payload against its golden and its schema.
+     * Checks a payload against its golden file and its schema.
      *
-     * @param anchor the feature, beside which {@code <noun>.events.json} stands
+     * @param anchor a class in the package that has {@code <noun>.events.json}
      * @param noun singular, snake case
-     * @param name the event's verb and perhaps what is special about it, as {@code created_raw}
-     * @param type of the event
+     * @param name the event's verb and an optional variant, such as {@code created_raw}
+     * @param type the event type
      */
     public static void check(Class<?> anchor, String noun, String name, String type, ObjectNode payload) {
         Path file = ROOT.resolve(noun).resolve(type + "@1" + variant(type, name) + ".json");
@@ -45,7 +46,7 @@ public final class EventGoldens {
             throw new UncheckedIOException(e);
         }
         EventSchemas.Builder schemas = EventSchemas.builder().resource(anchor, noun + ".events.json");
-        // Only the schema is checked here, but a type with a second version cannot be built without a step to it.
+        // Only the schema is checked here, but a type with a second version requires an upcaster.
         schemas.upcast("route.created", 1, old -> old);
         String aggregate = type.substring(0, type.indexOf('.'));
         Optional<String> problem = schemas.build()

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Payloads of events as they were written once and must be readable for ever:
+ * The golden files of event payloads, which must always stay readable:
  * {@code golden/event/<noun>/<type>@<version>[-<variant>].json}. {@code -Dvt.golden.write=true} rewrites them.
  */
 public final class GoldenEvents {
@@ -28,14 +28,14 @@ public final class GoldenEvents {
     private final Path directory;
     private final EventSchemas schemas;
 
-    /** @param feature whose event schemas lie beside it as {@code <noun>.events.json} */
+    /** @param feature a class in the package that has {@code <noun>.events.json} */
     public GoldenEvents(Class<?> feature, String noun) {
         this.directory = Path.of("src/test/resources/golden/event", noun);
         this.schemas =
                 EventSchemas.builder().resource(feature, noun + ".events.json").build();
     }
 
-    /** The codec writes what the golden file holds, and the schema takes it. */
+    /** Checks that the payload equals the golden file and matches the schema. */
     public void check(String type, String variant, ObjectNode payload) {
         Path file = directory.resolve(type + "@1" + (variant.isEmpty() ? "" : "-" + variant) + ".json");
         try {
@@ -54,7 +54,7 @@ public final class GoldenEvents {
         assertThat(schemas.problem(event)).as("schema of %s", type).isEmpty();
     }
 
-    /** What lies in a golden file. */
+    /** Returns the content of a golden file. */
     public JsonNode read(String name) {
         try {
             return Json.parse(Files.readString(directory.resolve(name + ".json"), StandardCharsets.UTF_8));
@@ -63,7 +63,7 @@ public final class GoldenEvents {
         }
     }
 
-    /** Every type and version of the noun has a golden file. */
+    /** Checks that every event type and version of the resource has a golden file. */
     public void checkComplete() {
         Set<String> wanted = new TreeSet<>();
         schemas.catalogue().forEach((type, versions) -> versions.keySet().forEach(v -> wanted.add(type + "@" + v)));

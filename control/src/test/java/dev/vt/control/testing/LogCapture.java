@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.LoggerFactory;
 
-/** All that the process logs until it is closed, down to DEBUG, causes included; the console sees none of it. Thread-safe. */
+/**
+ * Captures all log output, including DEBUG and exception causes, until it is closed. Nothing reaches the console.
+ * Thread-safe.
+ */
 public final class LogCapture extends AppenderBase<ILoggingEvent> implements AutoCloseable {
     private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     private final Level before = root.getLevel();

@@ -8,11 +8,11 @@ import dev.vt.kernel.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Users of a test server: invited by the operator, signed in by password, with tokens of their own. */
+/** Creates users on a test server: invited by the operator, signed in by password, with their own tokens. */
 public final class People {
     public static final String PASSWORD = "correct horse battery";
 
-    /** A person with a console session. */
+    /** A user with a console session. */
     public static final class Person {
         private final TestServer server;
         private final String userId;
@@ -44,7 +44,7 @@ public final class People {
             return csrf;
         }
 
-        /** Calls as the console does: cookie, CSRF token, origin. */
+        /** Returns a client that sends a cookie, CSRF token and origin, as the console does. */
         public TestClient console() {
             return server.anonymous()
                     .header("Cookie", "__Host-vt_session=" + cookie)
@@ -52,7 +52,7 @@ public final class People {
                     .header("Origin", server.origin());
         }
 
-        /** Takes the cookie of an answer that set another. */
+        /** Returns this user with the new session cookie from a response. */
         public Person renewed(TestReply reply) {
             assertThat(reply.status()).as(reply.toString()).isEqualTo(200);
             cookie = cookieOf(reply);
@@ -60,7 +60,7 @@ public final class People {
             return this;
         }
 
-        /** Calls with a new personal token. */
+        /** Returns a client with a new personal token. */
         public TestClient token(List<String> scopes, @Nullable String resource) {
             return server.with(secret(scopes, resource));
         }
@@ -83,7 +83,7 @@ public final class People {
         return signIn(server, invited(server, email), email);
     }
 
-    /** A new user who has set a password; the answer is their id. */
+    /** Creates a user who has set a password, and returns the user id. */
     private static String invited(TestServer server, String email) {
         TestReply made = server.operator().post("/v1/users", Json.object().put("email", email));
         assertThat(made.status()).as(made.toString()).isEqualTo(201);

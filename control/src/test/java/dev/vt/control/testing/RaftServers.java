@@ -62,10 +62,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Servers in Raft mode, each on its own database: joined by tokens, over mutual TLS. What a test makes is ended with it. */
+/**
+ * A base class for tests of servers in Raft mode. Each server has its own database, joins with a token and uses mutual
+ * TLS. All are stopped after the test.
+ */
 public abstract class RaftServers {
     protected static final Duration WITHIN = Duration.ofMinutes(2);
-    /** Few, so that views are compared in every test. */
+    /** Small, so that views are compared in every test. */
     private static final long DIGEST_EVENTS = 10;
 
     private static final UUID GROUP = UUID.nameUUIDFromBytes("test".getBytes(StandardCharsets.US_ASCII));
@@ -79,7 +82,7 @@ public abstract class RaftServers {
     protected final List<Server> servers = new ArrayList<>();
     protected String token = "";
 
-    /** One server and what it needs; may be closed and started again. */
+    /** One server and its resources. It can be closed and started again. */
     protected final class Server implements AutoCloseable {
         public final Path dataDir;
         public final TestDatabase database = TestDatabase.create();
@@ -146,7 +149,7 @@ public abstract class RaftServers {
         public ControlPlane running() {
             ControlPlane running = plane;
             if (running == null) {
-                throw new IllegalStateException("it does not run");
+                throw new IllegalStateException("the server is not running");
             }
             return running;
         }
@@ -194,7 +197,7 @@ public abstract class RaftServers {
             }
         }
 
-        /** All that comes until the server ends it. */
+        /** Returns the whole stream once the server ends it. */
         public CompletableFuture<String> stream(String path) {
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + api.getPort() + path))
                     .header("authorization", "Bearer " + token)
@@ -203,7 +206,7 @@ public abstract class RaftServers {
                     .thenApply(answer -> answer.statusCode() + " " + answer.body());
         }
 
-        /** The same stream over gRPC, until the server ends it; answers why it did. */
+        /** Watches the same stream over gRPC, and returns the reason for which the server ended it. */
         public CompletableFuture<String> watch() {
             return CompletableFuture.supplyAsync(
                     () -> {
@@ -272,7 +275,7 @@ public abstract class RaftServers {
         return server;
     }
 
-    /** Whoever has caught up votes at once, which takes half a minute otherwise. */
+    /** Promotes servers to voters as soon as they have caught up; the default delay is half a minute. */
     protected void configure(Server server, int version, ObjectNode raft) {
         ObjectNode config = Json.object();
         config.putObject("document").set("raft", raft.put("promote_after_up_seconds", 0));
@@ -308,7 +311,7 @@ public abstract class RaftServers {
         return server;
     }
 
-    /** What a server of this name needs to join, once. */
+    /** Returns the single-use join options for a server with this name. */
     protected ServerConfig.Join invited(String name, Server first, Path masterKey) throws IOException {
         HttpResponse<String> made =
                 first.send("POST", "/v1/enrollment-tokens", Json.object().put("kind", "server"));
@@ -320,7 +323,7 @@ public abstract class RaftServers {
                 tokenFile, "127.0.0.1:" + first.grpc.getPort(), first.dataDir.resolve("ca.pem"), name, masterKey);
     }
 
-    /** Joined, and not started yet. */
+    /** Returns a server that has joined but not started. */
     protected Server enrolled(String name, Server first, Path masterKey) throws IOException {
         ServerConfig.Join join = invited(name, first, masterKey);
         Server server = server(name);
@@ -331,7 +334,7 @@ public abstract class RaftServers {
         return server;
     }
 
-    /** The views that all servers have digests of as of one event, each with what they say. */
+    /** Returns the servers' digests of each view, at an event for which all servers have digests. */
     protected Map<String, Set<String>> comparedViews() {
         Map<String, List<String>> said = new TreeMap<>();
         for (Server server : servers) {
@@ -352,7 +355,7 @@ public abstract class RaftServers {
         return compared;
     }
 
-    /** How many servers vote, as one says; -1 while it knows of no leader. */
+    /** Returns the number of voters that a server reports; -1 while it knows of no leader. */
     protected static long voters(Server at) {
         HttpResponse<String> answer = at.send("GET", "/v1/servers", null);
         return answer.statusCode() != 200
@@ -375,7 +378,7 @@ public abstract class RaftServers {
             assertThat(store.events().awaitBeyond(head - 1, WITHIN)).isGreaterThanOrEqualTo(head);
             assertThat(store.awaitDerived(head, WITHIN)).isTrue();
         }
-        // Reconcilers may go on writing: only equal heads are compared.
+        // Reconcilers may still be writing, so compare only when the heads are equal.
         for (int attempt = 0; attempt < 50; attempt++) {
             List<Verification> all =
                     servers.stream().map(server -> server.store().verify()).toList();
@@ -388,7 +391,7 @@ public abstract class RaftServers {
                 return;
             }
         }
-        throw new AssertionError("the log does not come to rest");
+        throw new AssertionError("the log is still growing");
     }
 
     protected static void await(String what, Supplier<Boolean> condition) {
@@ -399,7 +402,7 @@ public abstract class RaftServers {
             }
             LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
-        throw new AssertionError("waited in vain for " + what);
+        throw new AssertionError("timed out waiting for " + what);
     }
 
     private static InetSocketAddress freePort() {

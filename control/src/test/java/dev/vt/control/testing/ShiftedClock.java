@@ -7,7 +7,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** The system's clock, some time ahead. Thread-safe. */
+/** The system clock plus an offset. Thread-safe. */
 final class ShiftedClock extends Clock {
     private final Clock system = Clock.systemUTC();
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);

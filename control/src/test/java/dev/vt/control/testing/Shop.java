@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 
-/** A project, an app and an environment on a test server, and the everyday calls on them. */
+/** A project, an app and an environment on a test server, with shortcuts for common calls. */
 public final class Shop {
     /** One process, one route. */
     public static final String MANIFEST = """
@@ -94,7 +94,7 @@ public final class Shop {
                 app() + "/releases", Json.object().put("image_ref", image).put("manifest", manifest));
     }
 
-    /** The id of the release of an image with this content. */
+    /** Creates a release of an image with this content, and returns its id. */
     public String released(String content, String manifest) {
         server.images().put("registry.test/shop:" + content, content);
         TestReply reply = release("registry.test/shop:" + content, manifest);
@@ -110,7 +110,7 @@ public final class Shop {
         return client.post(env() + "/deploys", body);
     }
 
-    /** Through the gate, with an image of this content; the id of the deploy. */
+    /** Deploys an image with this content through the deploy gate, and returns the deploy id. */
     public String deployed(String content, String manifest) {
         confirmNone();
         TestReply reply = deploy(

@@ -7,7 +7,7 @@ import dev.vt.kernel.Json;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 
-/** The authenticator on a person's telephone, whose clock is the test server's. */
+/** A TOTP authenticator app that uses the test server's clock. */
 public final class TestAuthenticator {
     private final TestServer server;
     private final String secret;
@@ -17,7 +17,7 @@ public final class TestAuthenticator {
         this.secret = secret;
     }
 
-    /** One that waits for its first code. */
+    /** Returns an authenticator that has not been confirmed with a code yet. */
     public static TestAuthenticator enrolled(TestServer server, People.Person person) {
         TestReply reply = person.console().send("POST", "/v1/auth/totp", null);
         assertThat(reply.status()).as(reply.toString()).isEqualTo(200);
@@ -28,7 +28,7 @@ public final class TestAuthenticator {
         return new TestAuthenticator(server, secret);
     }
 
-    /** One that counts. */
+    /** Returns a confirmed authenticator. */
     public static TestAuthenticator confirmed(TestServer server, People.Person person) {
         TestAuthenticator made = enrolled(server, person);
         person.renewed(made.confirm(person, made.code()));
@@ -39,7 +39,7 @@ public final class TestAuthenticator {
         return person.console().post("/v1/auth/totp/confirm", Json.object().put("code", code));
     }
 
-    /** As it was shown. */
+    /** Returns the secret as the server displayed it. */
     public String secret() {
         return secret;
     }
@@ -59,17 +59,17 @@ public final class TestAuthenticator {
         return out.toByteArray();
     }
 
-    /** What it shows now. */
+    /** Returns the current code. */
     public String code() {
         return Totp.code(secretBytes(), server.now());
     }
 
-    /** What it showed that long ago. */
+    /** Returns the code of an earlier time. */
     public String code(Duration ago) {
         return Totp.code(secretBytes(), server.now().minus(ago));
     }
 
-    /** What it shows a minute later: no step of it was used. */
+    /** Advances the clock by a minute and returns a code that has not been used. */
     public String nextCode() {
         server.advance(Duration.ofSeconds(60));
         return code();

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a test server; every answer is held against the contract. Immutable. */
+/** An HTTP client for a test server that validates every response against the OpenAPI document. Immutable. */
 public final class TestClient {
     private static final AtomicLong KEYS = new AtomicLong();
 
@@ -60,7 +60,7 @@ public final class TestClient {
         return send("DELETE", path, null);
     }
 
-    /** With a key of its own unless one was set. */
+    /** Sends a POST with a new idempotency key, unless one was set. */
     public TestReply post(String path, JsonNode body) {
         return send("POST", path, Json.bytes(body));
     }
@@ -73,7 +73,7 @@ public final class TestClient {
         return send("PUT", path, Json.bytes(body));
     }
 
-    /** Any method, any bytes. */
+    /** Sends a request with any method and body. */
     public TestReply send(String method, String path, byte @Nullable [] body) {
         try {
             HttpResponse<byte[]> response =

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A registry in memory: what was put under a tag is there, nothing else is. Thread-safe. */
+/** An in-memory image registry. Thread-safe. */
 public final class TestImages implements ImageSource {
     private final Map<String, ReleaseImage> images = new ConcurrentHashMap<>();
 
-    /** Puts some content under a reference; the same content has the same digest. */
+    /** Stores content under a reference. Equal content has the same digest. */
     public String put(String reference, String content) {
         String digest = "sha256:" + Digests.sha256Hex(content.getBytes(StandardCharsets.UTF_8));
         ImageConfig config = new ImageConfig(

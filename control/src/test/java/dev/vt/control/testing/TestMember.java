@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A machine that speaks to a test server's gRPC port over TLS, as an agent or an edge would. */
+/** A client of a test server's gRPC port that uses TLS, as an agent or an edge does. */
 public final class TestMember implements AutoCloseable {
     private final TestServer server;
     private final KeyPair pair;
@@ -57,12 +57,12 @@ public final class TestMember implements AutoCloseable {
         }
     }
 
-    /** The same key with the certificate it got. */
+    /** Returns a client with the same key and the issued certificate. */
     public TestMember as(EnrollResponse response) {
         return new TestMember(server, pair, response);
     }
 
-    /** The certificate of another key. */
+    /** Returns a client with another key and its certificate. */
     public TestMember as(KeyPair other, EnrollResponse response) {
         return new TestMember(server, other, response);
     }
@@ -117,7 +117,7 @@ public final class TestMember implements AutoCloseable {
         return EnrollmentGrpc.newBlockingStub(channel).enroll(request);
     }
 
-    /** For other services. */
+    /** Returns the channel, for calls to other services. */
     public ManagedChannel channel() {
         return channel;
     }
@@ -134,7 +134,7 @@ public final class TestMember implements AutoCloseable {
         return TestStream.open(responses -> nodeStreams().link(responses));
     }
 
-    /** The link after its hello. */
+    /** Opens the node link and sends its hello message. */
     public TestStream<FromNode, ToNode> hello() {
         return hello("boot-" + id());
     }
@@ -158,7 +158,7 @@ public final class TestMember implements AutoCloseable {
         return heartbeat("{\"phases\":{}}");
     }
 
-    /** @param observed an object, as an agent says it */
+    /** @param observed a JSON object, as an agent reports it */
     public static FromNode heartbeat(String observed) {
         return FromNode.newBuilder()
                 .setHeartbeat(Heartbeat.newBuilder()
@@ -167,7 +167,7 @@ public final class TestMember implements AutoCloseable {
                 .build();
     }
 
-    /** As an edge that takes whole tables only. */
+    /** Follows the routing table as an edge that does not support deltas. */
     public TestStream<FromEdge, ToEdge> follow() {
         return follow(false);
     }

@@ -35,8 +35,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent in memory: does what its plan says, at once, and reports it; what servers ask for waits in queues. One virtual thread
- * reads the link.
+ * A fake agent that applies its plan immediately and reports the result. Requests from servers are queued. One virtual
+ * thread reads the link.
  */
 public final class TestNode implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -74,7 +74,7 @@ public final class TestNode implements AutoCloseable {
         return new TestNode(member);
     }
 
-    /** Another start of the same machine. */
+    /** Returns the agent of the same machine after a restart. */
     public TestNode restarted() {
         return new TestNode(member);
     }
@@ -87,7 +87,7 @@ public final class TestNode implements AutoCloseable {
         return member;
     }
 
-    /** What its heartbeats say from now on: an object. */
+    /** Sets the JSON object that later heartbeats report. */
     public void observes(String json) {
         observed = json;
     }
@@ -123,13 +123,14 @@ public final class TestNode implements AutoCloseable {
         newest.instances().forEach(instance -> wanted.put(instance.instanceId(), instance.desiredState()));
         newest.volumes().forEach(this::obey);
         newest.vms().forEach(this::obey);
-        // Once for each wish: a plan also comes because of others, and what a test reported meanwhile stays true.
+        // Act once per desired state: a plan is also sent when other instances change, and must not undo what a test
+        // has reported since.
         wanted.forEach((id, state) -> {
             if (obeyed.put(id, state) != state) {
                 report(id, state == NodePlan.DesiredState.RUNNING ? "ready" : "stopped");
             }
         });
-        // RT5: absent is drained and stopped.
+        // An instance that is absent from the plan is drained and stopped.
         reported.forEach((id, status) -> {
             if (!wanted.containsKey(id)) {
                 report(id, "stopped");
@@ -137,7 +138,7 @@ public final class TestNode implements AutoCloseable {
         });
     }
 
-    /** Makes and frees; what a restore fills is the restore's. */
+    /** Creates and deletes volumes. A volume that is being restored is left to its restore job. */
     private void obey(PlannedVolume volume) {
         switch (volume.desired()) {
             case CREATE ->
@@ -146,7 +147,7 @@ public final class TestNode implements AutoCloseable {
                     return "available";
                 });
             case DELETED -> {
-                // An agent that starts anew finds nothing to free, and says so.
+                // A restarted agent finds nothing to delete, and reports the volume as deleted.
                 if (!"deleted".equals(volumes.put(volume.volumeId(), "deleted"))) {
                     reportVolume(volume.volumeId(), "deleted", "");
                 }
@@ -155,7 +156,7 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    /** Once for each wish, as of instances. */
+    /** Acts once per desired state, as for instances. */
     private void obey(PlannedVm vm) {
         String wish = vm.runEpoch() + " " + vm.desiredState();
         if (!wish.equals(vms.put(vm.vmId(), wish))) {
@@ -171,7 +172,7 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    /** Whether operations on disks of VMs go on for ever; those that waited are done when they need not any more. */
+    /** Sets whether operations on VM disks stay pending. Setting false completes the pending ones. */
     public void holdsOperations(boolean holds) {
         holding = holds;
         NodePlan newest = plan;
@@ -180,7 +181,7 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    /** Says something of a VM. */
+    /** Reports the status of a VM. */
     public synchronized void reportVm(String vmId, int runEpoch, String status, String reason) {
         link.send(FromNode.newBuilder()
                 .setVmStatus(VmStatus.newBuilder()
@@ -193,7 +194,7 @@ public final class TestNode implements AutoCloseable {
                 .build());
     }
 
-    /** Says something of a volume. */
+    /** Reports the status of a volume. */
     public synchronized void reportVolume(String volumeId, String status, String reason) {
         link.send(FromNode.newBuilder()
                 .setVolumeStatus(VolumeStatus.newBuilder()
@@ -205,7 +206,7 @@ public final class TestNode implements AutoCloseable {
                 .build());
     }
 
-    /** Says how a job goes. */
+    /** Reports the status of a job. */
     public synchronized void reportJob(JobStatus.Builder status) {
         link.send(FromNode.newBuilder()
                 .setJobStatus(status.setSequence(++sequence)
@@ -239,7 +240,7 @@ public final class TestNode implements AutoCloseable {
         return plan;
     }
 
-    /** Ids of the instances that the newest plan wants to run. */
+    /** Returns the ids of the instances that should run according to the latest plan. */
     public List<String> running() {
         NodePlan newest = plan;
         return newest == null
@@ -250,7 +251,7 @@ public final class TestNode implements AutoCloseable {
                         .toList();
     }
 
-    /** Whether the server has said that all reports are durable. */
+    /** Whether the server has acknowledged all reports as durable. */
     public boolean acknowledgedAll() {
         return acknowledged == sequence;
     }
@@ -272,7 +273,7 @@ public final class TestNode implements AutoCloseable {
         return Json.read(asked.getQueryJson().toByteArray(), LogQuery.class);
     }
 
-    /** Dials back for a session. */
+    /** Opens the stream of an exec session. */
     public TestStream<ExecFromNode, ExecToNode> dialExec(String execId) {
         TestStream<ExecFromNode, ExecToNode> stream =
                 TestStream.open(responses -> member.nodeStreams().exec(responses));
@@ -287,7 +288,7 @@ public final class TestNode implements AutoCloseable {
         return ExecFromNode.newBuilder().setFrame(ByteString.copyFrom(frame)).build();
     }
 
-    /** Dials for a migration. */
+    /** Opens the stream of a migration. */
     public TestStream<TransferPiece, TransferPiece> dialTransfer(String operationId) {
         TestStream<TransferPiece, TransferPiece> stream =
                 TestStream.open(responses -> member.nodeStreams().transfer(responses));
@@ -295,7 +296,7 @@ public final class TestNode implements AutoCloseable {
         return stream;
     }
 
-    /** Dials back for a query. */
+    /** Opens the stream of a log query. */
     public TestStream<LogsFromNode, LogsToNode> dialLogs(String queryId) {
         TestStream<LogsFromNode, LogsToNode> stream =
                 TestStream.open(responses -> member.nodeStreams().logs(responses));
@@ -307,7 +308,7 @@ public final class TestNode implements AutoCloseable {
         try {
             T item = queue.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             if (item == null) {
-                throw new AssertionError("the server asked for nothing");
+                throw new AssertionError("the server sent no request");
             }
             return item;
         } catch (InterruptedException e) {
@@ -321,7 +322,7 @@ public final class TestNode implements AutoCloseable {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("still not: " + what);
+                throw new AssertionError("timed out waiting until: " + what);
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(20);
@@ -332,7 +333,7 @@ public final class TestNode implements AutoCloseable {
         }
     }
 
-    /** Ends the stream, as a stop of the agent does; the member stays. */
+    /** Closes the stream, as a stopping agent does. The node stays enrolled. */
     public void disconnect() {
         closed = true;
         if (link.isOpen()) {

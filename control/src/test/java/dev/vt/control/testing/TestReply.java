@@ -5,13 +5,13 @@ import dev.vt.kernel.Json;
 import java.net.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 
-/** An answer as it came. */
+/** A raw HTTP response. */
 public record TestReply(int status, HttpHeaders headers, byte[] body) {
     public JsonNode json() {
         return Json.parse(body);
     }
 
-    /** Of a mutation. */
+    /** Returns the resource in a mutation's response. */
     public JsonNode resource() {
         return json().path("resource");
     }
@@ -21,7 +21,7 @@ public record TestReply(int status, HttpHeaders headers, byte[] body) {
         return resource().path("id").asText();
     }
 
-    /** Of a problem. */
+    /** Returns the error code of a problem response. */
     public String code() {
         return json().path("code").asText();
     }

@@ -48,10 +48,11 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A control plane with real HTTP on a free port and a real PostgreSQL. Every answer is checked against the OpenAPI document;
- * before the server goes the log is replayed and compared with the views (S19).
+ * A control plane with real HTTP on a free port and a real PostgreSQL. Every response is checked against the OpenAPI
+ * document.
+ * Before the server stops, the log is replayed and the result is compared with the views.
  *
- * <p>In a static field one server is shared by the tests of the class, and each test gets an org of its own; in an instance
+ * <p>In a static field one server is shared by the tests of the class, and each test gets its own org; in an instance
  * field each test has its own server, which takes about half a second.
  *
  * <pre>{@code
@@ -68,7 +69,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private @Nullable TestDatabase database;
-    /** Signing in is no test of the machine. */
+    /** A minimal hashing cost, so that signing in is fast. */
     static final PasswordHash.Cost CHEAP_PASSWORDS = new PasswordHash.Cost(64, 1, 1);
 
     private @Nullable ControlPlane server;
@@ -86,24 +87,24 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
     private final ShiftedClock clock = new ShiftedClock();
     private RateLimiter.Limits limits = RateLimiter.Limits.DEVELOPMENT;
 
-    /** Found when the first server starts. */
+    /** Computed when the first server starts. */
     private static final class Views {
         static final ProjectionSet ALL = Catalogue.of(Path.of("nowhere")).projections();
     }
 
-    /** A server that counts calls as told. */
+    /** Returns a server with these rate limits. */
     public static TestServer limitedTo(RateLimiter.Limits limits) {
         TestServer server = new TestServer();
         server.limits = limits;
         return server;
     }
 
-    /** Moves the server's clock on, for what takes minutes in life. */
+    /** Advances the server's clock. */
     public void advance(Duration by) {
         clock.advance(by);
     }
 
-    /** What the DNS answers the server: TXT records of a name. */
+    /** Adds a TXT record to the server's fake DNS. */
     public void publish(String name, String text) {
         dns.put(name, List.of(text));
     }
@@ -113,7 +114,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         return clock.instant();
     }
 
-    /** A server that also acts by itself: schedules, follows deploys, watches nodes. */
+    /** Creates a server that runs its reconcilers: scheduling, deploys and node monitoring. */
     public TestServer() {
         this(true);
     }
@@ -122,12 +123,12 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         this.reconciles = reconciles;
     }
 
-    /** A server that does only what it is asked, so that a test may compare what one command left behind. */
+    /** Returns a server without reconcilers, so that a test can inspect the state that one command produced. */
     public static TestServer still() {
         return new TestServer(false);
     }
 
-    /** What the bootstrap of the test's cluster answered. */
+    /** The response to the bootstrap of the test cluster. */
     public record Bootstrapped(String orgId, String userId, String token) {
         @Override
         public String toString() {
@@ -243,7 +244,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         }
     }
 
-    /** As after a crash and a new start: another server on the same database. */
+    /** Starts a new server on the same database, as after a crash. */
     public void restart() {
         stop();
         start();
@@ -254,7 +255,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         verified = false;
     }
 
-    /** S19: replaying the log gives the views. */
+    /** Checks that replaying the log reproduces the views. */
     public void verify() throws InterruptedException {
         var store = control().store().store();
         assertThat(store.halted()).isEmpty();
@@ -285,17 +286,17 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         return out.toString();
     }
 
-    /** What the server finds in registries. */
+    /** Returns the fake image registry. */
     public TestImages images() {
         return images;
     }
 
-    /** As the deploy controller does it once all groups are as wanted. */
+    /** Marks a deploy as succeeded, as the deploy controller does when all groups are in the desired state. */
     public void succeed(String deployId) {
         end(deployId, DeployStatus.SUCCEEDED, null);
     }
 
-    /** As the deploy controller does it when it gives up. */
+    /** Marks a deploy as failed, as the deploy controller does. */
     public void fail(String deployId, String reason) {
         end(deployId, DeployStatus.FAILED, reason);
     }
@@ -327,12 +328,12 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         return required(database);
     }
 
-    /** Of pages this server would serve. */
+    /** Returns the origin of this server's web pages. */
     public String origin() {
         return "http://127.0.0.1:" + control().httpPort();
     }
 
-    /** Without a token. */
+    /** Returns a client without a token. */
     public TestClient anonymous() {
         return new TestClient(http, control().httpPort(), contract(), null);
     }
@@ -341,7 +342,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         return new TestClient(http, control().httpPort(), contract(), token);
     }
 
-    /** Says of a node what the leader says when it has been silent. */
+    /** Marks a node as offline, as the leader does when heartbeats stop. */
     public void nodeIsOffline(String nodeId) {
         ObjectNode offline = Json.object().put("state", "active").put("health", "offline");
         offline.putObject("signals");
@@ -350,12 +351,12 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
                 .isInstanceOf(SystemMutations.Outcome.Applied.class);
     }
 
-    /** The first operator, owner of the first org; made at the first call. */
+    /** Returns a client for the first operator, who owns the first org. The first call bootstraps the cluster. */
     public TestClient operator() {
         return with(bootstrapped().token());
     }
 
-    /** An org of this test alone, owned by the operator. */
+    /** Returns an org that only this test uses, owned by the operator. */
     public String orgId() {
         String own = orgId;
         return own != null ? own : bootstrapped().orgId();
@@ -391,7 +392,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
 
     private static <T> T required(@Nullable T value) {
         if (value == null) {
-            throw new IllegalStateException("the server is there during a test only");
+            throw new IllegalStateException("the server is available only during a test");
         }
         return value;
     }

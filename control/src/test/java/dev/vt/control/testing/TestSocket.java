@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A client's WebSocket of the exec protocol: whole messages wait in a queue, the close code in a future. */
+/** A WebSocket client for the exec protocol. It queues complete messages and records the close code. */
 public final class TestSocket implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 20;
 
@@ -86,7 +86,7 @@ public final class TestSocket implements AutoCloseable {
         }
     }
 
-    /** Cuts the connection. */
+    /** Drops the connection without a close frame. */
     public void abort() {
         socket.abort();
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The client's end of a bidirectional stream: what came waits in a queue, how it ended in a future. */
+/** The client side of a bidirectional gRPC stream. It queues received messages and records the final status. */
 public final class TestStream<I, O> implements StreamObserver<O> {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -32,7 +32,7 @@ public final class TestStream<I, O> implements StreamObserver<O> {
         requests().onNext(message);
     }
 
-    /** Whether the server takes more now; what is sent all the same waits here. */
+    /** Whether the stream is ready for more messages. Those sent while it is not ready are buffered. */
     public boolean canSend() {
         return requests() instanceof ClientCallStreamObserver<?> call && call.isReady();
     }
@@ -46,7 +46,7 @@ public final class TestStream<I, O> implements StreamObserver<O> {
         O message = poll(PATIENCE);
         if (message == null) {
             throw new AssertionError(
-                    "nothing came; the stream " + (end.isDone() ? "ended with " + end.join() : "is open"));
+                    "no message arrived; the stream " + (end.isDone() ? "ended with " + end.join() : "is open"));
         }
         return message;
     }
@@ -61,7 +61,7 @@ public final class TestStream<I, O> implements StreamObserver<O> {
         }
     }
 
-    /** How the server ended it; fails the test if it does not. */
+    /** Returns the status with which the server ended the stream; fails the test on timeout. */
     public Status end() {
         try {
             return end.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);

@@ -1,4 +1,7 @@
-/** Fixtures for the control plane's tests: a real server on a free port with a real database, and a client that checks answers. */
+/**
+ * Fixtures for the control plane's tests: a real server on a free port with a real database, and a client that
+ * validates responses.
+ */
 @NullMarked
 package dev.vt.control.testing;
 

@@ -1,14 +1,17 @@
 package dev.vt.control.framework.http;
 
-/** Who may call an endpoint (the scope column of api.md §3). */
+/** The access rule of an endpoint: who may call it. */
 public sealed interface Access {
-    /** Public: no token is asked for, none is looked at. */
+    /** Public: no token is required, and one that is sent is ignored. */
     record Anonymous() implements Access {}
 
-    /** Any living token, with the scope unless it is empty; the handler narrows to what is the caller's own. */
+    /**
+     * Any valid token that has the scope, if the scope is not empty. The handler limits the result to the caller's own
+     * resources.
+     */
     record AnyToken(String scope) implements Access {}
 
-    /** A person in a console session; no token will do. */
+    /** A user with a console session. Bearer tokens are not accepted. */
     record Session() implements Access {}
 
     /** A member of the path's {@code org_id} whose role and token have the scope. */

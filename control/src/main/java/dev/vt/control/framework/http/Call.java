@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One request that passed routing, authentication and authorization. Used by one thread, the connection's. */
+/** A request that has passed routing, authentication and authorization. Used only by the connection's thread. */
 public final class Call {
     private final Endpoint endpoint;
     private final String requestId;
@@ -57,7 +57,7 @@ public final class Call {
         return endpoint;
     }
 
-    /** {@code req_…}, or what the client sent. */
+    /** Returns the client's request id, or a generated one ({@code req_…}). */
     public String requestId() {
         return requestId;
     }
@@ -70,7 +70,7 @@ public final class Call {
         return caller;
     }
 
-    /** The path's org, of which the caller is a member. */
+    /** Returns the org in the path, of which the caller is a member. */
     public OrgScope org() {
         if (!(endpoint.access() instanceof Access.InOrg)) {
             throw new IllegalStateException("no org: " + endpoint.operation());
@@ -92,7 +92,7 @@ public final class Call {
         return value;
     }
 
-    /** The values of a query parameter; repeated means any of them (A13). */
+    /** Returns all values of a query parameter. A repeated filter matches any of its values. */
     public List<String> parameters(String name) {
         return query.getOrDefault(name, List.of());
     }
@@ -100,7 +100,7 @@ public final class Call {
     /** @throws ProblemException {@code invalid_argument} if it is given more than once */
     public Optional<String> parameter(String name) {
         List<String> values = parameters(name);
-        new Checks().that(values.size() <= 1, name, "may be given once").done();
+        new Checks().that(values.size() <= 1, name, "must not be given more than once").done();
         return values.stream().findFirst();
     }
 
@@ -113,7 +113,7 @@ public final class Call {
                 .orElse(false);
     }
 
-    /** A whole number, or {@code otherwise} if it is not given. */
+    /** Returns an integer parameter, or {@code otherwise} if it is absent. */
     public long number(String name, long otherwise, long min, long max) {
         Optional<String> text = parameter(name);
         if (text.isEmpty()) {
@@ -124,7 +124,7 @@ public final class Call {
             new Checks().between(name, value, min, max).done();
             return value;
         } catch (NumberFormatException e) {
-            throw new Checks().error(name, "invalid", "must be a whole number").toProblem(ErrorCode.INVALID_ARGUMENT);
+            throw new Checks().error(name, "invalid", "must be an integer").toProblem(ErrorCode.INVALID_ARGUMENT);
         }
     }
 
@@ -132,17 +132,17 @@ public final class Call {
         return PageRequest.of(path, query, limits.pageItems());
     }
 
-    /** Lower-case header name. */
+    /** Returns the value of a header. {@code name} must be in lower case. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** The body bound to a record whose components are the fields in snake case; nothing is coerced. */
+    /** Binds the body to a record whose components match the snake-case fields. Values are not coerced. */
     public <T> T body(Class<T> type) {
         return StrictJson.bind(bodyObject(), type);
     }
 
-    /** A part of a body bound to a record, with the same strictness. */
+    /** Binds a part of the body to a record, as strictly as {@link #body}. */
     public <T> T bind(ObjectNode part, Class<T> type) {
         return StrictJson.bind(part, type);
     }
@@ -151,14 +151,14 @@ public final class Call {
         return StrictJson.parseObject(bodyBytes());
     }
 
-    /** The body as a merge patch that knows these members. */
+    /** Parses the body as a merge patch, and rejects members other than {@code known}. */
     public Patch patch(String... known) {
         ObjectNode members = bodyObject();
         StrictJson.refuseUnknown(members, Set.of(known));
         return new Patch(members);
     }
 
-    /** As it came, bounded; empty if there is none. */
+    /** Returns the raw body, which is limited in size; empty if the request has none. */
     public byte[] bodyBytes() {
         byte[] read = body;
         if (read == null) {
@@ -172,7 +172,7 @@ public final class Call {
         return header("idempotency-key");
     }
 
-    /** The {@code resource_version} of {@code If-Match} (A10). */
+    /** Returns the {@code resource_version} in the {@code If-Match} header. */
     public OptionalInt ifMatch() {
         Optional<String> value = header("if-match");
         if (value.isEmpty()) {

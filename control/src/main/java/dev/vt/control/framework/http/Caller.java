@@ -7,16 +7,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who calls: what the credential proves, read from replicated records on each request (A17).
+ * The authenticated caller of a request, read from replicated records on each request.
  *
- * @param tokenId the token's id, never the token
- * @param scopes of the token
- * @param operator whether the user has the operator flag, or an operator made the principal with scopes of the cluster
- * @param orgScopes per org the caller belongs to, what the role there allows
- * @param roles per org, for people to read: {@code owner} to {@code readonly}, {@code service_principal}
- * @param reach what the token is bound to, or null for everything
- * @param expiresAt of the token
- * @param session how the person signed in to the console, or null for a bearer token
+ * @param tokenId the token's id, never the token itself
+ * @param scopes the token's scopes
+ * @param operator whether the user has the operator flag, or an operator created the principal with cluster scopes
+ * @param orgScopes for each of the caller's orgs, the scopes that the caller's role allows
+ * @param roles the role in each org, for display: {@code owner} to {@code readonly}, or {@code service_principal}
+ * @param reach the resource that the token is bound to, or null if it is unrestricted
+ * @param expiresAt when the token expires
+ * @param session the console session, or null for a bearer token
  */
 public record Caller(
         Actor actor,
@@ -29,12 +29,12 @@ public record Caller(
         Instant expiresAt,
         @Nullable SignIn session) {
     /**
-     * A console session (A21).
+     * A console session.
      *
-     * @param key of its {@code credential} record
-     * @param authenticatedAt when a password was last given; what is sensitive wants it to be recent
-     * @param idleUntil when it ends if it is not used
-     * @param csrfToken what unsafe requests must repeat
+     * @param key the key of its {@code credential} record
+     * @param authenticatedAt when the password was last entered; sensitive operations require this to be recent
+     * @param idleUntil when the session expires unless it is used
+     * @param csrfToken the token that requests with unsafe methods must send
      */
     public record SignIn(String key, Instant authenticatedAt, Instant idleUntil, String csrfToken) {
         @Override
@@ -54,12 +54,12 @@ public record Caller(
         return reach == null ? null : reach.resource();
     }
 
-    /** Whether this org exists for the caller at all; if not, the answer is the one for an unknown id (A3). */
+    /** Whether the caller can see this org. If not, the response must be the same as for an unknown id. */
     public boolean belongsTo(String orgId) {
         return orgScopes.containsKey(orgId) && (reach == null || reach.orgId().equals(orgId));
     }
 
-    /** Role ∩ token scopes (api.md §7). */
+    /** Whether both the caller's role in the org and the token have the scope. */
     public boolean mayInOrg(String orgId, String scope) {
         return belongsTo(orgId)
                 && scopes.contains(scope)
@@ -70,7 +70,7 @@ public record Caller(
         return "owner".equals(roles.get(orgId));
     }
 
-    /** Whether the role in the org is that of an admin, whatever the token. */
+    /** Whether the caller has the admin role or a higher one in the org, regardless of the token's scopes. */
     public boolean administers(String orgId) {
         return orgScopes.getOrDefault(orgId, Set.of()).contains("orgs:admin");
     }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Collects everything wrong with a request, so that it is reported at once ({@code details.errors[]}, api.md §5). */
+/** Collects the validation errors of a request, so that all are reported together in {@code details.errors[]}. */
 public final class Checks {
     private static final Pattern NAME = Pattern.compile("[a-z]([a-z0-9-]{0,62}[a-z0-9])?");
     private static final Pattern SHORT_NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
@@ -39,12 +39,12 @@ public final class Checks {
 
     /** Names of orgs, projects and apps: up to 64 of {@code a-z 0-9 -}, starting with a letter, not ending with a dash. */
     public Checks name(String path, @Nullable String value) {
-        return matches(path, value, NAME, "must be 1 to 64 of a-z, 0-9 and -, start with a letter and not end with -");
+        return matches(path, value, NAME, "must be 1 to 64 characters of a-z, 0-9 and -, start with a letter and not end with -");
     }
 
     /** Names of envs and processes: {@code [a-z][a-z0-9-]{0,31}}. */
     public Checks shortName(String path, @Nullable String value) {
-        return matches(path, value, SHORT_NAME, "must be 1 to 32 of a-z, 0-9 and -, starting with a letter");
+        return matches(path, value, SHORT_NAME, "must be 1 to 32 characters of a-z, 0-9 and -, starting with a letter");
     }
 
     private Checks matches(String path, @Nullable String value, Pattern pattern, String message) {
@@ -83,7 +83,7 @@ public final class Checks {
         if (value == null) {
             return required(path, value);
         }
-        return that(Ids.isValid(prefix, value), path, "must be an id " + prefix + "_…");
+        return that(Ids.isValid(prefix, value), path, "must be an id of the form " + prefix + "_…");
     }
 
     /** @throws ProblemException {@code invalid_argument} with all errors, if there are any */
@@ -91,7 +91,7 @@ public final class Checks {
         done(ErrorCode.INVALID_ARGUMENT);
     }
 
-    /** As {@link #done()}, with another code of the registry. */
+    /** Like {@link #done()}, but with the given error code. */
     public void done(ErrorCode code) {
         if (!errors.isEmpty()) {
             throw toProblem(code);

@@ -4,9 +4,12 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Where this server stands among the servers of its cluster, as far as answering requests goes. Thread-safe. */
+/** This server's role in its cluster, as far as it affects request handling. Thread-safe. */
 public interface ClusterRole {
-    /** One server, or servers that share a database: what it may not do, the log refuses. */
+    /**
+     * The role of a server that knows no peers. It executes every request; the event log rejects writes if it is not
+     * the leader.
+     */
     ClusterRole ALONE = new ClusterRole() {
         @Override
         public boolean executes() {
@@ -39,21 +42,21 @@ public interface ClusterRole {
         }
     };
 
-    /** Whether mutations are executed here; otherwise they go to the leader (V10). */
+    /** Whether this server executes mutations. If not, they are forwarded to the leader. */
     boolean executes();
 
-    /** The API of another server that leads; empty if none is known, or if it is this one. */
+    /** Returns the leader's API address; empty if the leader is unknown or is this server. */
     Optional<URI> leader();
 
-    /** Waits until all that was committed before the call is in the views, after a majority confirmed the leader (V11). */
+    /** Waits until a quorum has confirmed the leader and the views contain everything committed before this call. */
     boolean confirm(Duration limit) throws InterruptedException;
 
-    /** How long ago the leader was heard of; empty if it is not known (S17). */
+    /** Returns the time since the last contact with the leader; empty if the leader is unknown. */
     Optional<Duration> sinceLeader();
 
-    /** Whether this server left or was removed: what it knows grows old for ever (V6). */
+    /** Whether this server has left the cluster or was removed, so that its state is no longer updated. */
     boolean gone();
 
-    /** Whether this server's log differs from the others': what it knows may be wrong (S13). */
+    /** Whether this server's log differs from those of the other servers, so that its state may be wrong. */
     boolean diverged();
 }

@@ -18,11 +18,12 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The way of every request from its endpoint to its reply, whichever protocol brought it; so no protocol can leave a check out.
- * Runs on the caller's thread and blocks. Thread-safe.
+ * Takes a routed request through all checks to its handler. Every protocol uses it, so none can skip a check. Runs on
+ * the caller's thread and blocks. Thread-safe.
  *
- * <p>The first refusal wins: a server that has left or differs, no leader for a mutation, a read barrier not reached, the gate
- * (token, rate, rights), query parameters, idempotency key, then the handler's own.
+ * <p>The first failed check determines the error. The order is: this server has left or diverged, no leader for a
+ * mutation, read barrier not reached, the gate (token, rate limit, permissions), query parameters, idempotency key, and
+ * the handler's own checks.
  */
 public final class Dispatcher implements AutoCloseable {
     private static final Pattern REQUEST_ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -32,14 +33,14 @@ public final class Dispatcher implements AutoCloseable {
     private static final Set<String> CONSISTENCY = Set.of("session", "linearizable", "stale");
 
     /**
-     * A request that is routed and no more.
+     * A request that has been routed but not yet checked.
      *
      * @param path without the query, percent-encoded
      * @param rawQuery percent-encoded, empty if there is none
-     * @param parameters of the path
+     * @param parameters the path parameters
      * @param query decoded; names are not checked yet
      * @param headers names in lower case
-     * @param remoteAddress of the client, without the port
+     * @param remoteAddress the client's address, without the port
      * @param body reads the body, bounded by {@link #maxBody}; called at most once
      */
     public record Request(
@@ -62,12 +63,16 @@ public final class Dispatcher implements AutoCloseable {
         }
     }
 
-    /** Who answered. */
+    /** The result of a dispatch: a local reply or the leader's response. */
     public sealed interface Outcome {
-        /** @param knock to ask the gate again while a stream runs */
+        /**
+         * This server handled the request.
+         *
+         * @param knock used to check access again while a stream is open
+         */
         record Replied(Reply reply, Gate.Knock knock) implements Outcome {}
 
-        /** The leader did; the body is the caller's to close. */
+        /** The leader handled the request. The caller must close the response body. */
         record ByLeader(HttpResponse<InputStream> answer) implements Outcome {}
     }
 
@@ -88,14 +93,16 @@ public final class Dispatcher implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Whether a client may name its request so ({@code X-Request-Id}). */
+    /** Whether the text is acceptable as a client's {@code X-Request-Id}. */
     public static boolean isRequestId(String text) {
         return REQUEST_ID.matcher(text).matches();
     }
 
     /**
-     * @param answerHeaders gets what belongs to every answer, a refusal too: {@code RateLimit-*}, {@code Vt-*}
-     * @throws ProblemException the refusal
+     * Checks the request, then runs its handler or forwards it to the leader.
+     *
+     * @param answerHeaders receives the headers that error responses carry too: {@code RateLimit-*}, {@code Vt-*}
+     * @throws ProblemException if the request is refused
      */
     public Outcome dispatch(Request request, BiConsumer<String, String> answerHeaders) throws InterruptedException {
         Endpoint endpoint = request.endpoint();
@@ -108,11 +115,11 @@ public final class Dispatcher implements AutoCloseable {
             }
         }
         refuseWhenStale(endpoint);
-        // Before the gate: who the caller is and what it may see are read of the views, too.
+        // Wait before the gate, because authentication and authorization also read the views.
         if (!waitForViews(request.headers())) {
             return byLeader(request, body)
                     .orElseThrow(
-                            () -> refusal(ErrorCode.READ_WAIT_TIMEOUT, "this server has not reached that event yet"));
+                            () -> refusal(ErrorCode.READ_WAIT_TIMEOUT, "this server has not yet applied the event in Vt-Min-Event-Id"));
         }
         Gate.Knock knock = new Gate.Knock(
                 endpoint, request.requestId(), request.parameters(), request.headers(), request.remoteAddress());
@@ -161,11 +168,11 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     public static ProblemException tooLarge(int max) {
-        return new ProblemException(Problem.of(ErrorCode.PAYLOAD_TOO_LARGE, "the body is larger than " + max + " bytes")
+        return new ProblemException(Problem.of(ErrorCode.PAYLOAD_TOO_LARGE, "the request body is larger than " + max + " bytes")
                 .withDetails(Map.of("limit", max)));
     }
 
-    /** Starts the life of a stream that was admitted; the caller closes it when the stream ends. */
+    /** Starts tracking the lifetime of an admitted stream. The caller closes the result when the stream ends. */
     public StreamLife streamLife(Gate.Knock knock) {
         StreamLife life = new StreamLife(
                 clock,
@@ -177,7 +184,7 @@ public final class Dispatcher implements AutoCloseable {
         return life;
     }
 
-    /** S13: this server must not answer. */
+    /** Whether this server's state has diverged, in which case it must not serve requests. */
     boolean diverged() {
         return role.diverged();
     }
@@ -193,7 +200,7 @@ public final class Dispatcher implements AutoCloseable {
         forwarder.close();
     }
 
-    /** Lets the leader answer; empty if this server has become the leader meanwhile. */
+    /** Forwards the request to the leader. Returns empty if this server has become the leader in the meantime. */
     private Optional<Outcome> byLeader(Request request, Supplier<byte[]> body) throws InterruptedException {
         return forwarder
                 .send(request.endpoint().method(), request.target(), request.headers(), request.requestId(), body.get())
@@ -201,7 +208,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /**
-     * Lets the leader answer a request of another protocol on this port; empty if this server decides.
+     * Forwards a request of another protocol on this port to the leader. Returns empty if this server is the leader.
      *
      * @param headers names in lower case
      * @throws ProblemException {@code no_leader}, {@code commit_unknown} or {@code unavailable}
@@ -212,13 +219,19 @@ public final class Dispatcher implements AutoCloseable {
         return role.executes() ? Optional.empty() : forwarder.send(method, target, headers, requestId, body);
     }
 
-    /** Whether what this server knows of tokens may be old: it has not heard of the leader, or is no member (S17, V6). */
+    /**
+     * Whether this server's token data may be stale, because it has lost contact with the leader or is no longer a
+     * member.
+     */
     public boolean mayBeStale() {
         Optional<Duration> silence = role.sinceLeader();
         return silence.isEmpty() || silence.get().compareTo(STALE_AFTER) > 0 || (role.gone() && !role.executes());
     }
 
-    /** A body can be read once, and is wanted twice when this server becomes the leader while it looks for one. One thread. */
+    /**
+     * Caches the body, which can be read only once but is needed twice if this server becomes the leader while
+     * forwarding. Not thread-safe.
+     */
     private static Supplier<byte[]> once(Supplier<byte[]> read) {
         List<byte[]> kept = new ArrayList<>(1);
         return () -> {
@@ -229,27 +242,30 @@ public final class Dispatcher implements AutoCloseable {
         };
     }
 
-    /** V6, S13: it is told so. A leader that goes serves until it has handed over. */
+    /**
+     * Refuses requests if this server has diverged or left the cluster. A leaving leader serves until it has
+     * transferred leadership.
+     */
     private void refuseWhenGone(Endpoint endpoint) {
         boolean harmless = endpoint.access() instanceof Access.Anonymous && endpoint.method() == HttpMethod.GET;
         if (!harmless && role.diverged()) {
-            throw refusal(ErrorCode.STATE_DIVERGED, "this server differs from the others; it must be seeded again");
+            throw refusal(ErrorCode.STATE_DIVERGED, "this server's state differs from that of the other servers; it must be seeded again");
         }
         if (!(endpoint.access() instanceof Access.Anonymous) && role.gone() && !role.executes()) {
             throw refusal(
                     ErrorCode.STALE_SERVER,
-                    "this server is no member of the cluster any more; it must join again with an empty data directory");
+                    "this server is no longer a member of the cluster; it must join again with an empty data directory");
         }
     }
 
-    /** S17: without word from the leader a token may have been revoked. */
+    /** Without contact with the leader, this server could miss the revocation of a token. */
     private void refuseWhenStale(Endpoint endpoint) {
         if (endpoint.access() instanceof Access.Anonymous) {
             return;
         }
         Optional<Duration> silence = role.sinceLeader();
         if (silence.isEmpty() || silence.get().compareTo(STALE_AFTER) > 0) {
-            throw refusal(ErrorCode.STALE_SERVER, "this server has not heard of the leader");
+            throw refusal(ErrorCode.STALE_SERVER, "this server has lost contact with the leader");
         }
     }
 
@@ -267,17 +283,17 @@ public final class Dispatcher implements AutoCloseable {
         if (key == null) {
             if (endpoint.keyRequired()) {
                 throw new ProblemException(
-                        Problem.of(ErrorCode.IDEMPOTENCY_KEY_REQUIRED, "an Idempotency-Key header is needed")
-                                .withHint("send a random key and repeat it when you retry"));
+                        Problem.of(ErrorCode.IDEMPOTENCY_KEY_REQUIRED, "the Idempotency-Key header is required")
+                                .withHint("send a random key, and reuse it when you retry"));
             }
         } else if (!IDEMPOTENCY_KEY.matcher(key).matches()) {
-            throw refusal(ErrorCode.INVALID_ARGUMENT, "Idempotency-Key must be 8 to 128 of A-Z a-z 0-9 . _ : -");
+            throw refusal(ErrorCode.INVALID_ARGUMENT, "Idempotency-Key must be 8 to 128 characters of A-Z a-z 0-9 . _ : -");
         }
     }
 
     /**
-     * S16: a client that saw event N never reads an older state; V11: a linearizable read sees all that was committed before.
-     * False if the views do not get there in time.
+     * Waits for the requested consistency: a client that has seen event N never reads an older state, and a
+     * linearizable read sees everything committed before it. Returns false if the views do not catch up in time.
      */
     private boolean waitForViews(Map<String, String> headers) throws InterruptedException {
         String consistency = headers.getOrDefault("vt-consistency", "session");
@@ -285,7 +301,7 @@ public final class Dispatcher implements AutoCloseable {
             throw refusal(ErrorCode.INVALID_ARGUMENT, "Vt-Consistency must be session, linearizable or stale");
         }
         if (consistency.equals("linearizable") && !role.confirm(READ_WAIT)) {
-            throw refusal(ErrorCode.NO_LEADER, "no leader confirmed the read in time");
+            throw refusal(ErrorCode.NO_LEADER, "timed out waiting for the leader to confirm the read");
         }
         String min = headers.get("vt-min-event-id");
         if (min == null || consistency.equals("stale")) {

@@ -4,14 +4,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One operation of the API, as data.
+ * The definition of one API operation.
  *
- * @param operation {@code <plural noun>.<verb>}, for example {@code apps.create}: the OpenAPI operationId, the receipt's
- *     operation, and part of the idempotency scope (A8)
- * @param parameters query parameters it knows; any other is refused (A4)
- * @param keyRequired whether {@code Idempotency-Key} must be there
- * @param maxBodyBytes larger bodies are {@code payload_too_large}
- * @param local whether it is about the server that is asked, and so never the leader's to answer (V10)
+ * @param operation {@code <plural resource type>.<verb>}, for example {@code apps.create}: the OpenAPI operationId, the
+ *     receipt's operation, and part of the idempotency scope
+ * @param parameters the accepted query parameters; any other is refused
+ * @param keyRequired whether the {@code Idempotency-Key} header is required
+ * @param maxBodyBytes larger bodies are refused with {@code payload_too_large}
+ * @param local whether the operation concerns the server that receives it, and so is never forwarded to the leader
  */
 public record Endpoint(
         String operation,
@@ -24,7 +24,7 @@ public record Endpoint(
         boolean local,
         Safeguards safeguards,
         Handler handler) {
-    /** 1 MiB (api.md §8). */
+    /** 1 MiB. */
     public static final int DEFAULT_MAX_BODY = 1 << 20;
 
     public Endpoint {
@@ -38,14 +38,14 @@ public record Endpoint(
         return of(operation, HttpMethod.GET, path, access, handler);
     }
 
-    /** A GET with {@code limit}, {@code cursor}, {@code order} and these filters (A12, A13). */
+    /** A GET that accepts {@code limit}, {@code cursor}, {@code order} and the given filters. */
     public static Endpoint list(String operation, String path, Access access, Set<String> filters, Handler handler) {
         Set<String> all = new TreeSet<>(filters);
         all.addAll(PageRequest.PARAMETERS);
         return get(operation, path, access, handler).withParameters(all);
     }
 
-    /** Needs an {@code Idempotency-Key}; see {@link #withoutKey}. */
+    /** A POST, which requires an {@code Idempotency-Key}; see {@link #withoutKey}. */
     public static Endpoint post(String operation, String path, Access access, Handler handler) {
         return of(operation, HttpMethod.POST, path, access, handler);
     }
@@ -81,7 +81,10 @@ public record Endpoint(
                 operation, method, path, access, names, keyRequired, maxBodyBytes, local, safeguards, handler);
     }
 
-    /** For public auth rows and actions that append nothing, such as {@code plan}. */
+    /**
+     * Makes the idempotency key optional: for public authentication endpoints and for actions that append no event,
+     * such as {@code plan}.
+     */
     public Endpoint withoutKey() {
         return new Endpoint(
                 operation, method, path, access, parameters, false, maxBodyBytes, local, safeguards, handler);
@@ -92,7 +95,7 @@ public record Endpoint(
                 operation, method, path, access, parameters, keyRequired, bytes, local, safeguards, handler);
     }
 
-    /** For what a server does to itself and appends nothing. */
+    /** Marks an operation that acts on the receiving server and appends no event. It is never forwarded. */
     public Endpoint onThisServer() {
         return new Endpoint(
                 operation, method, path, access, parameters, keyRequired, maxBodyBytes, true, safeguards, handler);

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a request to the leader as its caller sent it (V10): with the same token, key and conditions, so that the leader decides
- * as if it had been asked itself. Thread-safe.
+ * Forwards a request to the leader with the client's token, idempotency key and preconditions, so that the leader
+ * handles it like a direct request. Thread-safe.
  */
 final class Forwarder implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Forwarder.class);
@@ -52,7 +52,7 @@ final class Forwarder implements AutoCloseable {
     private final ClusterRole role;
     private final HttpClient client;
 
-    /** @param tls trusts the cluster's authority; null for plain HTTP */
+    /** @param tls trusts the cluster CA; null for plain HTTP */
     Forwarder(ClusterRole role, @Nullable SSLContext tls) {
         this.role = role;
         HttpClient.Builder builder =
@@ -64,11 +64,12 @@ final class Forwarder implements AutoCloseable {
     }
 
     /**
-     * The leader's answer; its body is the caller's to close. Empty if this server has become the leader meanwhile.
+     * Returns the leader's response, whose body the caller must close, or empty if this server has become the leader in
+     * the meantime.
      *
-     * @param target path and query as they came
-     * @throws ProblemException {@code no_leader} if none was found within 10 s, {@code commit_unknown} if the leader was lost
-     *     after the request had left
+     * @param target the path and query as received
+     * @throws ProblemException {@code no_leader} if none was found within 10 s, {@code commit_unknown} if the
+     *     connection to the leader was lost after the request was sent
      */
     Optional<HttpResponse<InputStream>> send(
             HttpMethod method, String target, Map<String, String> headers, String requestId, byte[] body)
@@ -93,7 +94,7 @@ final class Forwarder implements AutoCloseable {
             }
             Thread.sleep(LOOK_AGAIN);
         }
-        throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "no server leads at the moment"));
+        throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "the cluster currently has no leader"));
     }
 
     private static HttpRequest request(
@@ -116,29 +117,32 @@ final class Forwarder implements AutoCloseable {
         return builder.build();
     }
 
-    /** Empty if the request was certainly not executed, so that it may be sent again. */
+    /** Returns empty if it is safe to send the request again. */
     private Optional<HttpResponse<InputStream>> attempt(HttpRequest request, HttpMethod method)
             throws InterruptedException {
         try {
             HttpResponse<InputStream> answer = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
             return answer.statusCode() == 503 && saysNoLeader(answer) ? Optional.empty() : Optional.of(answer);
         } catch (ConnectException | HttpConnectTimeoutException e) {
-            log.debug("the leader cannot be reached leader={}", request.uri().getAuthority(), e);
+            log.debug("cannot reach the leader leader={}", request.uri().getAuthority(), e);
             return Optional.empty();
         } catch (IOException e) {
             log.info(
-                    "the leader was lost in the middle of a request leader={}",
+                    "lost the connection to the leader during a request leader={}",
                     request.uri().getAuthority(),
                     e);
             if (method == HttpMethod.GET) {
                 return Optional.empty();
             }
-            throw new ProblemException(Problem.of(ErrorCode.COMMIT_UNKNOWN, "the leader was lost before it answered")
+            throw new ProblemException(Problem.of(ErrorCode.COMMIT_UNKNOWN, "the connection to the leader was lost before it responded")
                     .withHint("retry with the same Idempotency-Key to learn the outcome"));
         }
     }
 
-    /** Reads the answer's body; another refusal of 503 is read too and told anew. */
+    /**
+     * Whether a 503 response has the code {@code no_leader}. This consumes the body, so any other error is rethrown as
+     * a new problem.
+     */
     private static boolean saysNoLeader(HttpResponse<InputStream> answer) throws IOException {
         try (InputStream body = answer.body()) {
             byte[] bytes = body.readNBytes(64 * 1024);
@@ -149,10 +153,10 @@ final class Forwarder implements AutoCloseable {
             }
             throw new ProblemException(Problem.of(
                     code.equals(ErrorCode.COMMIT_UNKNOWN.code()) ? ErrorCode.COMMIT_UNKNOWN : ErrorCode.UNAVAILABLE,
-                    // The registry's refusals have a form of their own.
-                    refusal.path("errors").path(0).path("message").asText("the leader does not answer now")));
+                    // The image registry has its own error format.
+                    refusal.path("errors").path(0).path("message").asText("the leader is currently unavailable")));
         } catch (IllegalArgumentException | UncheckedIOException e) {
-            throw new IOException("an answer of 503 that is no problem document", e);
+            throw new IOException("the 503 response is not a problem document", e);
         }
     }
 

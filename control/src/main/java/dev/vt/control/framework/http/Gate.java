@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Stands before every endpoint: who calls, how often, and whether they may. Thread-safe. */
+/** Applies authentication, rate limits and authorization before every endpoint. Thread-safe. */
 public interface Gate {
     /**
-     * A request at the gate.
+     * The parts of a request that the gate checks.
      *
-     * @param path the path's parameters
+     * @param path the path parameters
      * @param headers names in lower case
      */
     record Knock(
@@ -50,14 +50,18 @@ public interface Gate {
     }
 
     /**
-     * @param answerHeaders gets {@code RateLimit-*}
+     * Admits or refuses a request.
+     *
+     * @param answerHeaders receives the {@code RateLimit-*} headers
      * @return the caller, or null on a public endpoint
-     * @throws ProblemException the refusal
+     * @throws ProblemException if the request is refused
      */
     @Nullable
     Caller admit(Knock knock, Map<String, String> answerHeaders);
 
-    /** The handler refused what the gate let in; a refusal for lack of rights is audited where the endpoint is. */
+    /**
+     * Reports that the handler refused an admitted request. Permission denials are recorded if the endpoint is audited.
+     */
     void refused(Knock knock, @Nullable Caller caller, Problem problem);
 
     /** Throws {@link ProblemException} if the caller of an open stream has lost its credential or its permission. */

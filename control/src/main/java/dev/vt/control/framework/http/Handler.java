@@ -1,6 +1,8 @@
 package dev.vt.control.framework.http;
 
-/** Answers one call; runs on the connection's virtual thread and may block. Refuses with {@code ProblemException}. */
+/**
+ * Handles one call. Runs on the connection's virtual thread and may block. Throws {@code ProblemException} to refuse.
+ */
 @FunctionalInterface
 public interface Handler {
     Reply handle(Call call);

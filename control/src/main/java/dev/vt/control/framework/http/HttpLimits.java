@@ -1,6 +1,6 @@
 package dev.vt.control.framework.http;
 
-/** What a request may be at most; asked anew for each one. Thread-safe. */
+/** Size limits for requests, read again for each request. Thread-safe. */
 public interface HttpLimits {
     HttpLimits DEFAULT = new HttpLimits() {
         @Override
@@ -14,9 +14,9 @@ public interface HttpLimits {
         }
     };
 
-    /** Of a body, where the endpoint has no bound of its own. */
+    /** The maximum body size for endpoints that have no limit of their own. */
     int bodyBytes();
 
-    /** Of a list, 1 to 200. */
+    /** The maximum number of items on a list page, 1 to 200. */
     int pageItems();
 }

@@ -2,7 +2,10 @@ package dev.vt.control.framework.http;
 
 import java.time.Duration;
 
-/** Is told of every answer. Called on the connections' threads: implementations only count. */
+/**
+ * Receives a notification for every response. Called on connection threads, so implementations should only update
+ * metrics.
+ */
 public interface HttpObserver {
     HttpObserver NONE = new HttpObserver() {
         @Override
@@ -13,11 +16,11 @@ public interface HttpObserver {
     };
 
     /**
-     * @param method of an endpoint, or {@code other}
-     * @param routeTemplate of the endpoint, or {@code none}
+     * @param method the endpoint's method, or {@code other}
+     * @param routeTemplate the endpoint's path template, or {@code none}
      */
     void answered(String method, String routeTemplate, int status);
 
-    /** How long an answer took that was not a stream. */
+    /** Reports the duration of a request. Not called for streams. */
     void took(String method, Duration time);
 }

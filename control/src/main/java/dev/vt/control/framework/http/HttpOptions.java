@@ -6,12 +6,14 @@ import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * @param listen port 0 takes a free one
- * @param tls null serves plain HTTP, which {@code ServerMain} allows on loopback only (A1)
- * @param towardsServers trusts the other servers of the cluster, for forwarding; null speaks plain HTTP to them
- * @param streamLife streams end after this (A15)
- * @param drain how long a stop waits for running calls
- * @param patience with slow clients
+ * The settings of the HTTP server.
+ *
+ * @param listen port 0 selects a free port
+ * @param tls null serves plain HTTP, which {@code ServerMain} allows on loopback only
+ * @param towardsServers trusts the other servers of the cluster, for forwarding; null uses plain HTTP
+ * @param streamLife the maximum duration of a stream
+ * @param drain how long shutdown waits for running calls
+ * @param patience the timeouts for slow clients
  */
 public record HttpOptions(
         InetSocketAddress listen,

@@ -42,22 +42,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves endpoints over Helidon; each connection has its own virtual thread, on which handlers block. Thread-safe.
+ * Serves endpoints with Helidon. Each connection has its own virtual thread, on which handlers block. Thread-safe.
  *
- * <p>Path and method are found here; the rest of a request's way is the {@link Dispatcher}'s.
+ * <p>This class routes by path and method; the {@link Dispatcher} does the rest.
  */
 public final class HttpServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(HttpServer.class);
-    /** Held, because loggers of the JDK are collected with their level; what Helidon says at INFO we say ourselves. */
+    /**
+     * A strong reference, because a JDK logger loses its level when it is garbage-collected. Helidon's INFO messages
+     * duplicate ours.
+     */
     private static final java.util.logging.Logger HELIDON_LOG = java.util.logging.Logger.getLogger("io.helidon");
 
-    /** SC-14: nothing but the clipboard. */
+    /** Disables the browser features that the console does not need. The clipboard stays available. */
     private static final String PERMISSIONS = "camera=(), microphone=(), geolocation=(), payment=(), usb=()";
 
-    /** Of a body that is too large, so that its sender still gets an answer. */
+    /** How much of an oversized body is read and discarded, so that the client still receives the error response. */
     private static final int MAX_DRAIN = 8 << 20;
 
-    /** What a forwarded answer keeps of the leader's headers. */
+    /** The headers that are copied from the leader's response to a forwarded request. */
     private static final List<String> FROM_LEADER = List.of(
             "Content-Type",
             "ETag",
@@ -95,9 +98,10 @@ public final class HttpServer implements AutoCloseable {
     /**
      * Starts listening.
      *
-     * @param services other protocols on the same port by path prefix (the image registry); they authenticate themselves
-     * @param webSockets listeners by path pattern; they authenticate by their first frame (A16)
-     * @param dispatcher is the caller's to close, after this server
+     * @param services other protocols on the same port, by path prefix (the image registry); they do their own
+     *     authentication
+     * @param webSockets listeners by path pattern; they authenticate the first frame
+     * @param dispatcher the caller must close it, after closing this server
      */
     public static HttpServer start(
             HttpOptions options,
@@ -119,7 +123,7 @@ public final class HttpServer implements AutoCloseable {
         return server;
     }
 
-    /** Waits for clients that are bounded now; for tests. */
+    /** Returns the number of client waits that the watchdog is timing; for tests. */
     int boundedWaits() {
         return watchdog.waiting();
     }
@@ -142,7 +146,7 @@ public final class HttpServer implements AutoCloseable {
 
     private WebServer build(Map<String, HttpService> services, Map<String, Supplier<WsListener>> webSockets) {
         HttpRouting.Builder routing = HttpRouting.builder();
-        // They refuse for themselves, but know nothing of S13.
+        // These services do their own access checks, but do not know whether this server has diverged.
         HttpService guard = rules -> rules.any((request, response) -> {
             if (dispatcher.diverged()) {
                 response.status(ErrorCode.STATE_DIVERGED.status()).send();
@@ -179,7 +183,7 @@ public final class HttpServer implements AutoCloseable {
         return config.build();
     }
 
-    /** Called on the connection's thread as the parts of a request's head arrive. */
+    /** Applies the timeout for request headers. Called on the connection's thread. */
     private final class Heads implements Http1ConnectionListener {
         @Override
         public void prologue(ConnectionContext context, HttpPrologue prologue) {
@@ -192,7 +196,7 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** What Helidon refuses before routing: bad request lines, headers, sizes. */
+    /** Builds the response for a request that Helidon rejects before routing: a bad request line, header or size. */
     private DirectHandler.TransportResponse transportProblem(
             DirectHandler.TransportRequest request,
             DirectHandler.EventType type,
@@ -207,7 +211,7 @@ public final class HttpServer implements AutoCloseable {
             default -> status.code() >= 500 ? ErrorCode.INTERNAL : ErrorCode.INVALID_ARGUMENT;
         };
         String requestId = ids.next("req");
-        Problem problem = Problem.of(code, "the request is not acceptable HTTP");
+        Problem problem = Problem.of(code, "the HTTP request is invalid");
         return DirectHandler.TransportResponse.builder()
                 .status(Status.create(code.status()))
                 .headers(headers)
@@ -240,8 +244,8 @@ public final class HttpServer implements AutoCloseable {
         } catch (ProblemException e) {
             refuse(request, response, e.problem(), path, requestId);
         } catch (UncheckedIOException | CloseConnectionException e) {
-            log.debug("client went away request={}", requestId, e);
-            throw e instanceof CloseConnectionException ? e : new CloseConnectionException("the client went away", e);
+            log.debug("client disconnected request={}", requestId, e);
+            throw e instanceof CloseConnectionException ? e : new CloseConnectionException("the client disconnected", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             refuse(request, response, Problem.of(ErrorCode.UNAVAILABLE, "the server is stopping"), path, requestId);
@@ -255,7 +259,7 @@ public final class HttpServer implements AutoCloseable {
             refuse(
                     request,
                     response,
-                    Problem.of(ErrorCode.INTERNAL, "something went wrong in the server; its log has the request id"),
+                    Problem.of(ErrorCode.INTERNAL, "internal server error; search the server log for the request id"),
                     path,
                     requestId);
         } finally {
@@ -263,7 +267,7 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** What is known of a request for those who count. One thread. */
+    /** The data about one request that is reported to the {@link HttpObserver}. Not thread-safe. */
     private static final class Served {
         private final long start = System.nanoTime();
         private @Nullable Endpoint endpoint;
@@ -286,7 +290,7 @@ public final class HttpServer implements AutoCloseable {
             case Router.Match.UnknownPath() -> throw Refusals.notFound();
             case Router.Match.WrongMethod(Set<String> allowed) -> {
                 response.header("Allow", String.join(", ", allowed));
-                throw refusal(ErrorCode.METHOD_NOT_ALLOWED, "this path knows " + String.join(", ", allowed));
+                throw refusal(ErrorCode.METHOD_NOT_ALLOWED, "method not allowed; this path supports " + String.join(", ", allowed));
             }
             case Router.Match.Found(Endpoint endpoint, Map<String, String> parameters) -> {
                 served.endpoint = endpoint;
@@ -333,7 +337,7 @@ public final class HttpServer implements AutoCloseable {
                 OutputStream out = response.outputStream()) {
             in.transferTo(out);
         } catch (IOException e) {
-            throw new CloseConnectionException("the leader's answer broke off", e);
+            throw new CloseConnectionException("the leader's response was interrupted", e);
         }
     }
 
@@ -359,7 +363,7 @@ public final class HttpServer implements AutoCloseable {
                 headers.getOrDefault("content-type", "").split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
         boolean mergePatch = endpoint.method() == HttpMethod.PATCH && type.equals("application/merge-patch+json");
         if (!type.equals("application/json") && !mergePatch) {
-            throw refusal(ErrorCode.UNSUPPORTED_MEDIA_TYPE, "the body must be application/json");
+            throw refusal(ErrorCode.UNSUPPORTED_MEDIA_TYPE, "the request body must be application/json");
         }
         int max = dispatcher.maxBody(endpoint);
         if (request.headers().contentLength().orElse(0) > max) {
@@ -378,14 +382,14 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** What is left of a body must not be taken for the next request. */
+    /** Discards the rest of a body, so that it is not parsed as the next request. */
     private static void drain(InputStream in) throws IOException {
         byte[] buffer = new byte[64 << 10];
         int drained = 0;
         for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
             drained += read;
             if (drained > MAX_DRAIN) {
-                throw new CloseConnectionException("the client sends more than it may");
+                throw new CloseConnectionException("the request body is too large to discard");
             }
         }
     }
@@ -419,7 +423,7 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** A large answer must be taken in time too. */
+    /** Sends a response under the write timeout, because a large one blocks if the client does not read. */
     private void deliver(ServerResponse response, byte[] content) {
         try (Watchdog.Guard _ = watchdog.within(options.patience().write())) {
             response.send(content);
@@ -438,7 +442,7 @@ public final class HttpServer implements AutoCloseable {
             body.run(stream);
             stream.finish();
         } catch (IOException | UncheckedIOException e) {
-            throw new CloseConnectionException("the client left its stream", e);
+            throw new CloseConnectionException("the client closed the stream", e);
         }
     }
 
@@ -450,7 +454,7 @@ public final class HttpServer implements AutoCloseable {
                 return;
             }
         }
-        throw refusal(ErrorCode.NOT_ACCEPTABLE, "this answers " + type);
+        throw refusal(ErrorCode.NOT_ACCEPTABLE, "the Accept header must allow " + type);
     }
 
     private static void refuse(
@@ -468,7 +472,7 @@ public final class HttpServer implements AutoCloseable {
         }
         byte[] body = Json.bytes(ProblemDocument.of(problem, path, requestId));
         if (request.prologue().method().equals(Method.HEAD)) {
-            // Its body would be taken for the next answer (RFC 9110 §9.3.2).
+            // The client would read a body as the start of the next response (RFC 9110 §9.3.2).
             response.contentLength(body.length);
             response.send();
         } else {

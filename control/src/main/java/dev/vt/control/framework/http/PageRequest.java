@@ -17,14 +17,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which page of a list is wanted (A12): everything after a key, so that what exists during the whole walk comes exactly once.
+ * The requested page of a list. Pagination is by key, so an item that exists throughout the listing appears exactly
+ * once.
  *
  * @param limit 1 to 200
- * @param after the last key of the page before, or null
- * @param binding what a cursor belongs to: path, filters and order
+ * @param after the last key of the previous page, or null
+ * @param binding a digest of the path, filters and order, which ties a cursor to its list
  */
 public record PageRequest(int limit, @Nullable String after, boolean descending, String binding) {
-    /** What every list understands. */
+    /** The query parameters that every list accepts. */
     public static final Set<String> PARAMETERS = Set.of("limit", "cursor", "order");
 
     private static final int DEFAULT_LIMIT = 50;
@@ -65,7 +66,7 @@ public record PageRequest(int limit, @Nullable String after, boolean descending,
     private static ProblemException invalid() {
         return new ProblemException(Problem.of(
                         ErrorCode.CURSOR_INVALID,
-                        "the cursor does not belong to this list with these filters and order")
+                        "the cursor is invalid, or was issued for a different list, filter or order")
                 .withHint("start the list again without a cursor"));
     }
 
@@ -82,7 +83,7 @@ public record PageRequest(int limit, @Nullable String after, boolean descending,
 
     private static Optional<String> single(Map<String, List<String>> query, String name) {
         List<String> values = query.getOrDefault(name, List.of());
-        new Checks().that(values.size() <= 1, name, "may be given once").done();
+        new Checks().that(values.size() <= 1, name, "must not be given more than once").done();
         return values.stream().findFirst();
     }
 }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON Merge Patch (RFC 7396) of a flat resource: a member that is absent stays, one that is null is cleared. */
+/** A JSON Merge Patch (RFC 7396) of a flat resource: an absent member is unchanged, and a null member is cleared. */
 public final class Patch {
     private final ObjectNode members;
 
@@ -28,7 +28,7 @@ public final class Patch {
         return value.isNull() ? null : value.textValue();
     }
 
-    /** As {@link #text}, for a member that cannot be cleared. */
+    /** Like {@link #text}, for a member that cannot be cleared. */
     public String requiredText(String name, String otherwise) {
         String value = text(name, otherwise);
         typed(name, value != null);

@@ -13,7 +13,7 @@ public record PathTemplate(String text, List<String> segments) {
 
     public static PathTemplate of(String text) {
         if (!text.startsWith("/")) {
-            throw new IllegalArgumentException("a path starts with /: " + text);
+            throw new IllegalArgumentException("a path must start with /: " + text);
         }
         return new PathTemplate(text, split(text));
     }
@@ -23,7 +23,7 @@ public record PathTemplate(String text, List<String> segments) {
         return List.of(path.substring(1).split("/", -1));
     }
 
-    /** The parameters if the path fits. */
+    /** Returns the path parameters if the path matches. */
     public Optional<Map<String, String>> match(List<String> path) {
         if (path.size() != segments.size()) {
             return Optional.empty();
@@ -43,7 +43,7 @@ public record PathTemplate(String text, List<String> segments) {
         return Optional.of(Map.copyOf(parameters));
     }
 
-    /** How many segments are literal: of two templates that match, the one with more wins. */
+    /** The number of literal segments. If two templates match, the one with more wins. */
     int literals() {
         return (int) segments.stream().filter(s -> !isParameter(s)).count();
     }

@@ -3,12 +3,12 @@ package dev.vt.control.framework.http;
 import java.time.Duration;
 
 /**
- * How long a client may take.
+ * The timeouts that protect the server from slow clients.
  *
- * @param read silence within a request
- * @param request for the headers, and again for the body
- * @param write a client that takes nothing for so long is cut off; it resumes its stream by cursor (S28)
- * @param idle between requests, and for a request line
+ * @param read the longest pause within a request
+ * @param request the time allowed for the headers, and again for the body
+ * @param write a client that reads nothing for this long is disconnected; it can resume its stream with a cursor
+ * @param idle the time allowed between requests, and for the request line
  */
 public record Patience(Duration read, Duration request, Duration write, Duration idle) {
     public static final Patience DEFAULT =

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 
-/** A problem as RFC 9457 JSON (api.md §5). */
+/** Converts a problem to RFC 9457 JSON. */
 final class ProblemDocument {
     static final String CONTENT_TYPE = "application/problem+json";
 

@@ -5,17 +5,17 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a token is bound to (its {@code resource}): an org, or one project, app or env in it.
+ * The resource that a token is restricted to: an org, or one project, app or environment in it.
  *
- * @param resource the id the token names
- * @param within where that is, down to the resource itself
+ * @param resource the id in the token's {@code resource} field
+ * @param within the ids from the org down to that resource
  */
 public record Reach(String resource, Owner within) {
-    /** How something lies to a reach. */
+    /** The position of a resource relative to the bound resource. */
     public enum Place {
-        /** The resource itself, or below it. */
+        /** The bound resource or one of its descendants. */
         INSIDE,
-        /** On the way from the org down to it. */
+        /** An ancestor of the bound resource. */
         ABOVE,
         OUTSIDE
     }
@@ -24,7 +24,7 @@ public record Reach(String resource, Owner within) {
         return Objects.requireNonNull(within.orgId());
     }
 
-    /** Whether less than a whole org is in it. */
+    /** Whether the token is bound to less than a whole org. */
     public boolean narrow() {
         return within.projectId() != null;
     }
@@ -51,7 +51,7 @@ public record Reach(String resource, Owner within) {
         return inside ? Place.INSIDE : Place.ABOVE;
     }
 
-    /** The id of that level, or null if the reach is wider. */
+    /** Returns the project id, or null if the token is bound to the whole org. */
     public @Nullable String project() {
         return within.projectId();
     }

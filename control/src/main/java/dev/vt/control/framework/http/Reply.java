@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a handler answers. */
+/** A handler's response. */
 public sealed interface Reply {
     /** A JSON document with these extra headers. */
     record Document(int status, JsonNode body, Map<String, String> headers) implements Reply {
@@ -28,9 +28,10 @@ public sealed interface Reply {
     record Bytes(int status, String contentType, byte[] content) implements Reply {}
 
     /**
-     * SSE, or NDJSON if the client asks for it (A15); the body runs on the connection's thread until it returns.
+     * A stream of SSE, or of NDJSON if the client asks for it. The body runs on the connection's thread until it
+     * returns.
      *
-     * @param release runs once in any case, even if the body never does
+     * @param release always runs once, even if the body never does
      */
     record Stream(StreamBody body, Runnable release) implements Reply {}
 
@@ -38,7 +39,7 @@ public sealed interface Reply {
         return new Document(200, body, Map.of());
     }
 
-    /** One resource: 200 with its {@code resource_version} as ETag (A10). */
+    /** Returns a 200 response for one resource, with its {@code resource_version} as the ETag. */
     static Document resource(ObjectNode resource) {
         return ok(resource)
                 .withHeader("ETag", etag(resource.path("resource_version").asLong()));

@@ -1,6 +1,6 @@
 package dev.vt.control.framework.http;
 
-/** Writes a stream until it has no more, or {@link StreamSink#ended} says so. */
+/** Writes to a stream until it has no more data or {@link StreamSink#ended} returns true. */
 @FunctionalInterface
 public interface StreamBody {
     void run(StreamSink sink);

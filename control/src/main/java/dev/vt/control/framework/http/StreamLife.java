@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** When the server must end a stream, and why. Used by the stream's thread; its {@link AccessWatch} has its own. */
+/**
+ * Decides when the server must end a stream, and why. Used by the stream's thread; its {@link AccessWatch} has its own.
+ */
 public final class StreamLife implements AutoCloseable {
     /** How long a client that has lost access may take to read the {@code end} message. */
     private static final Duration FAREWELL = Duration.ofMillis(500);
@@ -21,7 +23,7 @@ public final class StreamLife implements AutoCloseable {
     private volatile @Nullable Loss loss;
     private @Nullable String endReason;
 
-    /** @param over why the server ends all streams; null while it does not */
+    /** @param over returns the reason for ending all streams, or null if there is none */
     StreamLife(Clock clock, Duration life, Supplier<@Nullable String> over) {
         this.clock = clock;
         this.deadline = clock.instant().plus(life);
@@ -38,7 +40,7 @@ public final class StreamLife implements AutoCloseable {
         return clock.instant();
     }
 
-    /** As {@link StreamSink#ended}. */
+    /** See {@link StreamSink#ended}. */
     public boolean ended() {
         if (endReason == null) {
             endReason = findEnd();
@@ -46,7 +48,7 @@ public final class StreamLife implements AutoCloseable {
         return endReason != null;
     }
 
-    /** Why, if {@link #ended} returned true or access was lost. */
+    /** Returns the reason, if {@link #ended} returned true or access was lost. */
     public Optional<String> endReason() {
         Loss lost = loss;
         return Optional.ofNullable(endReason == null && lost != null ? lost.reason() : endReason);

@@ -5,8 +5,8 @@ import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's end of a stream, as SSE or NDJSON. Used by one thread, the connection's. Writing blocks while the client does
- * not read: that is the back-pressure.
+ * Sends objects to a client as SSE or NDJSON. Used only by the connection's thread. Writes block while the client does
+ * not read, which provides backpressure.
  */
 public interface StreamSink {
     /**
@@ -14,13 +14,14 @@ public interface StreamSink {
      *
      * @param type {@code event}, {@code log}, {@code head}, {@code gap}, {@code partial}
      * @param cursor to resume after this object (the SSE {@code id:}), or null
-     * @throws UncheckedIOException when the client is gone
+     * @throws UncheckedIOException if the client has disconnected
      */
     void send(String type, @Nullable String cursor, ObjectNode data);
 
     /**
-     * Whether the stream must end now: its time is over, its caller has lost access, or the server stops. Cheap; call it at
-     * least twice a second. The server then sends {@code end} itself. After a loss of access, {@link #send} drops everything.
+     * Whether the stream must end: it has reached its maximum duration, its caller has lost access, or the server is
+     * stopping. Cheap; call it at least twice a second. The server then sends {@code end} itself. After a loss of
+     * access, {@link #send} drops everything.
      */
     boolean ended();
 }

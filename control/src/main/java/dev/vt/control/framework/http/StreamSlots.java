@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.IntSupplier;
 
-/** Bounds how many streams an org or a token has open at this server (api.md §8). Thread-safe. */
+/** Limits the number of streams that an org or a token has open on this server. Thread-safe. */
 public final class StreamSlots {
-    /** One open stream; closing gives it back. */
+    /** The permit for one open stream. Closing it releases the permit. */
     public interface Slot extends AutoCloseable {
         @Override
         void close();
@@ -20,8 +20,8 @@ public final class StreamSlots {
     private final Map<String, Integer> open = new HashMap<>();
 
     /**
-     * @param what they are called in a refusal
-     * @param most asked anew for each stream
+     * @param what the name of the streams in error messages
+     * @param most the limit, read again for each stream
      */
     public StreamSlots(String what, IntSupplier most) {
         this.what = what;
@@ -34,7 +34,7 @@ public final class StreamSlots {
         int now = open.getOrDefault(subject, 0);
         if (now >= limit) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "there are " + limit + " " + what + " open already")
+                    Problem.of(ErrorCode.TOO_MANY_STREAMS, "the limit of " + limit + " " + what + " has been reached")
                             .withDetails(Map.of("limit", limit)));
         }
         open.put(subject, now + 1);

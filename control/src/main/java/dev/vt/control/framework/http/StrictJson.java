@@ -29,8 +29,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Request bodies: valid UTF-8, one JSON object, no duplicate names, at most 64 deep, no NUL, no lone surrogate; then bound to
- * a record without any coercion, unknown names refused with the nearest known one (A4).
+ * Parses request bodies strictly: valid UTF-8, one JSON object, no duplicate names, at most 64 levels, no NUL and no
+ * lone surrogate. Binds them to records without coercion, and rejects an unknown field with a suggestion of the nearest
+ * known name.
  */
 final class StrictJson {
     private static final ObjectMapper BINDING = binding();
@@ -58,27 +59,27 @@ final class StrictJson {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body));
             tree = Json.MAPPER.readTree(body);
         } catch (CharacterCodingException e) {
-            throw malformed("the body is not valid UTF-8");
+            throw malformed("the request body is not valid UTF-8");
         } catch (JsonProcessingException e) {
-            throw malformed("the body is not one JSON document: " + reason(e));
+            throw malformed("the request body is not a valid JSON document: " + reason(e));
         } catch (IOException e) {
-            throw malformed("the body is not one JSON document");
+            throw malformed("the request body is not a valid JSON document");
         }
         if (!(tree instanceof ObjectNode object)) {
-            throw malformed("the body must be a JSON object");
+            throw malformed("the request body must be a JSON object");
         }
         checkText(object);
         return object;
     }
 
-    /** Jackson quotes input in its messages; only what we can say without it is passed on. */
+    /** Describes a parse error without Jackson's message, which quotes the input and so may contain secrets. */
     private static String reason(JsonProcessingException e) {
         String message = String.valueOf(e.getOriginalMessage());
         if (message.startsWith("Duplicate")) {
-            return "a name appears twice in one object";
+            return "duplicate field name";
         }
         if (message.contains("nesting depth")) {
-            return "it is nested more than 64 deep";
+            return "nested more than 64 levels deep";
         }
         if (e.getLocation() != null) {
             return "line " + e.getLocation().getLineNr() + ", column "
@@ -104,14 +105,14 @@ final class StrictJson {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c == 0) {
-                throw malformed("a string holds U+0000");
+                throw malformed("a string contains U+0000");
             }
             if (Character.isSurrogate(c)) {
                 boolean pair = Character.isHighSurrogate(c)
                         && i + 1 < text.length()
                         && Character.isLowSurrogate(text.charAt(i + 1));
                 if (!pair) {
-                    throw malformed("a string holds a lone surrogate");
+                    throw malformed("a string contains a lone surrogate");
                 }
                 i++;
             }
@@ -134,7 +135,7 @@ final class StrictJson {
                     .error(path, "invalid_type", "has the wrong type or is missing")
                     .toProblem(ErrorCode.INVALID_ARGUMENT);
         } catch (JsonProcessingException e) {
-            throw malformed("the body does not fit the request");
+            throw malformed("the request body does not match the schema of this operation");
         }
     }
 

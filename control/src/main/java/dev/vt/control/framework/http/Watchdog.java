@@ -10,8 +10,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds what a slow client may cost: a connection's thread that waits too long for it is interrupted, which closes the socket
- * under a virtual thread. One daemon thread of ours looks four times a second. Thread-safe.
+ * Enforces timeouts on slow clients. It interrupts a connection's thread that has waited too long, which closes the
+ * socket of a virtual thread. One daemon thread checks four times a second. Thread-safe.
  */
 final class Watchdog implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(250);
@@ -19,7 +19,7 @@ final class Watchdog implements AutoCloseable {
     private static final int DONE = 1;
     private static final int FIRED = 2;
 
-    /** One bounded wait of the thread that made it. */
+    /** A timeout for one wait of the thread that created it. */
     final class Guard implements AutoCloseable {
         private final Thread waiter = Thread.currentThread();
         private final long deadline;
@@ -40,7 +40,10 @@ final class Watchdog implements AutoCloseable {
             }
         }
 
-        /** The wait is over. What was interrupted has lost its connection, but the thread may clean up unharmed. */
+        /**
+         * Ends the wait. If it timed out, the connection is lost, but the interrupt flag is cleared so that the thread
+         * can clean up.
+         */
         @Override
         public void close() {
             guards.remove(this);
@@ -51,7 +54,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     private final Map<Guard, Boolean> guards = new ConcurrentHashMap<>();
-    /** Of heads: they begin and end in different calls, on the same thread. */
+    /** The guards for request headers, which start and end in different calls on the same thread. */
     private final Map<Thread, Guard> heads = new ConcurrentHashMap<>();
 
     private final CountDownLatch closing = new CountDownLatch(1);
@@ -73,7 +76,7 @@ final class Watchdog implements AutoCloseable {
         return guard;
     }
 
-    /** The request line has come; its headers must follow. */
+    /** Starts the timeout for the headers, after the request line has arrived. */
     void headBegins(Duration limit) {
         end(heads.put(Thread.currentThread(), within(limit)));
     }
@@ -100,7 +103,7 @@ final class Watchdog implements AutoCloseable {
         }
     }
 
-    /** How many waits are bounded now. */
+    /** Returns the number of active guards. */
     int waiting() {
         return guards.size();
     }

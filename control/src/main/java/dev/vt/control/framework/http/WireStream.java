@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A stream on the wire. Used by the connection's thread only. */
+/** Encodes a stream as SSE or NDJSON. Used only by the connection's thread. */
 final class WireStream implements StreamSink {
     private final OutputStream out;
     private final boolean sse;
     private final StreamLife life;
     private final Supplier<Watchdog.Guard> bounded;
 
-    /** @param bounded begins a bounded wait for the client */
+    /** @param bounded starts the timeout for one write */
     WireStream(OutputStream out, boolean sse, StreamLife life, Supplier<Watchdog.Guard> bounded) {
         this.out = out;
         this.sse = sse;
@@ -66,7 +66,7 @@ final class WireStream implements StreamSink {
         return life.ended();
     }
 
-    /** Says why, if the server ended it. */
+    /** Closes the stream. If the server ended it, first sends an {@code end} message with the reason. */
     void finish() throws IOException {
         Optional<String> reason = life.endReason();
         if (reason.isPresent()) {

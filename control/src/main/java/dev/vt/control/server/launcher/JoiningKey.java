@@ -17,20 +17,20 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * {@code joining.key} of the data directory: the key that a server which joins asks a certificate for. It is there before the server
- * asks and until the join has ended, so that one that was broken off can be repeated (ADR 112).
+ * The file {@code joining.key} in the data directory: the key for which a joining server requests a certificate. It
+ * exists from before the request until the join completes, so that an interrupted join can be repeated (ADR 112).
  */
 final class JoiningKey {
     private static final String NAME = "joining.key";
 
     private JoiningKey() {}
 
-    /** Whether a join was broken off. */
+    /** Whether a join was started and not completed. */
     static boolean exists(Path dataDir) {
         return Files.exists(dataDir.resolve(NAME));
     }
 
-    /** Makes it at the first call. */
+    /** Loads the key pair, or creates it on the first call. */
     static KeyPair of(Path dataDir) throws IOException, GeneralSecurityException {
         Path file = dataDir.resolve(NAME);
         if (Files.exists(file)) {

@@ -37,9 +37,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code vt server join} (V1): trades a single-use token for this server's id and certificate, and leaves in the data directory
- * what {@code vt server run} needs to become an observer. The private key is made here and never leaves. Done once; again, it
- * says so; broken off at any point, it goes on.
+ * Implements {@code vt server join}: exchanges a single-use token for this server's id and certificate, and stores in
+ * the data directory what {@code vt server run} needs to start as an observer. The private key is generated here and is
+ * never sent. Joining is idempotent, and resumes after an interruption at any point.
  */
 public final class ServerJoin {
     private static final Logger log = LoggerFactory.getLogger(ServerJoin.class);
@@ -47,13 +47,13 @@ public final class ServerJoin {
     private ServerJoin() {}
 
     /**
-     * @throws JoinException if the other server refuses or cannot be reached, or the directory is another server's
+     * @throws JoinException if the other server refuses or is unreachable, or the directory belongs to another server
      */
     public static void join(DataDir dataDir, ServerConfig.Join join, ServerAddresses addresses, String version) {
         join(dataDir, join, addresses, new TreeMap<>(), version);
     }
 
-    /** @param flags with which it is to run, kept in the directory */
+    /** @param flags the address flags for {@code vt server run}, which are stored in the directory */
     public static void join(
             DataDir dataDir,
             ServerConfig.Join join,
@@ -63,11 +63,11 @@ public final class ServerJoin {
         try {
             if (ServerIdentity.load(dataDir.root()).isPresent()) {
                 JoiningKey.forget(dataDir.root());
-                log.info("this server has joined already data_dir={}", dataDir.root());
+                log.info("this server has already joined data_dir={}", dataDir.root());
                 return;
             }
             if (Files.exists(dataDir.root().resolve("server-id")) && !JoiningKey.exists(dataDir.root())) {
-                throw new JoinException("the data directory belongs to a server already: already_bootstrapped", null);
+                throw new JoinException("the data directory already belongs to a server: already_bootstrapped", null);
             }
             dataDir.takeMasterKey(join.masterKey());
             KeyPair pair = JoiningKey.of(dataDir.root());
@@ -87,16 +87,19 @@ public final class ServerJoin {
         } catch (StatusRuntimeException e) {
             throw new JoinException("the server refused: " + e.getStatus().getDescription(), e);
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new JoinException("could not join", e);
+            throw new JoinException("cannot join the cluster", e);
         }
     }
 
-    /** @throws JoinException if a join was broken off here, or refused: a server that started would be a cluster of its own */
+    /**
+     * @throws JoinException if a join in this directory was interrupted or refused; starting the server would create a
+     *     separate cluster
+     */
     public static void requireEnded(DataDir dataDir) {
         if (JoiningKey.exists(dataDir.root())
                 && ServerIdentity.load(dataDir.root()).isEmpty()) {
             throw new JoinException(
-                    "vt server join has not ended in " + dataDir.root()
+                    "vt server join did not complete in " + dataDir.root()
                             + ": repeat it with the same token, or empty the directory",
                     null);
         }

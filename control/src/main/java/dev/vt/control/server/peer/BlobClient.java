@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Asks other servers about blobs over their gRPC port, as a server of the cluster; a connection per question. Thread-safe. */
+/**
+ * Replicates blobs with other servers over gRPC, authenticated as a server. Opens one connection per call. Thread-safe.
+ */
 public final class BlobClient implements BlobTransport {
     private static final Duration FIND_WITHIN = Duration.ofSeconds(5);
 
@@ -55,7 +57,7 @@ public final class BlobClient implements BlobTransport {
             }
             return found;
         } catch (StatusRuntimeException e) {
-            throw failure("does not say which blobs it has", server, e);
+            throw failure("did not list its blobs", server, e);
         } finally {
             channel.shutdownNow();
         }
@@ -70,7 +72,7 @@ public final class BlobClient implements BlobTransport {
                     ServerBlob.newBuilder().setDigest(blob.digest().toString()).setSizeBytes(blob.size())));
             stub(channel, limit).keepBlobs(request.build());
         } catch (StatusRuntimeException e) {
-            throw failure("does not have the blobs yet", server, e);
+            throw failure("has not stored the blobs", server, e);
         } finally {
             channel.shutdownNow();
         }
@@ -98,7 +100,7 @@ public final class BlobClient implements BlobTransport {
     private ManagedChannel open(Server server) throws IOException {
         URI address = server.addresses()
                 .map(ServerAddresses::grpc)
-                .orElseThrow(() -> new IOException("no address of " + server.id() + " is known"));
+                .orElseThrow(() -> new IOException("the address of server " + server.id() + " is unknown"));
         return ServerChannels.open(address, identity.get());
     }
 
@@ -113,6 +115,6 @@ public final class BlobClient implements BlobTransport {
     private static IOException broken(StatusRuntimeException e) {
         return e.getStatus().getCode() == Status.Code.NOT_FOUND
                 ? new BlobAbsentException("the server does not have the blob")
-                : new IOException("the blob broke off: " + e.getStatus(), e);
+                : new IOException("the blob transfer was interrupted: " + e.getStatus(), e);
     }
 }

@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.function.Function;
 
-/** The chunks of a call as one stream, one of them in memory; closing it ends the call and its connection. Used by one thread. */
+/**
+ * Presents the chunks of a streaming call as an input stream, with one chunk in memory. Closing it ends the call and
+ * closes its connection. Not thread-safe.
+ */
 final class ChunkStream<T> extends InputStream {
     private final ManagedChannel channel;
     private final Iterator<T> chunks;
@@ -17,7 +20,7 @@ final class ChunkStream<T> extends InputStream {
     private final Function<StatusRuntimeException, IOException> broken;
     private ByteBuffer current = ByteBuffer.allocate(0);
 
-    /** @param broken what a call that breaks off is to the reader */
+    /** @param broken converts a failure of the call to the exception that the reader sees */
     ChunkStream(
             ManagedChannel channel,
             Iterator<T> chunks,

@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks another server over its gRPC port, as a server of the cluster; a connection per question, because they are rare. */
+/**
+ * Fetches another server's state digests over gRPC, authenticated as a server. Calls are rare, so each opens its own
+ * connection.
+ */
 public final class ComparisonClient implements StateComparison.Peer {
     private static final Logger log = LoggerFactory.getLogger(ComparisonClient.class);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(3);
@@ -59,10 +62,10 @@ public final class ComparisonClient implements StateComparison.Peer {
         } catch (StatusRuntimeException | IOException e) {
             if (e instanceof StatusRuntimeException refused
                     && refused.getStatus().getCode() == Status.Code.PERMISSION_DENIED) {
-                // Either the other one lags behind our joining, or the cluster was recovered without us.
-                log.warn("another server does not take this one for a member address={}", address);
+                // Either the other server has not applied our join yet, or the cluster was recovered without us.
+                log.warn("another server does not recognize this server as a member address={}", address);
             } else {
-                log.debug("a server does not say how far its log is address={}", address, e);
+                log.debug("cannot fetch the state digests of a server address={}", address, e);
             }
             return Optional.empty();
         } finally {

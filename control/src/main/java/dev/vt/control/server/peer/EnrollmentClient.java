@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes enrolments on to the server that leads; a connection for each. */
+/** Forwards enrollment requests to the leader. Opens one connection per request. */
 public final class EnrollmentClient implements EnrollmentForwarder {
     private static final Logger log = LoggerFactory.getLogger(EnrollmentClient.class);
     private static final int ANSWER_SECONDS = 10;
@@ -30,7 +30,7 @@ public final class EnrollmentClient implements EnrollmentForwarder {
     private final Leadership leadership;
     private final Supplier<Optional<URI>> leader;
 
-    /** @param leader the gRPC address of another server, if one is known to lead */
+    /** @param leader the gRPC address of the leader, if that is another server */
     public EnrollmentClient(Supplier<ServerIdentity> identity, Leadership leadership, Supplier<Optional<URI>> leader) {
         this.identity = identity;
         this.leadership = leadership;
@@ -60,7 +60,7 @@ public final class EnrollmentClient implements EnrollmentForwarder {
             Metadata trailers = e.getTrailers();
             String code = trailers == null ? null : trailers.get(GrpcProblems.CODE);
             if (code == null || code.equals(ErrorCode.NO_LEADER.code())) {
-                log.info("an enrolment could not be passed on leader={}", address.get(), e);
+                log.info("cannot forward an enrollment leader={}", address.get(), e);
                 return Optional.empty();
             }
             throw e;
@@ -73,7 +73,7 @@ public final class EnrollmentClient implements EnrollmentForwarder {
         try {
             return ServerChannels.open(address, identity.get());
         } catch (IOException e) {
-            throw new UncheckedIOException("this server cannot show its certificate", e);
+            throw new UncheckedIOException("cannot load this server's certificate", e);
         }
     }
 }

@@ -26,7 +26,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks over the other server's gRPC port, as a server of the cluster; a connection per question, because people start sessions. */
+/**
+ * Makes exec calls to other servers over gRPC, authenticated as a server. Sessions are started by users and so are
+ * infrequent; each call opens its own connection.
+ */
 public final class ExecClient implements ExecServers {
     private static final Logger log = LoggerFactory.getLogger(ExecClient.class);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
@@ -37,7 +40,7 @@ public final class ExecClient implements ExecServers {
     private final Servers servers;
     private final String self;
 
-    /** @param leader id of the server that leads the group; asked once the store is open */
+    /** @param leader returns the id of the Raft leader; called only after the store is open */
     public ExecClient(
             Supplier<ServerIdentity> identity,
             Leadership leadership,
@@ -82,7 +85,7 @@ public final class ExecClient implements ExecServers {
                                     .build())
                             .getExecIdList())));
         } catch (IOException e) {
-            log.debug("a server does not say which sessions it relays server={}", serverId, e);
+            log.debug("cannot list the exec sessions that a server relays server={}", serverId, e);
             return Optional.empty();
         }
     }
@@ -93,7 +96,7 @@ public final class ExecClient implements ExecServers {
             return question.apply(ExecPlaneGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException e) {
-            throw new IOException("cannot ask the server at " + address, e);
+            throw new IOException("cannot call the server at " + address, e);
         } finally {
             channel.shutdownNow();
         }

@@ -21,12 +21,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Takes batches to the leader, as a server of the cluster; a connection per batch, because requests go there by themselves. */
+/**
+ * Forwards batches to the leader, authenticated as a server. Each batch opens its own connection; they are rare,
+ * because API requests are forwarded whole.
+ */
 public final class LogClient implements BatchTransport {
     private final Supplier<ServerIdentity> identity;
     private final Function<String, Optional<URI>> addresses;
 
-    /** @param addresses gRPC address of a server by its id */
+    /** @param addresses returns the gRPC address for a server id */
     public LogClient(Supplier<ServerIdentity> identity, Function<String, Optional<URI>> addresses) {
         this.identity = identity;
         this.addresses = addresses;
@@ -35,7 +38,7 @@ public final class LogClient implements BatchTransport {
     @Override
     public AppendResult append(String leaderId, byte[] batch, Duration within) throws IOException {
         URI address =
-                addresses.apply(leaderId).orElseThrow(() -> new IOException("no address of " + leaderId + " is known"));
+                addresses.apply(leaderId).orElseThrow(() -> new IOException("the address of server " + leaderId + " is unknown"));
         ManagedChannel channel = ServerChannels.open(address, identity.get());
         try {
             return result(LogPlaneGrpc.newBlockingStub(channel)
@@ -44,7 +47,7 @@ public final class LogClient implements BatchTransport {
                             .setBatch(ByteString.copyFrom(batch))
                             .build()));
         } catch (StatusRuntimeException e) {
-            throw new IOException("the server at " + address + " took no batch", e);
+            throw new IOException("the server at " + address + " did not accept the batch", e);
         } finally {
             channel.shutdownNow();
         }
@@ -61,7 +64,7 @@ public final class LogClient implements BatchTransport {
                         answer.getRejected().getKind(),
                         facts(Json.parse(answer.getRejected().getFactsJson().toByteArray())));
             case UNKNOWN -> new AppendResult.Unknown(answer.getUnknown());
-            case RESULT_NOT_SET -> new AppendResult.Unknown("an answer of a newer server");
+            case RESULT_NOT_SET -> new AppendResult.Unknown("unrecognized response from a newer server");
         };
     }
 

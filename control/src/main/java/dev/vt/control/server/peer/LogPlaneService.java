@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Appends batches that servers which do not lead bring here (V10). */
+/** Appends the batches that followers forward to this server. */
 public final class LogPlaneService extends LogPlaneGrpc.LogPlaneImplBase {
     private static final Logger log = LoggerFactory.getLogger(LogPlaneService.class);
 
     private final Supplier<RaftEventLog> raft;
 
-    /** @param raft there once the store is open */
+    /** @param raft available once the store is open */
     public LogPlaneService(Supplier<RaftEventLog> raft) {
         this.raft = raft;
     }
@@ -34,10 +34,10 @@ public final class LogPlaneService extends LogPlaneGrpc.LogPlaneImplBase {
             out.onNext(wire(raft.get().appendFromServer(request.getBatch().toByteArray())));
             out.onCompleted();
         } catch (IllegalArgumentException | InvalidEventException e) {
-            log.warn("a server brought a batch that does not fit", e);
-            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INVALID_ARGUMENT, "the batch does not fit")));
+            log.warn("a server forwarded an invalid batch", e);
+            out.onError(GrpcProblems.exception(Problem.of(ErrorCode.INVALID_ARGUMENT, "the batch is invalid")));
         } catch (ApplyHaltedException e) {
-            log.warn("a server brought a batch, but the log has halted", e);
+            log.warn("cannot append a forwarded batch because the log has halted", e);
             out.onError(GrpcProblems.exception(Problem.of(ErrorCode.APPLY_HALTED, "the log has halted")));
         }
     }

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** This server's part in its Raft group. The leader's address is what it said of itself when it joined. Thread-safe. */
+/**
+ * This server's role in its Raft group. The leader's address is the one that it registered when it joined. Thread-safe.
+ */
 public final class RaftRole implements ClusterRole {
     private final Supplier<RaftEventLog> log;
     private final Leadership leadership;
@@ -21,7 +23,7 @@ public final class RaftRole implements ClusterRole {
     private final Departures departures;
     private final BooleanSupplier diverged;
 
-    /** @param log there once the store is open */
+    /** @param log available once the store is open */
     public RaftRole(
             Supplier<RaftEventLog> log,
             Leadership leadership,

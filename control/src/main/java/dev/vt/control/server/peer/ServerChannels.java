@@ -8,14 +8,14 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.URI;
 
-/** Connections from server to server, with mutual TLS. */
+/** Opens connections to other servers, with mutual TLS. */
 final class ServerChannels {
-    /** Of a server whose machine is gone, nothing comes back, not even a refusal. */
+    /** A host that is down does not refuse the connection; it never responds. */
     private static final int CONNECT_WITHIN_MILLIS = 5_000;
 
     private ServerChannels() {}
 
-    /** The caller closes it. */
+    /** Opens a channel, which the caller must close. */
     static ManagedChannel open(URI address, ServerIdentity self) throws IOException {
         String host = address.getHost().replaceAll("[\\[\\]]", "");
         return NettyChannelBuilder.forAddress(host, address.getPort())

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * This server's part among those that share one database: whoever holds its lock leads and executes, the others read the same rows and
- * take writes to it (cluster.md V13). Thread-safe.
+ * This server's role among servers that share one database. The holder of the database lock is the leader and executes
+ * writes. The others read the same rows and forward writes to it. Thread-safe.
  */
 public final class SharedRole implements ClusterRole {
     private final Leadership leadership;
@@ -42,7 +42,7 @@ public final class SharedRole implements ClusterRole {
                 .map(ServerAddresses::api);
     }
 
-    /** What was committed is in the rows that everybody reads. */
+    /** Always true: all servers read the same committed rows. */
     @Override
     public boolean confirm(Duration limit) {
         return true;

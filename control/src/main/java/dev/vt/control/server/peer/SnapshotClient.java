@@ -17,15 +17,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Fetches another server's state over its gRPC port, as a server of the cluster. Used by the thread that applies. */
+/** Fetches a snapshot from another server over gRPC, authenticated as a server. Used by the apply thread. */
 public final class SnapshotClient implements SnapshotTransport {
     private final Supplier<ServerIdentity> identity;
     private final Function<String, Optional<URI>> addresses;
     private final Optional<URI> seed;
 
     /**
-     * @param addresses the gRPC address of a server by its id, as far as this server's views know it
-     * @param seed the server through which this one joined; asked while the views are empty
+     * @param addresses returns the gRPC address for a server id, if this server's views have it
+     * @param seed the server through which this one joined; used while the views are empty
      */
     public SnapshotClient(
             Supplier<ServerIdentity> identity, Function<String, Optional<URI>> addresses, Optional<URI> seed) {
@@ -39,7 +39,7 @@ public final class SnapshotClient implements SnapshotTransport {
         URI from = addresses
                 .apply(serverId)
                 .or(() -> seed)
-                .orElseThrow(() -> new IOException("no address of " + serverId + " is known"));
+                .orElseThrow(() -> new IOException("the address of server " + serverId + " is unknown"));
         ServerIdentity self = identity.get();
         ManagedChannel channel = ServerChannels.open(from, self);
         try {
@@ -52,7 +52,7 @@ public final class SnapshotClient implements SnapshotTransport {
                     chunks,
                     ServerSnapshotChunk::getData,
                     e -> new IOException(
-                            "the snapshot broke off: " + e.getStatus().getDescription(), e));
+                            "the snapshot transfer was interrupted: " + e.getStatus().getDescription(), e));
         } catch (RuntimeException e) {
             channel.shutdownNow();
             throw e;

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a log, the end of which may be lost, that of a cluster again (cluster.md B2 to B4): the next recovery epoch, an event id above
- * all that anybody can have seen, and no server but the one that goes on.
+ * Turns a log that may have lost its last events into the log of a working cluster. It starts the next recovery epoch,
+ * skips all event ids that a client or node may have seen, and removes all servers except the survivor.
  *
- * @param lastEventId that was not lost
- * @param verification of the whole, with the events that begin the epoch
+ * @param lastEventId the last event that was not lost
+ * @param verification the result of verifying the whole log, including the events that start the epoch
  */
 record RecoveredCluster(long lastEventId, Verification verification) {
     private static final Duration LOCK_WITHIN = Duration.ofSeconds(30);
@@ -32,8 +32,8 @@ record RecoveredCluster(long lastEventId, Verification verification) {
 
     /**
      * @param kind {@code backup} or {@code survivor}
-     * @param seen an event that may have been there
-     * @param survivor id of the server that goes on; empty: a new one will
+     * @param seen the id of an event that may have existed
+     * @param survivor the id of the server that remains; empty if a new server takes over
      */
     static RecoveredCluster begin(
             PostgresAddress address,
@@ -50,12 +50,12 @@ record RecoveredCluster(long lastEventId, Verification verification) {
                     () -> EventStore.open(
                             address, catalogue.projections(), catalogue.schemas(), EventStore.Config.DEFAULT));
             if (!store.store().awaitLeadership(LOCK_WITHIN)) {
-                throw new IllegalStateException("another server uses this database");
+                throw new IllegalStateException("another server is using this database");
             }
             int epoch = store.side("recovery", "epoch").orElseThrow().version();
             List<Servers.Server> live = new Servers(store).live();
             List<NewEvent> events = Servers.recovered(new Clusters(store).require(), live, survivor, kind, last, epoch);
-            // Not through the store, which holds the level that this very batch raises.
+            // Append to the log directly: the store enforces the current feature level, which this batch raises.
             AppendResult result = store.store()
                     .log()
                     .append(new Batch(
@@ -68,7 +68,7 @@ record RecoveredCluster(long lastEventId, Verification verification) {
                             events,
                             List.of()));
             if (!(result instanceof AppendResult.Applied)) {
-                throw new IllegalStateException("the recovered log takes no event: " + result);
+                throw new IllegalStateException("cannot append to the recovered log: " + result);
             }
             store.store().awaitDerived(store.head(), DERIVED_WITHIN);
             return new RecoveredCluster(last, store.store().verify());

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code vt server restore --from-survivor} (cluster.md B3): of a Raft group that has lost its majority for good, one stopped server
- * becomes the whole cluster. It may be broken off at any step and run again.
+ * Implements {@code vt server restore --from-survivor}: turns one stopped server of a Raft group that has permanently
+ * lost its quorum into a single-server cluster. It can be interrupted at any step and run again.
  */
 final class SurvivorRestore {
     private static final String LOST = "raft-lost";
@@ -48,7 +48,7 @@ final class SurvivorRestore {
     }
 
     /**
-     * @param confirmed the id of the cluster, as the operator wrote it
+     * @param confirmed the cluster id that the operator gave
      * @return the exit code
      */
     int run(Path directory, String confirmed) throws IOException {
@@ -63,7 +63,7 @@ final class SurvivorRestore {
             String self = dataDir.serverId(ids);
             Optional<String> cluster = clusterId(address);
             if (cluster.isEmpty()) {
-                err.println("error: this server has no state of a cluster yet: take another one, or a backup");
+                err.println("error: this server has no cluster state yet; use another server or a backup");
                 return Backups.CONFLICT;
             }
             if (!cluster.get().equals(confirmed)) {
@@ -75,16 +75,16 @@ final class SurvivorRestore {
     }
 
     private void refuse(String cluster, String self) {
-        err.println("error: --confirm must name the cluster. This would make the server " + self + " all of it:");
-        err.println("  - what the other servers have and this one lacks is lost;");
-        err.println("  - the others must never start again: empty their data directories, then let them join anew.");
-        err.println("If a majority of the servers can be started, start them instead. Else add --confirm " + cluster);
+        err.println("error: --confirm must be the cluster id. This command would make " + self + " the only server of the cluster:");
+        err.println("  - events that only the other servers have are lost;");
+        err.println("  - the other servers must not start with their old data: empty their data directories, then join them again.");
+        err.println("If a majority of the servers can be started, start them instead. Otherwise add --confirm " + cluster);
     }
 
     private int restore(DataDir dataDir, PostgresAddress address, String self) throws IOException {
         Catalogue catalogue = Catalogue.of(dataDir.root());
         dataDir.recover();
-        out.println("reading what the Raft log holds beyond the database");
+        out.println("reading the Raft log entries that are not in the database");
         int entries;
         Set<String> others;
         AtomicReference<@Nullable OrphanedLog> made = new AtomicReference<>();
@@ -114,17 +114,17 @@ final class SurvivorRestore {
             return Backups.NOT_CLEAN;
         }
         dataDir.recovered();
-        out.println("restored: the last event is " + recovered.lastEventId() + "; of the Raft log " + entries
-                + " entries were not in the database yet");
+        out.println("restored: the last event is " + recovered.lastEventId() + "; " + entries
+                + " Raft log entries were not in the database yet");
         out.println("the next event is " + (recovered.verification().head() + 1)
-                + ": ids between are left out, because nodes and clients may have seen them");
-        out.println("not provable: whether the lost servers had acknowledged more, and whether the newest entries here"
+                + ": the ids in between are skipped, because nodes and clients may have seen them");
+        out.println("cannot determine whether the lost servers had acknowledged later events, or whether the newest entries here"
                 + " had been acknowledged at all");
-        out.println("next: vt server run on this directory; then let other servers join, with empty directories");
+        out.println("next: vt server run on this directory; then join other servers, with empty directories");
         return Backups.OK;
     }
 
-    /** The old Raft log stays, for whoever must look into it, until the next time. */
+    /** Sets the old Raft log aside for inspection, until the next recovery, and bars the other servers. */
     private static void giveUpTheGroup(DataDir dataDir, Set<String> others) throws IOException {
         if (Files.exists(dataDir.raft())) {
             Path lost = dataDir.root().resolve(LOST);
@@ -134,13 +134,13 @@ final class SurvivorRestore {
             Files.move(dataDir.raft(), lost);
         }
         RaftFile before = RaftFile.load(dataDir.root()).orElseThrow();
-        // If it is run again, they are none any more by the log.
+        // Keep the earlier list: on a second run, the log no longer lists those servers as members.
         Set<String> refused = new TreeSet<>(before.refused());
         refused.addAll(others);
         new RaftFile(Optional.empty(), refused, before.flags()).save(dataDir.root());
     }
 
-    /** From the log itself: the views may be of another program. */
+    /** Reads the id from the log, because the views may have been built by another version. */
     private static Optional<String> clusterId(PostgresAddress address) {
         try (Connection connection = address.dataSource().getConnection();
                 Statement sql = connection.createStatement();
@@ -148,7 +148,7 @@ final class SurvivorRestore {
                         + " WHERE event_type = 'cluster.created' ORDER BY event_id LIMIT 1")) {
             return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
         } catch (SQLException e) {
-            throw new EventStoreException("cannot read whose log this is", e);
+            throw new EventStoreException("cannot read the cluster id from the log", e);
         }
     }
 }

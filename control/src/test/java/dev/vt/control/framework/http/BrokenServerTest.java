@@ -15,7 +15,7 @@ import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a client is told when the server, or what it stands on, is broken. */
+/** Tests the errors that a client receives when the server or its database is broken. */
 class BrokenServerTest {
     @RegisterExtension
     final TestServer server = TestServer.still();
@@ -39,7 +39,7 @@ class BrokenServerTest {
         TestReply second = operator.post("/v1/orgs", Json.object().put("name", "later"));
 
         assertThat(first.status()).isGreaterThanOrEqualTo(500);
-        // The apply thread gives up the leader's lock when it ends: whoever looks after that is told so first.
+        // The apply thread releases the leader lock when it exits, so a later request may get no_leader instead.
         assertThat(second.code()).isIn("apply_halted", "no_leader");
         assertThat(operator.get("/v1/orgs").status()).isEqualTo(200);
         assertThat(server.anonymous().get("/readyz").status()).isEqualTo(503);

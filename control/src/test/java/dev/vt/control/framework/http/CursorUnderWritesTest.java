@@ -13,7 +13,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A12: what exists during the whole walk comes exactly once, whatever else is made and deleted meanwhile. */
+/**
+ * An item that exists throughout a paginated listing appears exactly once, even while others are created and deleted.
+ */
 class CursorUnderWritesTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();

@@ -18,22 +18,22 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every code of the registry is produced by a test, or says here why it is not (api.md §10.2). Read from class files: a code is
- * used if the program names it, and tested if a test names it. That no other code exists is held by {@code testing.Contract},
- * which looks each one up.
+ * Checks that every error code is produced by a test, or is listed here with a reason. It scans class files: a code is
+ * used if the program refers to it, and tested if a test does. {@code testing.Contract} checks that responses contain
+ * no other codes.
  */
 class ErrorCodesTest {
-    /** Not produced by anything yet: the noun that will does not exist. */
+    /** Codes that nothing produces yet, because their feature does not exist. */
     private static final Map<ErrorCode, String> NOT_YET = reasons(
             "a server that is being seeded", "installing",
             "migration of VMs", "migrate_cpu_mismatch",
             "exec answers before its agent has dialled", "exec_connect_timeout");
 
-    /** Produced, but by what a test of this module does not bring about. */
+    /** Codes for conditions that no test of this module triggers. */
     private static final Map<ErrorCode, String> NOT_BROUGHT_ABOUT = reasons(
-            "a key holder that goes away while the server runs; the file is read at the start",
+            "a key provider that becomes unavailable at run time; the key file is read at start-up",
                     "master_key_unavailable",
-            "a registry that does not answer; the client's own tests have it", "registry_unavailable");
+            "an unresponsive registry; covered by the tests of the registry client", "registry_unavailable");
 
     private static Map<ErrorCode, String> reasons(String... reasonsAndCodes) {
         Map<ErrorCode, String> out = new HashMap<>();
@@ -55,21 +55,21 @@ class ErrorCodesTest {
                         .as(code.code() + " is produced now: take it off the list")
                         .doesNotContain(code);
             } else {
-                assertThat(used).as(code.code() + " is produced by nothing").contains(code);
+                assertThat(used).as(code.code() + " is never produced").contains(code);
                 if (NOT_BROUGHT_ABOUT.containsKey(code)) {
                     assertThat(tested)
                             .as(code.code() + " is tested now: take it off the list")
                             .doesNotContain(code);
                 } else {
                     assertThat(tested)
-                            .as(code.code() + " is produced by no test")
+                            .as(code.code() + " is not produced by any test")
                             .contains(code);
                 }
             }
         }
     }
 
-    /** @param words also those named by their text, as assertions about answers do */
+    /** @param words also match codes in string literals, as in assertions on responses */
     private static Set<ErrorCode> named(Path classes, boolean words) throws IOException {
         Set<ErrorCode> out = new TreeSet<>();
         try (Stream<Path> files = Files.walk(classes)) {
@@ -82,7 +82,7 @@ class ErrorCodesTest {
                             && field.owner().asInternalName().equals("dev/vt/kernel/ErrorCode")) {
                         out.add(ErrorCode.valueOf(field.name().stringValue()));
                     } else if (words && entry instanceof StringEntry text) {
-                        // A table of a parameterised test holds several in one text.
+                        // The table of a parameterized test has several codes in one string.
                         for (String word : text.stringValue().split("[^a-z0-9_]+")) {
                             ErrorCode.of(word).ifPresent(out::add);
                         }

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Bad requests over the wire: a stable code of api.md §5 or a closed connection, never a 500, and the server lives. */
+/**
+ * Sends malformed requests. Each must get a stable error code or a closed connection, never a 500, and the server must
+ * keep running.
+ */
 class HostileRequestTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
@@ -88,7 +91,7 @@ class HostileRequestTest {
         assertThat(codeOf(raw(post(headers, chunked(64 << 10))))).isEqualTo("malformed_body");
     }
 
-    /** Else the next request on the connection would be answered by this body. */
+    /** A body would be read as the response to the next request on the connection. */
     @ParameterizedTest
     @ValueSource(strings = {"/nothing", "/v1/orgs", "/v2/", "/v2/acme/web/manifests/1"})
     void aRefusedHeadHasNoBody(String path) throws IOException {

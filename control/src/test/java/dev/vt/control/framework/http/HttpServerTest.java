@@ -19,12 +19,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What every endpoint has in common, over the wire. */
+/** Tests the behavior that all endpoints share, over HTTP. */
 class HttpServerTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
 
-    /** Every registered operation is tried without and with a wrong token; only public rows answer. */
+    /** Every operation is called without a token and with a wrong one; only public endpoints succeed. */
     @TestFactory
     Stream<DynamicTest> nothingButPublicRowsAnswersWithoutAToken() {
         TestClient anonymous = server.anonymous();

@@ -23,7 +23,7 @@ import net.jqwik.api.Provide;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a client sends is understood or refused with a stable code; nothing else is ever thrown (api.md §5). */
+/** Any input is either accepted or refused with a stable error code; no other exception is thrown. */
 class RequestFuzzTest {
     private static final Path CORPUS = Path.of("src/test/resources/fuzz/json");
     private static final Set<ErrorCode> REFUSALS = Set.of(
@@ -60,7 +60,7 @@ class RequestFuzzTest {
         answers(() -> call(Map.of(), Map.of(), body).body(Body.class));
     }
 
-    /** Seeds with bytes changed, cut and joined: nearer to JSON than random bytes ever come. */
+    /** Mutates, truncates and joins valid inputs, which reaches more of the parser than random bytes do. */
     @Property(tries = 1500)
     void mutatedSeedsAreAnObjectOrAProblem(@ForAll("mutated") byte[] body) {
         answers(() -> call(Map.of(), Map.of(), body).body(Body.class));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A client that is slow on purpose costs a connection for a bounded time, and nothing afterwards. */
+/** A deliberately slow client holds a connection for a bounded time and leaks nothing. */
 @Timeout(120)
 class SlowClientTest {
     private final AtomicInteger handled = new AtomicInteger();
@@ -95,7 +95,7 @@ class SlowClientTest {
         return new Socket(InetAddress.getLoopbackAddress(), server.port());
     }
 
-    /** Writes a byte at a time, for ever, until the server closes. */
+    /** Writes one byte at a time until the server closes the connection. */
     private static void trickle(Socket socket, String head, String drop) throws IOException, InterruptedException {
         OutputStream out = socket.getOutputStream();
         out.write(head.getBytes(StandardCharsets.US_ASCII));
@@ -206,7 +206,7 @@ class SlowClientTest {
         assertThat(server.boundedWaits()).isZero();
     }
 
-    /** Everything here is public. */
+    /** A gate that admits every request. */
     private static final class OpenGate implements Gate {
         @Override
         public @Nullable Caller admit(Knock knock, Map<String, String> answerHeaders) {
@@ -220,7 +220,7 @@ class SlowClientTest {
 
         @Override
         public void recheck(Knock knock) {
-            throw new IllegalStateException("nobody signs in here");
+            throw new IllegalStateException("no request is authenticated here");
         }
     }
 }

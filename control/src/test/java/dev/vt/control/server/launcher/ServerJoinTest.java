@@ -19,7 +19,7 @@ class ServerJoinTest extends RaftServers {
                     List.of("http://127.0.0.1:1", "grpc://127.0.0.1:2", "raft://127.0.0.1:3"))
             .orElseThrow();
 
-    /** In the order in which a join writes them. */
+    /** The files in the order in which a join writes them. */
     private static final List<String> WRITTEN =
             List.of("raft.json", "server-id", "server.key", "server-ca.pem", "server.pem");
 
@@ -78,7 +78,7 @@ class ServerJoinTest extends RaftServers {
         }
         try (DataDir data = DataDir.open(directory.resolve("thief"))) {
             assertThatThrownBy(() -> ServerJoin.join(data, byFollower, ADDRESSES, "0"))
-                    .as("what the leader refuses is said here")
+                    .as("the leader's refusal is reported")
                     .hasMessageContaining("token_invalid");
         }
     }

@@ -118,10 +118,10 @@ class BackupsTest {
             assertThat(after.subList(0, before.size())).isEqualTo(before);
             assertThat(after.subList(before.size(), after.size()))
                     .extracting(StoredEvent::type)
-                    .as("B2: the old server is none any more")
+                    .as("the old server is no longer a member")
                     .containsExactly("cluster.recovered", "server.left");
             assertThat(after.getLast().eventId())
-                    .as("B4: above all that anybody can have seen")
+                    .as("above every event id that a client may have seen")
                     .isGreaterThan(original.head() + 1_000_000);
             Map<String, String> views = new TreeMap<>(store.verify().digests());
             Map<String, String> wanted = new TreeMap<>(original.digests());
