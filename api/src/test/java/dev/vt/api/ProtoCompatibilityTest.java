@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Additive changes only (cluster.md §9): what was ever written to {@code proto.lock} must be so for ever. What is new is added to it
- * with {@code -Dvt.golden.write=true}; nothing is taken out of it.
+ * Allows only additive changes to the proto files: every line of {@code proto.lock} must remain true.
+ * {@code -Dvt.golden.write=true} adds new lines and never removes any.
  */
 class ProtoCompatibilityTest {
     private static final Path LOCK = Path.of("src/test/resources/proto.lock");

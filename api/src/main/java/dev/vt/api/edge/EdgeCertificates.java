@@ -18,7 +18,9 @@ public record EdgeCertificates(long revision, List<Certificate> certificates, Li
     }
 
     /**
-     * @param hostname the exact name of a route, also if the certificate is a wildcard
+     * A certificate with its private key.
+     *
+     * @param hostname the exact name of a route, even if the certificate is a wildcard
      * @param chainPem the leaf first
      * @param keyPem PKCS #8, not encrypted
      */

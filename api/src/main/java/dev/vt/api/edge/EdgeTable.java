@@ -7,13 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All routes and backends of one edge at one moment (ingress.md C1). Listeners follow from the routes.
+ * A snapshot of all routes and backends of one edge. The edge derives its listeners from the routes.
  *
  * @param clusterId the cluster of the edge's certificate
- * @param revision id of the last event this table reflects
- * @param settings how the cluster is configured (F5); absent from servers that did not send it yet
- * @param withdrawn true: the edge is not to serve, and routes are absent for that reason, not because they were deleted (C5)
- * @param draining true: the edge is to serve no longer than it takes its clients to go elsewhere (C6)
+ * @param revision the id of the last event that this table reflects
+ * @param settings the cluster's edge configuration; absent from older servers
+ * @param withdrawn if true, the edge must not serve; routes are then absent for that reason, not because they were
+ *     deleted
+ * @param draining if true, the edge should serve only until its clients have moved elsewhere
  * @param routes sorted by id
  */
 @JsonNaming(SnakeCaseStrategy.class)
@@ -29,19 +30,19 @@ public record EdgeTable(
         routes = List.copyOf(routes);
     }
 
-    /** Of an edge that serves, with the settings it is built with. */
+    /** Creates a table for a serving edge with default settings. */
     public EdgeTable(String clusterId, long revision, List<Route> routes) {
         this(clusterId, revision, null, null, null, routes);
     }
 
-    /** What this one says, as of another revision. */
+    /** Returns a copy with another revision. */
     public EdgeTable at(long otherRevision) {
         return new EdgeTable(clusterId, otherRevision, settings, withdrawn, draining, routes);
     }
 
     /**
-     * The {@code edge.*} keys of the cluster's configuration that edges act on, by their names there. What is absent keeps the
-     * value that the edge is built with, so that edges and servers of different versions go together.
+     * The {@code edge.*} keys of the cluster configuration that edges use, under the same names. An absent key keeps
+     * the edge's built-in default, so that edges and servers of different versions are compatible.
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -63,7 +64,7 @@ public record EdgeTable(
             @Nullable Integer newConnectionsPerClient,
             @Nullable Integer drainSeconds,
             @Nullable Integer httpPort) {
-        /** For an edge that does not serve HTTP. */
+        /** Returns a copy without the HTTP port, for an edge that does not serve HTTP. */
         public Settings withoutHttp() {
             return new Settings(
                     sniffTimeoutMs,
@@ -87,16 +88,19 @@ public record EdgeTable(
     }
 
     /**
+     * A route and its backends.
+     *
      * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
      * @param hostname A-label form; absent for {@code tcp_raw}
      * @param proxyProtocol {@code off} or {@code v2}
-     * @param proxyTlvs of {@code authority, unique_id, route_id, crc32c}
+     * @param proxyTlvs any of {@code authority, unique_id, route_id, crc32c}
      * @param balance {@code round_robin} or {@code least_connections}
-     * @param maxConnections open ones on this edge, if fewer than the cluster allows (F5); absent: as many
-     * @param terminateOnDelete true: open connections end with the route (C5)
-     * @param ipv4 address of the environment at which the route is served too (network.md A7); absent: over IPv6 only
-     * @param pathPrefix only of an {@code http} route, such as {@code /api}; absent: every path
-     * @param backends the ready ones, sorted by instance id (B1, B2)
+     * @param maxConnections the limit of open connections on this edge, if lower than the cluster's; absent: the
+     *     cluster's limit
+     * @param terminateOnDelete whether open connections are closed when the route is deleted
+     * @param ipv4 the environment's IPv4 address, at which the route is also served; absent: IPv6 only
+     * @param pathPrefix only for an {@code http} route, such as {@code /api}; absent: every path
+     * @param backends the ready backends, sorted by instance id
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -124,7 +128,7 @@ public record EdgeTable(
             backends = List.copyOf(backends);
         }
 
-        /** One that is served over IPv6 only. */
+        /** Creates a route that is served over IPv6 only. */
         public Route(
                 String routeId,
                 String orgId,
@@ -158,7 +162,11 @@ public record EdgeTable(
         }
     }
 
-    /** @param address IPv6 of the instance */
+    /**
+     * An instance that receives a route's traffic.
+     *
+     * @param address the instance's IPv6 address
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Backend(String instanceId, String address, int port) {}
 }

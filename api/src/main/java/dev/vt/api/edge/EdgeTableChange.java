@@ -10,12 +10,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What makes one table of an edge out of another (ingress.md C1). What is not a route is there whole, as in the new table.
+ * The delta between two tables of an edge. Only routes are sent as a difference; the other fields have their values
+ * from the new table.
  *
- * @param since revision of the table that is changed
- * @param revision of the new one
- * @param gone ids of routes that are no more, sorted
- * @param routes new ones and those that say something else, sorted by id
+ * @param since the revision of the table to which the delta applies
+ * @param revision the revision of the new table
+ * @param gone the ids of removed routes, sorted
+ * @param routes new and changed routes, sorted by id
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -32,14 +33,14 @@ public record EdgeTableChange(
         routes = List.copyOf(routes);
     }
 
-    /** Between two tables of one cluster. */
+    /** Computes the delta between two tables of the same cluster. */
     public static EdgeTableChange between(EdgeTable before, EdgeTable after) {
         List<String> gone = new ArrayList<>();
         List<EdgeTable.Route> changed = new ArrayList<>();
         List<EdgeTable.Route> old = before.routes();
         int at = 0;
         for (EdgeTable.Route route : after.routes()) {
-            // Nearly all, and in a table that was made from the last one the same objects.
+            // The common case, and cheap: a table derived from the previous one shares its unchanged route objects.
             if (at < old.size() && old.get(at).equals(route)) {
                 at++;
                 continue;
@@ -63,7 +64,7 @@ public record EdgeTableChange(
                 changed);
     }
 
-    /** The new table; routes that stay are the same objects. */
+    /** Returns the new table. It shares unchanged route objects with {@code before}. */
     public EdgeTable applyTo(EdgeTable before) {
         TreeMap<String, Optional<EdgeTable.Route>> edits = new TreeMap<>();
         gone.forEach(id -> edits.put(id, Optional.empty()));

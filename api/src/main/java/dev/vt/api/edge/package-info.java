@@ -1,4 +1,4 @@
-/** Documents between servers and edges (ingress.md §6); JSON in snake case. */
+/** The documents that servers send to edges, as JSON with snake-case names. */
 @NullMarked
 package dev.vt.api.edge;
 

@@ -6,13 +6,13 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where backups are (storage.md ST11), with the node's own credential for it: never saved, never logged.
+ * The location of backups, with the node's credentials for it. Must never be stored or logged.
  *
- * @param name in the cluster's configuration
+ * @param name the store's name in the cluster configuration
  * @param kind {@code dir} or {@code s3}
- * @param path of a directory every node sees; {@code dir} only
- * @param endpoint of {@code s3}, with scheme
- * @param ca PEM of the endpoint's authority, if it is not a public one
+ * @param path a directory that all nodes share; {@code dir} only
+ * @param endpoint the URL with its scheme; {@code s3} only
+ * @param ca the endpoint's CA certificate as PEM, if it is not a public CA
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)

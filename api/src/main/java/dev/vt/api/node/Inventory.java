@@ -8,15 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has, measured by itself (cluster.md D6); unknown fields are ignored, so that a newer agent may say more.
+ * The resources and capabilities that a node has measured. Unknown fields are ignored, so that a newer agent can add
+ * some.
  *
  * @param cpuMillis 1000 per core
- * @param memoryBytes physical
- * @param diskBytes of the file system that holds images, scratch disks and logs
+ * @param memoryBytes physical memory
+ * @param diskBytes the size of the file system that holds images, scratch disks and logs
  * @param arch {@code amd64} or {@code arm64}
- * @param kvm whether a guest instruction ran on KVM
- * @param drivers the usable ones, in order of preference
- * @param pools where volumes are kept (storage.md §2)
+ * @param kvm whether a test instruction ran successfully on KVM
+ * @param drivers the usable drivers, in order of preference
+ * @param pools the storage pools for volumes
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -28,7 +29,7 @@ public record Inventory(
         boolean kvm,
         List<Driver> drivers,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Pool> pools) {
-    /** Inventories from before there were pools have none. */
+    /** Inventories of older agents have no pools. */
     @SuppressWarnings("NullAway")
     public Inventory {
         drivers = List.copyOf(drivers);
@@ -36,12 +37,12 @@ public record Inventory(
     }
 
     /**
-     * What a driver's self-test measured (runtime.md RT13).
+     * The result of a driver's self-test.
      *
      * @param name {@code firecracker}, {@code qemu}, {@code container} or {@code sim}
      * @param isolation {@code vm}, {@code namespaces (weak)} or {@code none}
      * @param accelerator {@code kvm}, {@code tcg} or {@code none}
-     * @param overheadBytes host memory a VM needs beyond its own; 0 takes the configured value
+     * @param overheadBytes the host memory that a VM needs in addition to its own; 0 selects the configured value
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -56,13 +57,13 @@ public record Inventory(
             @Nullable List<String> capabilities) {}
 
     /**
-     * A pool and what its probe found (storage.md ST2).
+     * A storage pool and the result of its probe.
      *
      * @param name unique on the node; {@code default} is the first
      * @param kind {@code dir} or {@code lvm_thin}
      * @param method {@code copy}, {@code reflink}, {@code qcow2} or {@code thin}
-     * @param capacityBytes of the file system or volume group, however full
-     * @param degraded why no new volume is made here; absent: the pool works
+     * @param capacityBytes the total size of the file system or volume group
+     * @param degraded the reason why the pool accepts no new volumes; absent if it is healthy
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonIgnoreProperties(ignoreUnknown = true)

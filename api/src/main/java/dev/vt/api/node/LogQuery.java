@@ -8,16 +8,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read of workload logs on one node (exec-and-logs.md §8).
+ * A query for workload logs on one node.
  *
  * @param instances the instances to read
  * @param stream {@code stdout}, {@code stderr} or {@code system}; absent: all
- * @param since first timestamp, RFC 3339
- * @param until first timestamp not wanted
- * @param tailLines only the newest so many per instance; absent: from the start
- * @param contains plain substring of the line
- * @param after per instance: last {@code boot_id:seq} already read
- * @param follow go on after history
+ * @param since the start time (inclusive), RFC 3339
+ * @param until the end time (exclusive)
+ * @param tailLines the number of most recent lines per instance; absent: from the start
+ * @param contains a literal substring of the line
+ * @param after for each instance, the last {@code boot_id:seq} already read
+ * @param follow whether to stream new lines after the stored ones
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)

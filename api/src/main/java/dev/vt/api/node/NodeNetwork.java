@@ -7,20 +7,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a node's plan that is about the network: its peers, who may reach whom, and names (network.md §2, §4, §6). Whole,
- * like the plan; every list is sorted, so that equal networks are equal documents.
+ * The network part of a node's plan: peers, access rules and DNS names. Like the plan, it is a full snapshot. Every
+ * list is sorted, so that equal networks give equal documents.
  *
- * @param subnet {@code S}: the first /64 of the cluster's prefix (A2)
+ * @param subnet the first /64 of the cluster's prefix
  * @param address this node's own /128, without prefix length
  * @param block the /80 of this node's instances
- * @param settings of the cluster
- * @param peers the other nodes of the mesh, by node id (O3)
- * @param environments those with an instance on this node, and those that an allowance names, by id
- * @param routedPorts of these environments' instances, by address and port (P3, P4)
- * @param allowances of one environment's instances to reach another's (P8)
- * @param underlay addresses of hosts, which instances never reach (P5)
- * @param key this node's own key, as the cluster knows it (O12); absent: it has no part in the mesh
- * @param segments networks that people made and a VM of this node has joined, by id
+ * @param settings the cluster's network settings
+ * @param peers the other nodes of the mesh, sorted by node id
+ * @param environments those with an instance on this node and those that an allowance names, sorted by id
+ * @param routedPorts the ports of these environments' instances that routes target, sorted by address and port
+ * @param allowances rules that let one environment's instances reach another's
+ * @param underlay host addresses, which instances must never reach
+ * @param key this node's key as the cluster has recorded it; absent if the node is not in the mesh
+ * @param segments the user-defined networks that a VM of this node has joined, sorted by id
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -36,7 +36,7 @@ public record NodeNetwork(
         List<String> underlay,
         @Nullable OwnKey key,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Segment> segments) {
-    /** Documents from before there were networks have none. */
+    /** Documents of older servers have no segments. */
     @SuppressWarnings("NullAway")
     public NodeNetwork {
         peers = List.copyOf(peers);
@@ -47,7 +47,7 @@ public record NodeNetwork(
         segments = segments == null ? List.of() : List.copyOf(segments);
     }
 
-    /** Of a node that has no part in the mesh, or whose key nobody changes. */
+    /** Creates a network without key information or segments. */
     public NodeNetwork(
             String subnet,
             String address,
@@ -62,12 +62,13 @@ public record NodeNetwork(
     }
 
     /**
-     * Which of its keys a node uses (O12).
+     * The WireGuard key that a node should use.
      *
-     * @param publicKey of WireGuard, base64: the valid one, from {@code switchAt} on
-     * @param generation of that key; 1 is the one of its enrolment
-     * @param wantedGeneration more than {@code generation}: the node shall make another key, and say its public half
-     * @param switchAt an instant (RFC 3339); absent: always
+     * @param publicKey base64; valid from {@code switchAt}
+     * @param generation the key's generation; 1 is the key from enrollment
+     * @param wantedGeneration if greater than {@code generation}, the node must generate a new key and report its
+     *     public key
+     * @param switchAt an instant (RFC 3339); absent: the key is already valid
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -78,19 +79,20 @@ public record NodeNetwork(
             @Nullable String switchAt) {}
 
     /**
-     * Keys {@code network.*} of the cluster's configuration, as the node needs them.
+     * The {@code network.*} keys of the cluster configuration that a node needs.
      *
-     * @param wireguardPort UDP
-     * @param mtu of inner packets, bytes
-     * @param echoEveryS seconds between echoes to one peer (O10)
-     * @param echoMissesDegraded missed echoes until a peer is degraded
-     * @param echoMissesDown missed echoes until it is down
-     * @param dnsTtlS of answers (D4)
-     * @param dnsNegativeTtlS of answers that there is no such name (D4)
-     * @param flowsPerInstance tracked at once (E4)
-     * @param newFlowsPerSecond of an instance (E4)
-     * @param masquerade whether instances leave under their node's address though their own is known outside (E2); absent: no
-     * @param mail whether instances may open port 25 outside (E4); absent: no
+     * @param wireguardPort a UDP port
+     * @param mtu the MTU of inner packets, in bytes
+     * @param echoEveryS seconds between echo requests to one peer
+     * @param echoMissesDegraded missed echoes after which a peer is degraded
+     * @param echoMissesDown missed echoes after which a peer is down
+     * @param dnsTtlS the TTL of DNS answers
+     * @param dnsNegativeTtlS the TTL of negative DNS answers
+     * @param flowsPerInstance the limit of concurrently tracked flows
+     * @param newFlowsPerSecond the rate limit for new flows of an instance
+     * @param masquerade whether outbound traffic uses the node's address even if the instance's is routable; absent:
+     *     false
+     * @param mail whether instances may connect to port 25 outside the cluster; absent: false
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -106,7 +108,7 @@ public record NodeNetwork(
             int newFlowsPerSecond,
             @Nullable Boolean masquerade,
             @Nullable Boolean mail) {
-        /** Of a cluster whose instances send no mail, and whose addresses are routed if they can be. */
+        /** Creates settings that block outbound mail and do not force masquerading. */
         public Settings(
                 int wireguardPort,
                 int mtu,
@@ -136,12 +138,12 @@ public record NodeNetwork(
      * Another node of the mesh.
      *
      * @param address its own /128, without prefix length
-     * @param publicKey of WireGuard, base64: the valid one, from {@code switchAt} on
-     * @param keyGeneration rises with each rotation (O12)
-     * @param endpoints {@code [address]:port} on the underlay, in the order to try (O8)
-     * @param allowed prefixes that live behind it (O4); empty while another node relays for it (O11)
+     * @param publicKey its WireGuard key, base64; valid from {@code switchAt}
+     * @param keyGeneration increases with each rotation
+     * @param endpoints {@code [address]:port} on the underlay, in the order to try
+     * @param allowed the prefixes that are routed to it; empty while another node relays its traffic
      * @param keepaliveS seconds; 0: off
-     * @param previousKey valid until {@code switchAt}; absent: its key was never changed
+     * @param previousKey valid until {@code switchAt}; absent if its key was never rotated
      * @param switchAt an instant (RFC 3339)
      */
     @JsonNaming(SnakeCaseStrategy.class)
@@ -161,7 +163,7 @@ public record NodeNetwork(
             allowed = List.copyOf(allowed);
         }
 
-        /** With the key of its enrolment. */
+        /** Creates a peer that has no previous key. */
         public Peer(
                 String nodeId,
                 String address,
@@ -177,11 +179,11 @@ public record NodeNetwork(
     /**
      * An environment and all its instances in the cluster.
      *
-     * @param label {@code <env>.<app>.<org>}: what its names end with, before the zone
-     * @param internal whether its instances may reach each other (P1)
-     * @param egress whether its instances may reach the outside (E1)
-     * @param egressTo all that they may reach there; absent: everything
-     * @param ipv4 whether they reach IPv4 addresses there, by translation (E3); absent: no
+     * @param label {@code <env>.<app>.<org>}: the suffix of its DNS names, before the zone
+     * @param internal whether its instances may reach each other
+     * @param egress whether its instances may reach destinations outside the cluster
+     * @param egressTo the allowed outside destinations; absent: all
+     * @param ipv4 whether outside IPv4 addresses are reachable through translation; absent: false
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -198,24 +200,26 @@ public record NodeNetwork(
             members = List.copyOf(members);
         }
 
-        /** One that may reach everything outside over IPv6, or nothing. */
+        /** Creates an environment whose egress is either all of IPv6 or nothing. */
         public Environment(String envId, String label, boolean internal, boolean egress, List<Member> members) {
             this(envId, label, internal, egress, null, null, members);
         }
     }
 
     /**
-     * Somewhere outside the cluster.
+     * An allowed destination outside the cluster.
      *
      * @param cidr an IPv6 prefix; IPv4 is in {@code 64:ff9b::/96}
-     * @param port of TCP and UDP
+     * @param port applies to both TCP and UDP
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Destination(String cidr, int port) {}
 
     /**
-     * @param ready whether the process's name resolves to it
-     * @param ports that its process type names, ascending
+     * An instance of an environment.
+     *
+     * @param ready whether the process's DNS name resolves to it
+     * @param ports the ports that its process type declares, ascending
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Member(String instanceId, String process, String address, boolean ready, List<Integer> ports) {
@@ -224,20 +228,25 @@ public record NodeNetwork(
         }
     }
 
-    /** @param proxied a route to it injects PROXY protocol v2: only edges may open it (P4) */
+    /**
+     * An instance's port that a route targets.
+     *
+     * @param proxied whether the route sends PROXY protocol v2, in which case only edges may connect
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     public record RoutedPort(String address, int port, boolean proxied) {}
 
-    /** Instances of one environment may open this TCP port of another's (P8). */
+    /** Allows the instances of one environment to connect to a TCP port of another's. */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Allowance(String fromEnvId, String toEnvId, int port) {}
 
     /**
-     * A layer-2 segment (network.md §5).
+     * A layer-2 segment.
      *
-     * @param vni its number on the wire, by which no other one has frames of it; 0: it ends at the node
-     * @param mtu of its interfaces, bytes
-     * @param stations VMs in it on other nodes, by MAC: what is not here is reached by nobody
+     * @param vni the network identifier that separates its frames from those of other segments; 0 if it is local to the
+     *     node
+     * @param mtu the MTU of its interfaces, in bytes
+     * @param stations its VMs on other nodes, sorted by MAC; a VM that is not listed is unreachable
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Segment(String networkId, int vni, int mtu, List<Station> stations) {
@@ -245,7 +254,7 @@ public record NodeNetwork(
             stations = List.copyOf(stations);
         }
 
-        /** Of a network that each node has for itself. */
+        /** Creates a segment that is local to the node. */
         public static Segment ofOneNode(String networkId, int mtu) {
             return new Segment(networkId, 0, mtu, List.of());
         }
@@ -257,7 +266,9 @@ public record NodeNetwork(
     }
 
     /**
-     * @param nodeAddress of the node that has it, on the overlay
+     * A VM of a segment on another node.
+     *
+     * @param nodeAddress the overlay address of its node
      * @param addresses IPv6 and IPv4, without prefix length
      */
     @JsonNaming(SnakeCaseStrategy.class)

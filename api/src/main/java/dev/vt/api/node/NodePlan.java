@@ -9,24 +9,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything one node should run: a full snapshot, never a difference (runtime.md §2).
+ * The desired state of one node. It is always a full snapshot, never a delta.
  *
  * @param specVersion always {@code v1}; a node refuses any other
  * @param clusterId the cluster of the node's certificate
  * @param nodeId the node this plan is for
  * @param planId {@code plan_…}, for messages
- * @param cursorEventId the event this snapshot reflects; a node ignores a plan at or below the one it applied
+ * @param cursorEventId the last event that this snapshot reflects; a node ignores a plan at or below the one it applied
  * @param createdAt RFC 3339, UTC
- * @param instances an instance that is absent is drained and stopped (RT5)
- * @param confirmMassStop lets this plan stop more than five and more than half of the running instances (RT6)
- * @param volumes whose home is this node; one that is absent is left alone (RT5)
- * @param jobs on these volumes
- * @param vms that people own and that have their disk on this node; one that is absent is left alone
- * @param network absent: the node has no part in the mesh, and its filter and names stay as they are
- * @param logDays how long lines of these environments are kept; of all others for the usual time
- * @param unredactedLogs environments whose lines keep the values of their secrets (LG16)
- * @param logForwarders where lines of all instances go besides the node's own store
- * @param kernelBundle that new guests boot (RT18); absent: the node's own
+ * @param instances an instance that is not listed is drained and stopped
+ * @param confirmMassStop lets this plan stop more than five and more than half of the running instances
+ * @param volumes the volumes whose home is this node; one that is not listed is left unchanged
+ * @param jobs the jobs on these volumes
+ * @param vms the standalone VMs whose disk is on this node; one that is not listed is left unchanged
+ * @param network absent if the node is not in the mesh; its packet filter and DNS names then stay unchanged
+ * @param logDays log retention in days by environment; other environments use the default
+ * @param unredactedLogs the environments whose secret values are not redacted from logs
+ * @param logForwarders the destinations to which the logs of all instances are forwarded
+ * @param kernelBundle the bundle that new guests boot; absent: the node's default
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -47,10 +47,10 @@ public record NodePlan(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> unredactedLogs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<LogForwarder> logForwarders,
         @Nullable String kernelBundle) {
-    /** What a kernel bundle is called, as a regular expression: one component of a path. */
+    /** A regular expression for kernel bundle names. A matching name is a single path component. */
     public static final String KERNEL_BUNDLE_NAME = "vtk-[A-Za-z0-9._+-]{1,96}";
 
-    /** Plans of earlier servers lack what there was not. */
+    /** Plans of older servers lack the newer fields. */
     @SuppressWarnings("NullAway")
     public NodePlan {
         instances = List.copyOf(instances);
@@ -63,30 +63,33 @@ public record NodePlan(
     }
 
     /**
+     * A log destination and its credentials.
+     *
      * @param destination a {@link LogDestination}
-     * @param secretsVersionId what proves the node there; asked for as {@link #holder}. Absent: nothing does
+     * @param secretsVersionId the secrets that authenticate the node to the destination, requested as {@link #holder};
+     *     absent if it needs none
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record LogForwarder(String destination, @Nullable String secretsVersionId) {
         private static final String HOLDER = "log-forwarder-";
 
-        /** Stands where an instance's id stands when secrets are asked for. */
+        /** Returns the id that a forwarder uses in place of an instance id to request secrets. */
         public static String holder(String name) {
             return HOLDER + name;
         }
 
-        /** The forwarder's name; empty if it is an instance that asks. */
+        /** Returns the forwarder's name; empty if {@code holder} is an instance id. */
         public static Optional<String> name(String holder) {
             return holder.startsWith(HOLDER) ? Optional.of(holder.substring(HOLDER.length())) : Optional.empty();
         }
     }
 
-    /** What a node should make of an instance. */
+    /** The desired state of an instance. */
     public enum DesiredState {
         @com.fasterxml.jackson.annotation.JsonProperty("running")
         RUNNING,
-        /** Held still, with everything it has in memory; only for VMs that people own. */
+        /** Paused with its memory intact; only for standalone VMs. */
         @com.fasterxml.jackson.annotation.JsonProperty("paused")
         PAUSED,
         @com.fasterxml.jackson.annotation.JsonProperty("draining")
@@ -102,7 +105,7 @@ public record NodePlan(
      * @param generation the instance's aggregate sequence; a higher one replaces a lower one
      * @param desiredState running, draining or stopped
      * @param drainGraceS seconds between the stop signal and the kill
-     * @param workload what to run; never changes for a known instance (RT8)
+     * @param workload what to run; never changes for a known instance
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Assignment(

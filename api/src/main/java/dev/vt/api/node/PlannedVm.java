@@ -8,20 +8,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A VM that a person owns (cluster.md §5), on the node that has its disk.
+ * A standalone VM in the plan of the node that has its disk.
  *
  * @param vmId {@code vm_…}
- * @param runEpoch of its newest start, 1 or more; a node refuses a lower one than it knows (H1). Each is one run: what has ended is
- *     not begun again under the same epoch
- * @param generation the VM's aggregate sequence at the last wish; a higher one replaces a lower one
- * @param desiredState what the node should make of it
- * @param diskMade whether the node ever had its disk: then it is never made again, its absence is told
+ * @param runEpoch the number of its latest start, 1 or more. A node refuses an epoch lower than one it has seen, and
+ *     never restarts a VM that has exited under the same epoch
+ * @param generation the VM's aggregate sequence at the last change of desired state; a higher one replaces a lower one
+ * @param desiredState the state that the node should bring it to
+ * @param diskMade whether the node has ever had its disk; if so, a missing disk is reported, never created again
  * @param stopGraceS seconds between the stop signal and the kill
- * @param snapshots of its disk that stay; the node frees every other one
- * @param operation what to do with its disk, once; it stays in the plan until the server has heard its end, and one that the plan drops is
- *     called off
- * @param spec what this run is, as an instance's, without an owner: org, app, environment and release are empty, the process type is the
- *     VM's name. Absent for one that is to be deleted, and for a template
+ * @param snapshots the disk snapshots to retain; the node deletes all others
+ * @param operation a disk operation to run once. It stays in the plan until the server has received its result;
+ *     removing it earlier cancels it
+ * @param spec the workload of this run. Org, app, environment and release are empty, and the process type is the VM's
+ *     name. Absent for a template and for a VM that is to be deleted
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -35,18 +35,19 @@ public record PlannedVm(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> snapshots,
         @Nullable Operation operation,
         @Nullable WorkloadSpec spec) {
-    /** Plans from before there were snapshots have none. */
+    /** Plans of older servers have no snapshots. */
     @SuppressWarnings("NullAway")
     public PlannedVm {
         snapshots = snapshots == null ? List.of() : List.copyOf(snapshots);
     }
 
     /**
-     * Work on a VM's disk that ends; told by a {@code JobStatus} with its id. Each leaves the whole of what it makes, or nothing.
+     * A one-time operation on a VM's disk, reported by a {@code JobStatus} with its id. It is atomic: it leaves a
+     * complete result or none.
      *
-     * @param snapshotId that is made, reverted to or cloned; a clone without one is of the disk as it is now
-     * @param sourceId the template whose disk the VM gets
-     * @param targetId the VM or template that gets the disk of this one
+     * @param snapshotId the snapshot to create, revert to or clone; a clone without one copies the current disk
+     * @param sourceId the template from which the VM's disk is created
+     * @param targetId the VM or template that receives a copy of this VM's disk
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -56,7 +57,7 @@ public record PlannedVm(
             @Nullable String snapshotId,
             @Nullable String sourceId,
             @Nullable String targetId) {
-        /** What it does. */
+        /** The type of operation. */
         public enum Kind {
             @JsonProperty("snapshot")
             SNAPSHOT,
@@ -66,25 +67,25 @@ public record PlannedVm(
             CLONE,
             @JsonProperty("create")
             CREATE,
-            /** To the node that receives it; the disk here stays. */
+            /** Sends the disk to another node and keeps the local copy. */
             @JsonProperty("send")
             SEND,
-            /** In place of whatever disk of the VM is here. */
+            /** Receives the disk, replacing any local disk of the VM. */
             @JsonProperty("receive")
             RECEIVE
         }
     }
 
-    /** What should be on the node. */
+    /** The desired state of a VM. */
     public enum DesiredState {
         @JsonProperty("running")
         RUNNING,
         @JsonProperty("paused")
         PAUSED,
-        /** Its disk stays. */
+        /** The disk is retained. */
         @JsonProperty("stopped")
         STOPPED,
-        /** Its disk is freed; the only way to lose it. */
+        /** The disk is deleted. No other state deletes it. */
         @JsonProperty("deleted")
         DELETED
     }

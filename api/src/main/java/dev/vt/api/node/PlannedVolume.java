@@ -6,16 +6,16 @@ import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import java.util.List;
 
 /**
- * One volume whose home is the node (storage.md §3). A volume that the plan does not name is left alone (RT5).
+ * A volume in the plan of its home node. A volume that the plan does not list is left unchanged.
  *
  * @param volumeId {@code vol_…}
  * @param generation the volume's aggregate sequence; a higher one replaces a lower one
  * @param pool a pool of the node's inventory
- * @param sizeBytes a multiple of 1 MiB; a device that is smaller is grown while nothing uses it, never shrunk
+ * @param sizeBytes a multiple of 1 MiB; a smaller device is grown while it is unused, and a larger one is never shrunk
  * @param filesystem {@code ext4}
- * @param fsUuid UUID of the file system, decided by the server, so that making it again makes the same
- * @param desired what should be on the node
- * @param snapshots the volume's snapshots that stay; the node frees every other finished one
+ * @param fsUuid the file system's UUID, chosen by the server so that a repeated creation gives the same result
+ * @param desired the desired state
+ * @param snapshots the snapshots to retain; the node deletes all other completed ones
  */
 @JsonNaming(SnakeCaseStrategy.class)
 public record PlannedVolume(
@@ -31,18 +31,21 @@ public record PlannedVolume(
         snapshots = List.copyOf(snapshots);
     }
 
-    /** What should be on the node. */
+    /** The desired state of a volume. */
     public enum Desired {
-        /** A blank volume, made once: the server has not heard yet that it is there. */
+        /** Create an empty volume, once. Used until the server has received the report that it exists. */
         @JsonProperty("create")
         CREATE,
-        /** Filled by the restore job that names it; nothing is made without that job. */
+        /** Created and filled by the restore job that names it; nothing is created without that job. */
         @JsonProperty("restore")
         RESTORE,
-        /** It is there; if not, {@code not_on_node}: nothing is ever made in its place (ST10). */
+        /**
+         * The volume must exist. If it is missing, the node reports {@code not_on_node} and never creates a
+         * replacement.
+         */
         @JsonProperty("present")
         PRESENT,
-        /** Device and snapshots are freed; the only way to lose bytes. */
+        /** The device and its snapshots are deleted. No other state deletes data. */
         @JsonProperty("deleted")
         DELETED
     }

@@ -1,14 +1,17 @@
 package dev.vt.api.node;
 
 /**
- * The contract between server and agent for the instance of a task. The agent starts such a workload at most once, whatever ends
- * it, and slows it down rather than drop its output.
+ * The contract between server and agent for the instance of a task. The agent starts such a workload at most once,
+ * however it exits, and throttles it rather than drop its output.
  */
 public final class RunOnce {
     /** The value of {@link WorkloadSpec.Lifecycle#restart}. */
     public static final String POLICY = "once";
 
-    /** Published with each driver. Older agents treat an unknown policy as {@code always}, so tasks are placed only where this is. */
+    /**
+     * Reported with each driver. Older agents treat an unknown policy as {@code always}, so tasks are placed only on
+     * nodes with this capability.
+     */
     public static final String CAPABILITY = "tasks";
 
     private RunOnce() {}

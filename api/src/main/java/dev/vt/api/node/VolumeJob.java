@@ -8,18 +8,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work on a volume that ends (storage.md §4–§6). It stays in the plan until the server has heard its end; the node runs a job once and
- * tells the end again when asked again. A job that the plan drops is cancelled.
+ * A snapshot, backup or restore job on a volume. It stays in the plan until the server has received its result;
+ * removing it earlier cancels it. The node runs a job once, and reports the same result if asked again.
  *
- * @param jobId the id of the snapshot, backup or restore that it makes
- * @param volumeId the volume read, or for a restore the one written
- * @param snapshotId for a backup: what is read
+ * @param jobId the id of the snapshot, backup or restore
+ * @param volumeId the source volume, or the target of a restore
+ * @param snapshotId for a backup: the snapshot to read
  * @param repository for a backup or restore: the volume's repository within the store,
- *     {@code <cluster_id>/<org_id>/<source volume id>}; key and store come by {@code NodePlane.JobCredentials}
+ *     {@code <cluster_id>/<org_id>/<source volume id>}; the node gets the key and store from
+ *     {@code NodePlane.JobCredentials}
  * @param backupId for a restore: the backup, found in the repository by its tag
- * @param plaintextSha256 for a restore: what the bytes must be
- * @param obsolete for a backup: ids of earlier ones whose bytes are freed first, if they are still there
- * @param timeoutS seconds until it has failed with {@code timeout}
+ * @param plaintextSha256 for a restore: the expected digest of the data
+ * @param obsolete for a backup: the ids of earlier backups to delete first, if they still exist
+ * @param timeoutS seconds after which the job fails with {@code timeout}
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -37,7 +38,7 @@ public record VolumeJob(
         obsolete = obsolete == null ? List.of() : List.copyOf(obsolete);
     }
 
-    /** One that frees nothing. */
+    /** Creates a job that deletes no earlier backups. */
     public VolumeJob(
             String jobId,
             Kind kind,
@@ -50,7 +51,7 @@ public record VolumeJob(
         this(jobId, kind, volumeId, snapshotId, repository, backupId, plaintextSha256, List.of(), timeoutS);
     }
 
-    /** What it does. */
+    /** The type of job. */
     public enum Kind {
         @JsonProperty("snapshot")
         SNAPSHOT,

@@ -10,11 +10,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One instance, resolved by the server; the agent never reads a manifest (runtime.md §2, WorkloadSpec v1).
- * {@code specHash} is the SHA-256 of the RFC 8785 form without {@code generation}, {@code deploy_id} and itself (RT8). It also leaves
- * out {@code startup} and {@code lifecycle.stop_signal_explicit}: instances that run since before these existed keep their hashes.
+ * The specification of one instance, resolved by the server; the agent never reads a manifest. {@code specHash} is the
+ * SHA-256 of the RFC 8785 form without {@code generation}, {@code deploy_id} and the hash itself. It also omits
+ * {@code startup} and {@code lifecycle.stop_signal_explicit}, so that instances started by versions without these
+ * fields keep their hashes.
  *
- * @param specVersion {@link #V2} if an agent that only knows {@link #V1} would run the process wrongly; such an agent then refuses it
+ * @param specVersion {@link #V2} if an agent that only knows {@link #V1} would run the process incorrectly; such an
+ *     agent then refuses it
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -44,7 +46,7 @@ public record WorkloadSpec(
     /** Adds {@code process.args}, {@code secrets.env} and {@code secrets.files}. */
     public static final String V2 = "v2";
 
-    /** Documents from before there were mounts have none. */
+    /** Documents of older servers have no mounts. */
     @SuppressWarnings("NullAway")
     public WorkloadSpec {
         mounts = mounts == null ? List.of() : List.copyOf(mounts);
@@ -108,10 +110,12 @@ public record WorkloadSpec(
     public record Startup(int timeoutS, @Nullable Integer port, boolean awaitPorts) {}
 
     /**
-     * @param ref the reference a person wrote, for display
-     * @param repository {@code host[:port]/name}, where {@code digest} is pulled from
-     * @param indexDigest the index the tag pointed at, if it was one
-     * @param digest the per-architecture manifest: the only thing ever pulled
+     * The image to run.
+     *
+     * @param ref the reference as the user wrote it, for display
+     * @param repository {@code host[:port]/name}, from which {@code digest} is pulled
+     * @param indexDigest the index that the tag pointed to, if any
+     * @param digest the manifest for this architecture; images are pulled only by this digest
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -124,10 +128,13 @@ public record WorkloadSpec(
             String arch) {}
 
     /**
+     * The command to run and its environment.
+     *
      * @param argv empty: the image's entrypoint and command
      * @param workdir absent: the image's
      * @param user absent: the image's; name or number, optionally {@code :group}
-     * @param args replace the image's command and follow {@code argv} or the image's entrypoint; absent is not the same as empty
+     * @param args replace the image's command and follow {@code argv} or the image's entrypoint; absent is not the same
+     *     as empty
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -156,7 +163,7 @@ public record WorkloadSpec(
         }
     }
 
-    /** A command that runs to its end before the workload, as the workload's user. */
+    /** A command that runs to completion before the workload, as the workload's user. */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Prestart(List<String> argv, int timeoutS) {
         public Prestart {
@@ -164,13 +171,15 @@ public record WorkloadSpec(
         }
     }
 
-    /** CPU is a soft weight, memory a hard cap (DECISIONS 13). */
+    /** The resources of an instance. CPU is a soft weight; memory is a hard limit. */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Resources(int cpuMillis, long memoryBytes, long scratchBytes, int vcpus, int cpuWeight) {}
 
     /**
+     * The network configuration of an instance.
+     *
      * @param address the instance's overlay IPv6 address, without prefix length
-     * @param joined further interfaces, {@code eth1} first; only of VMs that people own
+     * @param joined additional interfaces, starting with {@code eth1}; only for standalone VMs
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Network(
@@ -181,7 +190,7 @@ public record WorkloadSpec(
             List<String> search,
             List<Port> ports,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Joined> joined) {
-        /** Documents from before there were networks have none. */
+        /** Documents of older servers have no joined networks. */
         @SuppressWarnings("NullAway")
         public Network {
             dns = List.copyOf(dns);
@@ -198,11 +207,11 @@ public record WorkloadSpec(
     }
 
     /**
-     * An interface in a network that people made (network.md §5).
+     * An interface in a user-defined network.
      *
-     * @param mac of the interface
-     * @param ipv6 address with the network's prefix length
-     * @param ipv4 the same; absent: the network has none
+     * @param mac the interface's MAC address
+     * @param ipv6 its address with the network's prefix length
+     * @param ipv4 likewise; absent if the network has no IPv4
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -216,7 +225,11 @@ public record WorkloadSpec(
     @JsonNaming(SnakeCaseStrategy.class)
     public record Port(String name, int port, String protocol) {}
 
-    /** @param type {@code tcp} or {@code http}; times in seconds */
+    /**
+     * A health check. Times are in seconds.
+     *
+     * @param type {@code tcp} or {@code http}
+     */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Health(
@@ -230,9 +243,11 @@ public record WorkloadSpec(
             int failure) {}
 
     /**
-     * @param versionId absent only while nothing is required
-     * @param env the values are also environment variables
-     * @param files the values are also files, {@code /run/secrets/NAME}
+     * The secrets of an instance and how they are delivered.
+     *
+     * @param versionId may be absent only if secrets are not required
+     * @param env whether the values are also environment variables
+     * @param files whether the values are also files, {@code /run/secrets/NAME}
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -252,16 +267,18 @@ public record WorkloadSpec(
     }
 
     /**
-     * A volume in the guest (storage.md §3), at most 8, by ascending volume id.
+     * A volume that is mounted in the guest. An instance has at most 8, sorted by volume id.
      *
-     * @param path absolute, never at, under or above what {@code RT20} names
-     * @param fsUuid what init must find on the device (RT19)
+     * @param path absolute; must not be at, below or above a path that the guest's init reserves
+     * @param fsUuid the file system UUID that init must find on the device
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Mount(String volumeId, String path, boolean readOnly, String fsUuid) {}
 
     /**
-     * @param stopSignal {@code TERM} gives way to the image's STOPSIGNAL unless {@code stopSignalExplicit}
+     * How an instance is stopped and restarted.
+     *
+     * @param stopSignal the image's STOPSIGNAL overrides {@code TERM} unless {@code stopSignalExplicit} is set
      * @param restart {@code always}, {@code on-failure} or {@code never}
      */
     @JsonNaming(SnakeCaseStrategy.class)
@@ -280,9 +297,12 @@ public record WorkloadSpec(
     }
 
     /**
+     * How a guest boots.
+     *
      * @param start {@code cold} or {@code snapshot}
-     * @param firmware {@code bios} or {@code uefi}: the image holds a disk, which brings its own kernel; absent: a root file system
-     * @param sshKeys whom the system on that disk lets in: public keys as OpenSSH writes them
+     * @param firmware {@code bios} or {@code uefi} if the image contains a bootable disk with its own kernel; absent
+     *     for a root file system
+     * @param sshKeys the public keys, in OpenSSH format, that the system on that disk authorizes
      */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -292,13 +312,13 @@ public record WorkloadSpec(
             String start,
             @Nullable String firmware,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> sshKeys) {
-        /** Documents from before there were keys have none. */
+        /** Documents of older servers have no SSH keys. */
         @SuppressWarnings("NullAway")
         public Boot {
             sshKeys = sshKeys == null ? List.of() : List.copyOf(sshKeys);
         }
 
-        /** Of a root file system. */
+        /** Creates the settings for booting a root file system. */
         public Boot(@Nullable String driver, @Nullable String kernelBundle, String start) {
             this(driver, kernelBundle, start, null, List.of());
         }

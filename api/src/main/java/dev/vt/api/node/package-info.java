@@ -1,4 +1,7 @@
-/** Documents between servers and agents (runtime.md §2); JSON in snake case, hashed in RFC 8785 form. */
+/**
+ * The documents that servers and agents exchange, as JSON with snake-case names. Hashes are computed over the RFC 8785
+ * form.
+ */
 @NullMarked
 package dev.vt.api.node;
 

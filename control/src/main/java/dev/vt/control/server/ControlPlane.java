@@ -261,7 +261,7 @@ public final class ControlPlane implements AutoCloseable {
                         endpoints(),
                         calls,
                         cluster.context.ids(),
-                        http.patience().write(),
+                        http.timeouts().write(),
                         cluster.metrics)
                 .services());
         HealthReporter health =
@@ -327,9 +327,7 @@ public final class ControlPlane implements AutoCloseable {
     private Map<String, String> readiness() {
         Map<String, String> checks = new TreeMap<>();
         checks.put("log", cluster.store.store().halted().isPresent() ? "apply has halted" : "ok");
-        checks.put(
-                "leader",
-                group.follows() || cluster.term.epoch().isPresent() ? "ok" : "no leader is known");
+        checks.put("leader", group.follows() || cluster.term.epoch().isPresent() ? "ok" : "no leader is known");
         if (group.comparison().isDiverged()) {
             checks.put("state", "differs from the other servers; it must be seeded again");
         }

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
  * @param needsState whether it cannot serve at all without state from other servers
  */
 public record StartWait(Duration limit, boolean needsState) {
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /**
      * For a shared database, which already has all state: after the limit the server serves reads and keeps waiting in
@@ -46,7 +46,7 @@ public record StartWait(Duration limit, boolean needsState) {
      */
     public boolean until(Leads leads, BooleanSupplier state) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
-        while (!leads.await(LOOK_AGAIN)) {
+        while (!leads.await(POLL_INTERVAL)) {
             if (state.getAsBoolean()) {
                 return true;
             }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements maintenance operations (snapshot, rebuild, verify) on this server's store. */
 public final class StoreMaintenance implements Maintenance {
-    private static final Duration DERIVED_WITHIN = Duration.ofSeconds(30);
+    private static final Duration DERIVED_VIEW_TIMEOUT = Duration.ofSeconds(30);
 
     private final ControlStore store;
     private final Supplier<ProjectionSet> projections;
@@ -62,7 +62,7 @@ public final class StoreMaintenance implements Maintenance {
     @Override
     public Verification verify() {
         try {
-            store.store().awaitDerived(store.head(), DERIVED_WITHIN);
+            store.store().awaitDerived(store.head(), DERIVED_VIEW_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

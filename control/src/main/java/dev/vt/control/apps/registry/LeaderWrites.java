@@ -32,8 +32,9 @@ final class LeaderWrites implements RegistryLeader {
     @Override
     public Optional<Answer> ask(String method, String target, Map<String, String> headers, byte[] body) {
         try {
-            Optional<HttpResponse<InputStream>> answer =
-                    dispatcher.get().byLeader(HttpMethod.valueOf(method), target, headers, ids.next("req"), body);
+            Optional<HttpResponse<InputStream>> answer = dispatcher
+                    .get()
+                    .forwardToLeader(HttpMethod.valueOf(method), target, headers, ids.next("req"), body);
             return answer.isPresent() ? Optional.of(read(answer.get())) : Optional.empty();
         } catch (ProblemException e) {
             throw new RegistryException(Code.UNAVAILABLE, e.problem().detail());

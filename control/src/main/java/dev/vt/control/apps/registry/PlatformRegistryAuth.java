@@ -2,7 +2,7 @@ package dev.vt.control.apps.registry;
 
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Caller;
-import dev.vt.control.framework.http.Reach;
+import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.iam.org.Orgs;
 import dev.vt.images.registry.RegistryAccess;
 import dev.vt.images.registry.RegistryAuth;
@@ -96,9 +96,9 @@ final class PlatformRegistryAuth implements RegistryAuth {
                 case PUSH, DELETE -> "releases:write";
             };
             // A repository belongs to the whole org, so tokens with a narrower reach have no access.
-            Reach reach = caller.reach();
+            TokenBinding binding = caller.binding();
             return orgId != null
-                    && (reach == null || !reach.narrow())
+                    && (binding == null || !binding.narrow())
                     && caller.mayInOrg(orgId, scope)
                     // Org names can be reused, but the new org does not inherit the old one's repositories.
                     && repositories

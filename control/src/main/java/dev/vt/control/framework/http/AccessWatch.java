@@ -63,7 +63,7 @@ public final class AccessWatch implements AutoCloseable {
     /** Empty while the caller has access. */
     Optional<ErrorCode> check(long now) {
         try {
-            Optional<Duration> silence = role.gone() && !role.executes() ? Optional.empty() : role.sinceLeader();
+            Optional<Duration> silence = role.departed() && !role.executes() ? Optional.empty() : role.sinceLeader();
             authorize.run();
             if (silence.isPresent() && now - silence.get().toNanos() - confirmed > 0) {
                 confirmed = now - silence.get().toNanos();

@@ -75,7 +75,7 @@ public final class Call {
         if (!(endpoint.access() instanceof Access.InOrg)) {
             throw new IllegalStateException("no org: " + endpoint.operation());
         }
-        return new OrgScope(pathParameter("org_id"), caller().reach());
+        return new OrgScope(pathParameter("org_id"), caller().binding());
     }
 
     /** The request's path without the query. */
@@ -100,7 +100,9 @@ public final class Call {
     /** @throws ProblemException {@code invalid_argument} if it is given more than once */
     public Optional<String> parameter(String name) {
         List<String> values = parameters(name);
-        new Checks().that(values.size() <= 1, name, "must not be given more than once").done();
+        new Checks()
+                .that(values.size() <= 1, name, "must not be given more than once")
+                .done();
         return values.stream().findFirst();
     }
 

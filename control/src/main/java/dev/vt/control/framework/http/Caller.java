@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param operator whether the user has the operator flag, or an operator created the principal with cluster scopes
  * @param orgScopes for each of the caller's orgs, the scopes that the caller's role allows
  * @param roles the role in each org, for display: {@code owner} to {@code readonly}, or {@code service_principal}
- * @param reach the resource that the token is bound to, or null if it is unrestricted
+ * @param binding the resource that the token is bound to, or null if it is unrestricted
  * @param expiresAt when the token expires
  * @param session the console session, or null for a bearer token
  */
@@ -25,7 +25,7 @@ public record Caller(
         boolean operator,
         Map<String, Set<String>> orgScopes,
         Map<String, String> roles,
-        @Nullable Reach reach,
+        @Nullable TokenBinding binding,
         Instant expiresAt,
         @Nullable SignIn session) {
     /**
@@ -51,12 +51,13 @@ public record Caller(
 
     /** The id the token is bound to, or null. */
     public @Nullable String tokenResource() {
-        return reach == null ? null : reach.resource();
+        return binding == null ? null : binding.resource();
     }
 
     /** Whether the caller can see this org. If not, the response must be the same as for an unknown id. */
     public boolean belongsTo(String orgId) {
-        return orgScopes.containsKey(orgId) && (reach == null || reach.orgId().equals(orgId));
+        return orgScopes.containsKey(orgId)
+                && (binding == null || binding.orgId().equals(orgId));
     }
 
     /** Whether both the caller's role in the org and the token have the scope. */
@@ -76,6 +77,6 @@ public record Caller(
     }
 
     public boolean mayOperate(String scope) {
-        return operator && reach == null && scopes.contains(scope);
+        return operator && binding == null && scopes.contains(scope);
     }
 }

@@ -39,7 +39,11 @@ public final class Checks {
 
     /** Names of orgs, projects and apps: up to 64 of {@code a-z 0-9 -}, starting with a letter, not ending with a dash. */
     public Checks name(String path, @Nullable String value) {
-        return matches(path, value, NAME, "must be 1 to 64 characters of a-z, 0-9 and -, start with a letter and not end with -");
+        return matches(
+                path,
+                value,
+                NAME,
+                "must be 1 to 64 characters of a-z, 0-9 and -, start with a letter and not end with -");
     }
 
     /** Names of envs and processes: {@code [a-z][a-z0-9-]{0,31}}. */

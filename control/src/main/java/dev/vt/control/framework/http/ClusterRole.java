@@ -32,7 +32,7 @@ public interface ClusterRole {
         }
 
         @Override
-        public boolean gone() {
+        public boolean departed() {
             return false;
         }
 
@@ -55,7 +55,7 @@ public interface ClusterRole {
     Optional<Duration> sinceLeader();
 
     /** Whether this server has left the cluster or was removed, so that its state is no longer updated. */
-    boolean gone();
+    boolean departed();
 
     /** Whether this server's log differs from those of the other servers, so that its state may be wrong. */
     boolean diverged();

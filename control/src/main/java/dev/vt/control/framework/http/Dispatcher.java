@@ -68,12 +68,12 @@ public final class Dispatcher implements AutoCloseable {
         /**
          * This server handled the request.
          *
-         * @param knock used to check access again while a stream is open
+         * @param accessRequest used to check access again while a stream is open
          */
-        record Replied(Reply reply, Gate.Knock knock) implements Outcome {}
+        record Replied(Reply reply, Gate.AccessRequest accessRequest) implements Outcome {}
 
         /** The leader handled the request. The caller must close the response body. */
-        record ByLeader(HttpResponse<InputStream> answer) implements Outcome {}
+        record Forwarded(HttpResponse<InputStream> answer) implements Outcome {}
     }
 
     private final Gate gate;
@@ -107,26 +107,27 @@ public final class Dispatcher implements AutoCloseable {
     public Outcome dispatch(Request request, BiConsumer<String, String> answerHeaders) throws InterruptedException {
         Endpoint endpoint = request.endpoint();
         Supplier<byte[]> body = once(request.body());
-        refuseWhenGone(endpoint);
+        refuseIfDepartedOrDiverged(endpoint);
         if (endpoint.method() != HttpMethod.GET && !endpoint.local() && !role.executes()) {
-            Optional<Outcome> leaders = byLeader(request, body);
-            if (leaders.isPresent()) {
-                return leaders.get();
+            Optional<Outcome> forwarded = forwardToLeader(request, body);
+            if (forwarded.isPresent()) {
+                return forwarded.get();
             }
         }
         refuseWhenStale(endpoint);
         // Wait before the gate, because authentication and authorization also read the views.
         if (!waitForViews(request.headers())) {
-            return byLeader(request, body)
-                    .orElseThrow(
-                            () -> refusal(ErrorCode.READ_WAIT_TIMEOUT, "this server has not yet applied the event in Vt-Min-Event-Id"));
+            return forwardToLeader(request, body)
+                    .orElseThrow(() -> refusal(
+                            ErrorCode.READ_WAIT_TIMEOUT,
+                            "this server has not yet applied the event in Vt-Min-Event-Id"));
         }
-        Gate.Knock knock = new Gate.Knock(
+        Gate.AccessRequest accessRequest = new Gate.AccessRequest(
                 endpoint, request.requestId(), request.parameters(), request.headers(), request.remoteAddress());
         Caller caller;
         Map<String, String> limits = new TreeMap<>();
         try {
-            caller = gate.admit(knock, limits);
+            caller = gate.admit(accessRequest, limits);
         } finally {
             limits.forEach(answerHeaders);
         }
@@ -148,7 +149,7 @@ public final class Dispatcher implements AutoCloseable {
         try {
             reply = endpoint.handler().handle(call);
         } catch (ProblemException e) {
-            gate.refused(knock, caller, e.problem());
+            gate.refused(accessRequest, caller, e.problem());
             throw e;
         }
         if (endpoint.method() == HttpMethod.GET && !(endpoint.access() instanceof Access.Anonymous)) {
@@ -157,7 +158,7 @@ public final class Dispatcher implements AutoCloseable {
                     "Vt-Staleness-Ms",
                     Long.toString(role.sinceLeader().orElse(Duration.ZERO).toMillis()));
         }
-        return new Outcome.Replied(reply, knock);
+        return new Outcome.Replied(reply, accessRequest);
     }
 
     /** The largest body of a request to this endpoint, in bytes. */
@@ -168,18 +169,19 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     public static ProblemException tooLarge(int max) {
-        return new ProblemException(Problem.of(ErrorCode.PAYLOAD_TOO_LARGE, "the request body is larger than " + max + " bytes")
-                .withDetails(Map.of("limit", max)));
+        return new ProblemException(
+                Problem.of(ErrorCode.PAYLOAD_TOO_LARGE, "the request body is larger than " + max + " bytes")
+                        .withDetails(Map.of("limit", max)));
     }
 
     /** Starts tracking the lifetime of an admitted stream. The caller closes the result when the stream ends. */
-    public StreamLife streamLife(Gate.Knock knock) {
-        StreamLife life = new StreamLife(
+    public StreamLifetime streamLifetime(Gate.AccessRequest accessRequest) {
+        StreamLifetime life = new StreamLifetime(
                 clock,
-                options.streamLife(),
+                options.streamLifetime(),
                 () -> stopping ? "server_stopping" : role.diverged() ? "state_diverged" : null);
-        if (!(knock.endpoint().access() instanceof Access.Anonymous)) {
-            life.watch(role, () -> gate.recheck(knock));
+        if (!(accessRequest.endpoint().access() instanceof Access.Anonymous)) {
+            life.watch(role, () -> gate.recheck(accessRequest));
         }
         return life;
     }
@@ -201,10 +203,10 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** Forwards the request to the leader. Returns empty if this server has become the leader in the meantime. */
-    private Optional<Outcome> byLeader(Request request, Supplier<byte[]> body) throws InterruptedException {
+    private Optional<Outcome> forwardToLeader(Request request, Supplier<byte[]> body) throws InterruptedException {
         return forwarder
                 .send(request.endpoint().method(), request.target(), request.headers(), request.requestId(), body.get())
-                .map(Outcome.ByLeader::new);
+                .map(Outcome.Forwarded::new);
     }
 
     /**
@@ -213,7 +215,7 @@ public final class Dispatcher implements AutoCloseable {
      * @param headers names in lower case
      * @throws ProblemException {@code no_leader}, {@code commit_unknown} or {@code unavailable}
      */
-    public Optional<HttpResponse<InputStream>> byLeader(
+    public Optional<HttpResponse<InputStream>> forwardToLeader(
             HttpMethod method, String target, Map<String, String> headers, String requestId, byte[] body)
             throws InterruptedException {
         return role.executes() ? Optional.empty() : forwarder.send(method, target, headers, requestId, body);
@@ -225,7 +227,7 @@ public final class Dispatcher implements AutoCloseable {
      */
     public boolean mayBeStale() {
         Optional<Duration> silence = role.sinceLeader();
-        return silence.isEmpty() || silence.get().compareTo(STALE_AFTER) > 0 || (role.gone() && !role.executes());
+        return silence.isEmpty() || silence.get().compareTo(STALE_AFTER) > 0 || (role.departed() && !role.executes());
     }
 
     /**
@@ -246,12 +248,14 @@ public final class Dispatcher implements AutoCloseable {
      * Refuses requests if this server has diverged or left the cluster. A leaving leader serves until it has
      * transferred leadership.
      */
-    private void refuseWhenGone(Endpoint endpoint) {
+    private void refuseIfDepartedOrDiverged(Endpoint endpoint) {
         boolean harmless = endpoint.access() instanceof Access.Anonymous && endpoint.method() == HttpMethod.GET;
         if (!harmless && role.diverged()) {
-            throw refusal(ErrorCode.STATE_DIVERGED, "this server's state differs from that of the other servers; it must be seeded again");
+            throw refusal(
+                    ErrorCode.STATE_DIVERGED,
+                    "this server's state differs from that of the other servers; it must be seeded again");
         }
-        if (!(endpoint.access() instanceof Access.Anonymous) && role.gone() && !role.executes()) {
+        if (!(endpoint.access() instanceof Access.Anonymous) && role.departed() && !role.executes()) {
             throw refusal(
                     ErrorCode.STALE_SERVER,
                     "this server is no longer a member of the cluster; it must join again with an empty data directory");
@@ -287,7 +291,8 @@ public final class Dispatcher implements AutoCloseable {
                                 .withHint("send a random key, and reuse it when you retry"));
             }
         } else if (!IDEMPOTENCY_KEY.matcher(key).matches()) {
-            throw refusal(ErrorCode.INVALID_ARGUMENT, "Idempotency-Key must be 8 to 128 characters of A-Z a-z 0-9 . _ : -");
+            throw refusal(
+                    ErrorCode.INVALID_ARGUMENT, "Idempotency-Key must be 8 to 128 characters of A-Z a-z 0-9 . _ : -");
         }
     }
 

@@ -32,11 +32,11 @@ final class Forwarder implements AutoCloseable {
     /** Marks a request that must not be forwarded again. */
     static final String FORWARDED = "vt-forwarded";
 
-    private static final Duration LEADER_WITHIN = Duration.ofSeconds(10);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
-    private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(60);
-    private static final List<String> PASSED_ON = List.of(
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+    private static final List<String> FORWARDED_HEADERS = List.of(
             "authorization",
             "cookie",
             "origin",
@@ -56,7 +56,7 @@ final class Forwarder implements AutoCloseable {
     Forwarder(ClusterRole role, @Nullable SSLContext tls) {
         this.role = role;
         HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_WITHIN);
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
         if (tls != null) {
             builder.sslContext(tls);
         }
@@ -74,7 +74,7 @@ final class Forwarder implements AutoCloseable {
     Optional<HttpResponse<InputStream>> send(
             HttpMethod method, String target, Map<String, String> headers, String requestId, byte[] body)
             throws InterruptedException {
-        long deadline = System.nanoTime() + LEADER_WITHIN.toNanos();
+        long deadline = System.nanoTime() + LEADER_TIMEOUT.toNanos();
         boolean lookedOnce = false;
         while (!lookedOnce || System.nanoTime() < deadline) {
             lookedOnce = true;
@@ -92,7 +92,7 @@ final class Forwarder implements AutoCloseable {
             if (headers.containsKey(FORWARDED)) {
                 break;
             }
-            Thread.sleep(LOOK_AGAIN);
+            Thread.sleep(POLL_INTERVAL);
         }
         throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "the cluster currently has no leader"));
     }
@@ -100,7 +100,7 @@ final class Forwarder implements AutoCloseable {
     private static HttpRequest request(
             URI leader, HttpMethod method, String target, Map<String, String> headers, String requestId, byte[] body) {
         HttpRequest.Builder builder = HttpRequest.newBuilder(leader.resolve(target))
-                .timeout(ANSWER_WITHIN)
+                .timeout(RESPONSE_TIMEOUT)
                 .method(
                         method.name(),
                         body.length == 0
@@ -108,7 +108,7 @@ final class Forwarder implements AutoCloseable {
                                 : HttpRequest.BodyPublishers.ofByteArray(body))
                 .header("x-request-id", requestId)
                 .header(FORWARDED, "1");
-        PASSED_ON.forEach(name -> {
+        FORWARDED_HEADERS.forEach(name -> {
             String value = headers.get(name);
             if (value != null) {
                 builder.header(name, value);
@@ -122,7 +122,7 @@ final class Forwarder implements AutoCloseable {
             throws InterruptedException {
         try {
             HttpResponse<InputStream> answer = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
-            return answer.statusCode() == 503 && saysNoLeader(answer) ? Optional.empty() : Optional.of(answer);
+            return answer.statusCode() == 503 && isNoLeader(answer) ? Optional.empty() : Optional.of(answer);
         } catch (ConnectException | HttpConnectTimeoutException e) {
             log.debug("cannot reach the leader leader={}", request.uri().getAuthority(), e);
             return Optional.empty();
@@ -134,8 +134,9 @@ final class Forwarder implements AutoCloseable {
             if (method == HttpMethod.GET) {
                 return Optional.empty();
             }
-            throw new ProblemException(Problem.of(ErrorCode.COMMIT_UNKNOWN, "the connection to the leader was lost before it responded")
-                    .withHint("retry with the same Idempotency-Key to learn the outcome"));
+            throw new ProblemException(
+                    Problem.of(ErrorCode.COMMIT_UNKNOWN, "the connection to the leader was lost before it responded")
+                            .withHint("retry with the same Idempotency-Key to learn the outcome"));
         }
     }
 
@@ -143,7 +144,7 @@ final class Forwarder implements AutoCloseable {
      * Whether a 503 response has the code {@code no_leader}. This consumes the body, so any other error is rethrown as
      * a new problem.
      */
-    private static boolean saysNoLeader(HttpResponse<InputStream> answer) throws IOException {
+    private static boolean isNoLeader(HttpResponse<InputStream> answer) throws IOException {
         try (InputStream body = answer.body()) {
             byte[] bytes = body.readNBytes(64 * 1024);
             JsonNode refusal = Json.parse(bytes);

@@ -14,7 +14,7 @@ public interface Gate {
      * @param path the path parameters
      * @param headers names in lower case
      */
-    record Knock(
+    record AccessRequest(
             Endpoint endpoint,
             String requestId,
             Map<String, String> path,
@@ -45,7 +45,7 @@ public interface Gate {
 
         @Override
         public String toString() {
-            return "Knock[" + endpoint.operation() + " " + requestId + "]";
+            return "AccessRequest[" + endpoint.operation() + " " + requestId + "]";
         }
     }
 
@@ -57,13 +57,13 @@ public interface Gate {
      * @throws ProblemException if the request is refused
      */
     @Nullable
-    Caller admit(Knock knock, Map<String, String> answerHeaders);
+    Caller admit(AccessRequest accessRequest, Map<String, String> answerHeaders);
 
     /**
      * Reports that the handler refused an admitted request. Permission denials are recorded if the endpoint is audited.
      */
-    void refused(Knock knock, @Nullable Caller caller, Problem problem);
+    void refused(AccessRequest accessRequest, @Nullable Caller caller, Problem problem);
 
     /** Throws {@link ProblemException} if the caller of an open stream has lost its credential or its permission. */
-    void recheck(Knock knock);
+    void recheck(AccessRequest accessRequest);
 }

@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
  * @param listen port 0 selects a free port
  * @param tls null serves plain HTTP, which {@code ServerMain} allows on loopback only
  * @param towardsServers trusts the other servers of the cluster, for forwarding; null uses plain HTTP
- * @param streamLife the maximum duration of a stream
+ * @param streamLifetime the maximum duration of a stream
  * @param drain how long shutdown waits for running calls
- * @param patience the timeouts for slow clients
+ * @param timeouts the timeouts for slow clients
  */
 public record HttpOptions(
         InetSocketAddress listen,
         @Nullable SSLContext tls,
         @Nullable SSLContext towardsServers,
-        Duration streamLife,
+        Duration streamLifetime,
         Duration drain,
         HttpLimits limits,
         HttpObserver observer,
-        Patience patience) {
+        ClientTimeouts timeouts) {
     public static HttpOptions plain(InetSocketAddress listen) {
         return new HttpOptions(
                 listen,
@@ -33,23 +33,23 @@ public record HttpOptions(
                 Duration.ofSeconds(5),
                 HttpLimits.DEFAULT,
                 HttpObserver.NONE,
-                Patience.DEFAULT);
+                ClientTimeouts.DEFAULT);
     }
 
     /** @param servers trusts the other servers of the cluster */
     public HttpOptions withTls(SSLContext context, SSLContext servers) {
-        return new HttpOptions(listen, context, servers, streamLife, drain, limits, observer, patience);
+        return new HttpOptions(listen, context, servers, streamLifetime, drain, limits, observer, timeouts);
     }
 
     public HttpOptions withLimits(HttpLimits other) {
-        return new HttpOptions(listen, tls, towardsServers, streamLife, drain, other, observer, patience);
+        return new HttpOptions(listen, tls, towardsServers, streamLifetime, drain, other, observer, timeouts);
     }
 
     public HttpOptions withObserver(HttpObserver other) {
-        return new HttpOptions(listen, tls, towardsServers, streamLife, drain, limits, other, patience);
+        return new HttpOptions(listen, tls, towardsServers, streamLifetime, drain, limits, other, timeouts);
     }
 
-    public HttpOptions withPatience(Patience other) {
-        return new HttpOptions(listen, tls, towardsServers, streamLife, drain, limits, observer, other);
+    public HttpOptions withTimeouts(ClientTimeouts other) {
+        return new HttpOptions(listen, tls, towardsServers, streamLifetime, drain, limits, observer, other);
     }
 }

@@ -163,12 +163,13 @@ public final class HttpServer implements AutoCloseable {
                 .host(options.listen().getHostString())
                 .port(options.listen().getPort())
                 .shutdownHook(false)
-                .idleConnectionTimeout(options.patience().idle())
+                .idleConnectionTimeout(options.timeouts().idle())
                 .idleConnectionPeriod(Duration.ofSeconds(5))
                 .connectionOptions(
-                        socket -> socket.readTimeout(options.patience().read()))
-                .addProtocol(
-                        Http1Config.builder().addReceiveListener(new Heads()).build())
+                        socket -> socket.readTimeout(options.timeouts().read()))
+                .addProtocol(Http1Config.builder()
+                        .addReceiveListener(new HeaderTimeout())
+                        .build())
                 .shutdownGracePeriod(options.drain())
                 .addRouting(routing)
                 .addRouting(sockets)
@@ -184,15 +185,15 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /** Applies the timeout for request headers. Called on the connection's thread. */
-    private final class Heads implements Http1ConnectionListener {
+    private final class HeaderTimeout implements Http1ConnectionListener {
         @Override
         public void prologue(ConnectionContext context, HttpPrologue prologue) {
-            watchdog.headBegins(options.patience().request());
+            watchdog.startHeaders(options.timeouts().request());
         }
 
         @Override
         public void headers(ConnectionContext context, Headers headers) {
-            watchdog.headIsThere();
+            watchdog.endHeaders();
         }
     }
 
@@ -238,14 +239,16 @@ public final class HttpServer implements AutoCloseable {
         if (options.tls() != null) {
             response.header("Strict-Transport-Security", "max-age=31536000");
         }
-        Served served = new Served();
+        RequestRecord served = new RequestRecord();
         try {
             answer(request, response, requestId, path, served);
         } catch (ProblemException e) {
             refuse(request, response, e.problem(), path, requestId);
         } catch (UncheckedIOException | CloseConnectionException e) {
             log.debug("client disconnected request={}", requestId, e);
-            throw e instanceof CloseConnectionException ? e : new CloseConnectionException("the client disconnected", e);
+            throw e instanceof CloseConnectionException
+                    ? e
+                    : new CloseConnectionException("the client disconnected", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             refuse(request, response, Problem.of(ErrorCode.UNAVAILABLE, "the server is stopping"), path, requestId);
@@ -263,17 +266,17 @@ public final class HttpServer implements AutoCloseable {
                     path,
                     requestId);
         } finally {
-            served.tell(options.observer(), response.status().code());
+            served.report(options.observer(), response.status().code());
         }
     }
 
     /** The data about one request that is reported to the {@link HttpObserver}. Not thread-safe. */
-    private static final class Served {
+    private static final class RequestRecord {
         private final long start = System.nanoTime();
         private @Nullable Endpoint endpoint;
         private boolean stream;
 
-        void tell(HttpObserver observer, int status) {
+        void report(HttpObserver observer, int status) {
             String method = endpoint == null ? "other" : endpoint.method().name();
             observer.answered(
                     method, endpoint == null ? "none" : endpoint.path().text(), status);
@@ -283,14 +286,17 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    private void answer(ServerRequest request, ServerResponse response, String requestId, String path, Served served)
+    private void answer(
+            ServerRequest request, ServerResponse response, String requestId, String path, RequestRecord served)
             throws InterruptedException {
         String method = request.prologue().method().text();
         switch (router.find(method, path)) {
             case Router.Match.UnknownPath() -> throw Refusals.notFound();
             case Router.Match.WrongMethod(Set<String> allowed) -> {
                 response.header("Allow", String.join(", ", allowed));
-                throw refusal(ErrorCode.METHOD_NOT_ALLOWED, "method not allowed; this path supports " + String.join(", ", allowed));
+                throw refusal(
+                        ErrorCode.METHOD_NOT_ALLOWED,
+                        "method not allowed; this path supports " + String.join(", ", allowed));
             }
             case Router.Match.Found(Endpoint endpoint, Map<String, String> parameters) -> {
                 served.endpoint = endpoint;
@@ -306,7 +312,7 @@ public final class HttpServer implements AutoCloseable {
             String path,
             Endpoint endpoint,
             Map<String, String> parameters,
-            Served served)
+            RequestRecord served)
             throws InterruptedException {
         Map<String, String> headers = headers(request);
         Dispatcher.Request dispatched = new Dispatcher.Request(
@@ -320,20 +326,20 @@ public final class HttpServer implements AutoCloseable {
                 request.remotePeer().host(),
                 () -> readBody(request, endpoint, headers));
         switch (dispatcher.dispatch(dispatched, response::header)) {
-            case Dispatcher.Outcome.Replied(Reply reply, Gate.Knock knock) -> {
+            case Dispatcher.Outcome.Replied(Reply reply, Gate.AccessRequest accessRequest) -> {
                 served.stream = reply instanceof Reply.Stream;
-                send(response, reply, knock);
+                send(response, reply, accessRequest);
             }
-            case Dispatcher.Outcome.ByLeader(HttpResponse<InputStream> leaders) -> pass(response, leaders);
+            case Dispatcher.Outcome.Forwarded(HttpResponse<InputStream> forwarded) -> pass(response, forwarded);
         }
     }
 
-    private static void pass(ServerResponse response, HttpResponse<InputStream> leaders) {
-        response.status(leaders.statusCode());
+    private static void pass(ServerResponse response, HttpResponse<InputStream> forwarded) {
+        response.status(forwarded.statusCode());
         for (String name : FROM_LEADER) {
-            leaders.headers().firstValue(name).ifPresent(value -> response.header(name, value));
+            forwarded.headers().firstValue(name).ifPresent(value -> response.header(name, value));
         }
-        try (InputStream in = leaders.body();
+        try (InputStream in = forwarded.body();
                 OutputStream out = response.outputStream()) {
             in.transferTo(out);
         } catch (IOException e) {
@@ -369,7 +375,7 @@ public final class HttpServer implements AutoCloseable {
         if (request.headers().contentLength().orElse(0) > max) {
             throw Dispatcher.tooLarge(max);
         }
-        try (Watchdog.Guard _ = watchdog.within(options.patience().request());
+        try (Watchdog.Guard _ = watchdog.within(options.timeouts().request());
                 InputStream in = request.content().inputStream()) {
             byte[] body = in.readNBytes(max + 1);
             if (body.length > max) {
@@ -394,8 +400,8 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    private void send(ServerResponse response, Reply reply, Gate.Knock knock) {
-        String accept = knock.header("accept").orElse("*/*");
+    private void send(ServerResponse response, Reply reply, Gate.AccessRequest accessRequest) {
+        String accept = accessRequest.header("accept").orElse("*/*");
         switch (reply) {
             case Reply.Document document -> {
                 acceptable(accept, "application/json");
@@ -415,7 +421,7 @@ public final class HttpServer implements AutoCloseable {
                     if (!lines) {
                         acceptable(accept, "text/event-stream");
                     }
-                    stream(response, body, !lines, knock);
+                    stream(response, body, !lines, accessRequest);
                 } finally {
                     release.run();
                 }
@@ -425,20 +431,20 @@ public final class HttpServer implements AutoCloseable {
 
     /** Sends a response under the write timeout, because a large one blocks if the client does not read. */
     private void deliver(ServerResponse response, byte[] content) {
-        try (Watchdog.Guard _ = watchdog.within(options.patience().write())) {
+        try (Watchdog.Guard _ = watchdog.within(options.timeouts().write())) {
             response.send(content);
         }
     }
 
-    private void stream(ServerResponse response, StreamBody body, boolean sse, Gate.Knock knock) {
+    private void stream(ServerResponse response, StreamBody body, boolean sse, Gate.AccessRequest accessRequest) {
         response.status(200);
         response.header("Content-Type", sse ? "text/event-stream" : "application/x-ndjson");
-        try (StreamLife life = dispatcher.streamLife(knock)) {
+        try (StreamLifetime life = dispatcher.streamLifetime(accessRequest)) {
             WireStream stream = new WireStream(
                     response.outputStream(),
                     sse,
                     life,
-                    () -> watchdog.within(options.patience().write(), life::overdue));
+                    () -> watchdog.within(options.timeouts().write(), life::overdue));
             body.run(stream);
             stream.finish();
         } catch (IOException | UncheckedIOException e) {

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
  * An org whose membership check the caller has passed. Every tenant query takes one, so that the check cannot be
  * forgotten. Only {@link Call#org} and the control plane's reconcilers create instances.
  *
- * @param reach the resource that the caller's token is bound to, or null for the whole org
+ * @param binding the resource that the caller's token is bound to, or null for the whole org
  */
-public record OrgScope(String orgId, @Nullable Reach reach) {
+public record OrgScope(String orgId, @Nullable TokenBinding binding) {
     public OrgScope(String orgId) {
         this(orgId, null);
     }

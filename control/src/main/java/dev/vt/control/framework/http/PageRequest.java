@@ -31,9 +31,8 @@ public record PageRequest(int limit, @Nullable String after, boolean descending,
     private static final int DEFAULT_LIMIT = 50;
     static final int MAX_LIMIT = 200;
 
-    static PageRequest of(String path, Map<String, List<String>> query, int mostItems) {
-        int limit =
-                single(query, "limit").map(text -> limit(text, mostItems)).orElse(Math.min(DEFAULT_LIMIT, mostItems));
+    static PageRequest of(String path, Map<String, List<String>> query, int maxItems) {
+        int limit = single(query, "limit").map(text -> limit(text, maxItems)).orElse(Math.min(DEFAULT_LIMIT, maxItems));
         String order = single(query, "order").orElse("asc");
         new Checks().oneOf("order", order, Set.of("asc", "desc")).done();
         Map<String, List<String>> filters = new TreeMap<>(query);
@@ -70,20 +69,22 @@ public record PageRequest(int limit, @Nullable String after, boolean descending,
                 .withHint("start the list again without a cursor"));
     }
 
-    private static int limit(String text, int mostItems) {
+    private static int limit(String text, int maxItems) {
         long value;
         try {
             value = Long.parseLong(text);
         } catch (NumberFormatException e) {
             value = -1;
         }
-        new Checks().between("limit", value, 1, mostItems).done();
+        new Checks().between("limit", value, 1, maxItems).done();
         return (int) value;
     }
 
     private static Optional<String> single(Map<String, List<String>> query, String name) {
         List<String> values = query.getOrDefault(name, List.of());
-        new Checks().that(values.size() <= 1, name, "must not be given more than once").done();
+        new Checks()
+                .that(values.size() <= 1, name, "must not be given more than once")
+                .done();
         return values.stream().findFirst();
     }
 }

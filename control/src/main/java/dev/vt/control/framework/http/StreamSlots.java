@@ -16,21 +16,21 @@ public final class StreamSlots {
     }
 
     private final String what;
-    private final IntSupplier most;
+    private final IntSupplier maxStreams;
     private final Map<String, Integer> open = new HashMap<>();
 
     /**
      * @param what the name of the streams in error messages
-     * @param most the limit, read again for each stream
+     * @param maxStreams the limit, read again for each stream
      */
-    public StreamSlots(String what, IntSupplier most) {
+    public StreamSlots(String what, IntSupplier maxStreams) {
         this.what = what;
-        this.most = most;
+        this.maxStreams = maxStreams;
     }
 
     /** @throws ProblemException {@code too_many_streams} */
     public synchronized Slot take(String subject) {
-        int limit = most.getAsInt();
+        int limit = maxStreams.getAsInt();
         int now = open.getOrDefault(subject, 0);
         if (now >= limit) {
             throw new ProblemException(
@@ -38,10 +38,10 @@ public final class StreamSlots {
                             .withDetails(Map.of("limit", limit)));
         }
         open.put(subject, now + 1);
-        return () -> give(subject);
+        return () -> release(subject);
     }
 
-    private synchronized void give(String subject) {
+    private synchronized void release(String subject) {
         open.computeIfPresent(subject, (k, n) -> n == 1 ? null : n - 1);
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * socket of a virtual thread. One daemon thread checks four times a second. Thread-safe.
  */
 final class Watchdog implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
     private static final int WAITING = 0;
     private static final int DONE = 1;
     private static final int FIRED = 2;
@@ -31,7 +31,7 @@ final class Watchdog implements AutoCloseable {
             this.deadline = System.nanoTime() + limit.toNanos();
         }
 
-        private void look(long now) {
+        private void check(long now) {
             if (now - deadline > 0 || abort.getAsBoolean()) {
                 guards.remove(this);
                 if (state.compareAndSet(WAITING, FIRED)) {
@@ -77,11 +77,11 @@ final class Watchdog implements AutoCloseable {
     }
 
     /** Starts the timeout for the headers, after the request line has arrived. */
-    void headBegins(Duration limit) {
+    void startHeaders(Duration limit) {
         end(heads.put(Thread.currentThread(), within(limit)));
     }
 
-    void headIsThere() {
+    void endHeaders() {
         end(heads.remove(Thread.currentThread()));
     }
 
@@ -93,9 +93,9 @@ final class Watchdog implements AutoCloseable {
 
     private void watch() {
         try {
-            while (!closing.await(LOOK.toMillis(), TimeUnit.MILLISECONDS)) {
+            while (!closing.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
                 long now = System.nanoTime();
-                guards.keySet().forEach(guard -> guard.look(now));
+                guards.keySet().forEach(guard -> guard.check(now));
                 heads.keySet().removeIf(waiter -> !waiter.isAlive());
             }
         } catch (InterruptedException e) {

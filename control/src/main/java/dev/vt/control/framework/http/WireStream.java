@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 final class WireStream implements StreamSink {
     private final OutputStream out;
     private final boolean sse;
-    private final StreamLife life;
+    private final StreamLifetime life;
     private final Supplier<Watchdog.Guard> bounded;
 
     /** @param bounded starts the timeout for one write */
-    WireStream(OutputStream out, boolean sse, StreamLife life, Supplier<Watchdog.Guard> bounded) {
+    WireStream(OutputStream out, boolean sse, StreamLifetime life, Supplier<Watchdog.Guard> bounded) {
         this.out = out;
         this.sse = sse;
         this.life = life;

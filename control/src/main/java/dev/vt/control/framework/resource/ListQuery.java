@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.PageRequest;
-import dev.vt.control.framework.http.Reach;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.http.TokenBinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,12 +39,12 @@ public final class ListQuery {
     /** For views of aggregates: a caller bound to less than the org sees what is in it, and the way down to it. */
     public ListQuery in(OrgScope org) {
         equal("org_id", org.orgId());
-        Reach reach = org.reach();
-        if (reach != null && reach.narrow()) {
+        TokenBinding binding = org.binding();
+        if (binding != null && binding.narrow()) {
             String below = "TRUE";
-            below = level("env_id", reach.env(), below);
-            below = level("app_id", reach.app(), below);
-            below = level("project_id", reach.project(), below);
+            below = level("env_id", binding.env(), below);
+            below = level("app_id", binding.app(), below);
+            below = level("project_id", binding.project(), below);
             where.append(" AND ").append(below);
         }
         return this;

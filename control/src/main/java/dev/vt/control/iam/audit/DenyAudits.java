@@ -57,19 +57,19 @@ public final class DenyAudits implements Reconciler {
     }
 
     /** Records that the gate denied an authenticated caller. */
-    public void record(Gate.Knock knock, Caller caller, String action, ErrorCode code) {
-        String org = knock.path().getOrDefault("org_id", "");
+    public void record(Gate.AccessRequest accessRequest, Caller caller, String action, ErrorCode code) {
+        String org = accessRequest.path().getOrDefault("org_id", "");
         Owner owner = caller.belongsTo(org) ? Owner.org(org) : Owner.NONE;
         record(
                 caller.actor(),
                 owner,
                 AuditEntry.denied(
                         action,
-                        resource(knock),
+                        resource(accessRequest),
                         code,
                         caller.scopes(),
-                        knock.remoteAddress(),
-                        knock.header("user-agent").orElse("")));
+                        accessRequest.remoteAddress(),
+                        accessRequest.header("user-agent").orElse("")));
     }
 
     /** Records a denial without an authenticated caller, for example a failed sign-in. */
@@ -81,13 +81,13 @@ public final class DenyAudits implements Reconciler {
     }
 
     /** Returns the last path parameter, or the path template if it has none. */
-    private static String resource(Gate.Knock knock) {
-        List<String> segments = knock.endpoint().path().segments();
+    private static String resource(Gate.AccessRequest accessRequest) {
+        List<String> segments = accessRequest.endpoint().path().segments();
         Optional<String> last = segments.reversed().stream()
                 .filter(segment -> segment.startsWith("{"))
                 .findFirst()
-                .map(segment -> knock.path().getOrDefault(segment.substring(1, segment.length() - 1), ""));
-        return last.orElse(knock.endpoint().path().text());
+                .map(segment -> accessRequest.path().getOrDefault(segment.substring(1, segment.length() - 1), ""));
+        return last.orElse(accessRequest.endpoint().path().text());
     }
 
     /** Counts the denial and returns whether it gets its own entry. */

@@ -73,20 +73,22 @@ public final class Gatekeeper implements Gate {
     }
 
     @Override
-    public @Nullable Caller admit(Knock knock, Map<String, String> answerHeaders) {
-        if (knock.endpoint().access() instanceof Access.Anonymous) {
-            limitByAddress(knock, answerHeaders);
+    public @Nullable Caller admit(AccessRequest accessRequest, Map<String, String> answerHeaders) {
+        if (accessRequest.endpoint().access() instanceof Access.Anonymous) {
+            limitByAddress(accessRequest, answerHeaders);
             return null;
         }
-        Caller caller = authenticate(knock);
-        count(knock, caller, answerHeaders);
-        Optional<Problem> refusal = Permissions.refusal(knock.endpoint(), caller, knock.path(), owners::find)
-                .or(() -> stepUp(knock, caller));
+        Caller caller = authenticate(accessRequest);
+        count(accessRequest, caller, answerHeaders);
+        Optional<Problem> refusal = Permissions.refusal(
+                        accessRequest.endpoint(), caller, accessRequest.path(), owners::find)
+                .or(() -> stepUp(accessRequest, caller));
         if (refusal.isPresent()) {
-            denied(knock, caller, refusal.get());
+            denied(accessRequest, caller, refusal.get());
             throw new ProblemException(refusal.get());
         }
-        if (knock.endpoint().safeguards().ifMatch() && knock.header("if-match").isEmpty()) {
+        if (accessRequest.endpoint().safeguards().ifMatch()
+                && accessRequest.header("if-match").isEmpty()) {
             throw new ProblemException(
                     Problem.of(ErrorCode.IF_MATCH_REQUIRED, "this request requires an If-Match header")
                             .withHint("send the resource_version that you last read, in double quotes"));
@@ -95,54 +97,57 @@ public final class Gatekeeper implements Gate {
     }
 
     @Override
-    public void refused(Knock knock, @Nullable Caller caller, Problem problem) {
+    public void refused(AccessRequest accessRequest, @Nullable Caller caller, Problem problem) {
         if (caller != null && problem.code().category() == ErrorCategory.AUTH) {
-            denied(knock, caller, problem);
+            denied(accessRequest, caller, problem);
         }
     }
 
-    private void denied(Knock knock, Caller caller, Problem problem) {
-        Safeguards rule = knock.endpoint().safeguards();
+    private void denied(AccessRequest accessRequest, Caller caller, Problem problem) {
+        Safeguards rule = accessRequest.endpoint().safeguards();
         if (rule.audited()) {
-            denials.record(knock, caller, rule.action(), problem.code());
+            denials.record(accessRequest, caller, rule.action(), problem.code());
         }
     }
 
     @Override
-    public void recheck(Knock knock) {
-        Permissions.refusal(knock.endpoint(), credential(knock), knock.path(), owners::find)
+    public void recheck(AccessRequest accessRequest) {
+        Permissions.refusal(accessRequest.endpoint(), credential(accessRequest), accessRequest.path(), owners::find)
                 .ifPresent(problem -> {
                     throw new ProblemException(problem);
                 });
     }
 
-    private Caller authenticate(Knock knock) {
-        Caller caller = credential(knock);
+    private Caller authenticate(AccessRequest accessRequest) {
+        Caller caller = credential(accessRequest);
         Caller.SignIn session = caller.session();
         if (session != null) {
-            if (knock.endpoint().method() != HttpMethod.GET) {
-                checkSameSite(knock, session);
+            if (accessRequest.endpoint().method() != HttpMethod.GET) {
+                checkSameSite(accessRequest, session);
             }
             sessions.used(caller, session);
         }
         return caller;
     }
 
-    private Caller credential(Knock knock) {
-        Optional<String> bearer = knock.bearer();
+    private Caller credential(AccessRequest accessRequest) {
+        Optional<String> bearer = accessRequest.bearer();
         if (bearer.isPresent()) {
             return authenticator.authenticate(bearer.get());
         }
-        return knock.cookie(COOKIE)
+        return accessRequest
+                .cookie(COOKIE)
                 .map(authenticator::session)
                 .orElseThrow(
                         () -> new ProblemException(Problem.of(ErrorCode.UNAUTHORIZED, "a bearer token is required")));
     }
 
-    private void checkSameSite(Knock knock, Caller.SignIn session) {
+    private void checkSameSite(AccessRequest accessRequest, Caller.SignIn session) {
         boolean origin = sameOrigin(
-                knock.header("origin").orElse(""), knock.header("host").orElse(""), tls);
-        String given = knock.header("x-csrf-token").orElse("");
+                accessRequest.header("origin").orElse(""),
+                accessRequest.header("host").orElse(""),
+                tls);
+        String given = accessRequest.header("x-csrf-token").orElse("");
         boolean token = MessageDigest.isEqual(
                 given.getBytes(StandardCharsets.UTF_8), session.csrfToken().getBytes(StandardCharsets.UTF_8));
         if (!origin || !token) {
@@ -160,20 +165,20 @@ public final class Gatekeeper implements Gate {
         return !host.isEmpty() && origin.equals((tls ? "https://" : "http://") + host);
     }
 
-    private void count(Knock knock, Caller caller, Map<String, String> answerHeaders) {
-        boolean read = knock.endpoint().method() == HttpMethod.GET;
-        String org = knock.path().getOrDefault("org_id", "");
+    private void count(AccessRequest accessRequest, Caller caller, Map<String, String> answerHeaders) {
+        boolean read = accessRequest.endpoint().method() == HttpMethod.GET;
+        String org = accessRequest.path().getOrDefault("org_id", "");
         String key = (read ? "r " : "w ") + org + " " + caller.actor().id();
         check(limiter.take(key, read ? limits.get().reads() : limits.get().writes()), answerHeaders);
     }
 
-    private void limitByAddress(Knock knock, Map<String, String> answerHeaders) {
-        if (knock.endpoint().method() != HttpMethod.GET) {
-            String operation = knock.endpoint().operation();
+    private void limitByAddress(AccessRequest accessRequest, Map<String, String> answerHeaders) {
+        if (accessRequest.endpoint().method() != HttpMethod.GET) {
+            String operation = accessRequest.endpoint().operation();
             int limit = GUESSABLE.contains(operation)
                     ? limits.get().authPerAddress()
                     : limits.get().writes();
-            check(limiter.take("a " + operation + " " + knock.remoteAddress(), limit), answerHeaders);
+            check(limiter.take("a " + operation + " " + accessRequest.remoteAddress(), limit), answerHeaders);
         }
     }
 
@@ -190,9 +195,9 @@ public final class Gatekeeper implements Gate {
         }
     }
 
-    private Optional<Problem> stepUp(Knock knock, Caller caller) {
+    private Optional<Problem> stepUp(AccessRequest accessRequest, Caller caller) {
         Caller.SignIn session = caller.session();
-        return session == null || !knock.endpoint().safeguards().stepUp()
+        return session == null || !accessRequest.endpoint().safeguards().stepUp()
                 ? Optional.empty()
                 : stepUp(session, clock.instant())
                         .map(problem -> problem.withHint("authenticate again: POST /v1/auth/step-up"));

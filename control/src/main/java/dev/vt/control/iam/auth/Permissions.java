@@ -3,8 +3,8 @@ package dev.vt.control.iam.auth;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.Endpoint;
-import dev.vt.control.framework.http.Reach;
 import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -108,14 +108,14 @@ public final class Permissions {
         return Optional.empty();
     }
 
-    private static Reach.Place place(Caller caller, Owner owner) {
-        Reach reach = caller.reach();
-        return reach == null ? Reach.Place.INSIDE : reach.place(owner);
+    private static TokenBinding.Place place(Caller caller, Owner owner) {
+        TokenBinding binding = caller.binding();
+        return binding == null ? TokenBinding.Place.INSIDE : binding.place(owner);
     }
 
     private static boolean narrow(Caller caller) {
-        Reach reach = caller.reach();
-        return reach != null && reach.narrow();
+        TokenBinding binding = caller.binding();
+        return binding != null && binding.narrow();
     }
 
     private static Optional<Problem> notFound() {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.Authenticator;
 import dev.vt.control.framework.http.Caller;
-import dev.vt.control.framework.http.Reach;
+import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Actor;
@@ -115,10 +115,10 @@ public final class TokenAuthenticator implements Authenticator {
 
     /** Returns whether the resource with this id is within the resource that the caller's token is bound to. */
     public boolean reaches(Caller caller, String id) {
-        Reach reach = caller.reach();
-        return reach == null
+        TokenBinding binding = caller.binding();
+        return binding == null
                 || state.read(handle -> Owners.find(handle, id))
-                        .filter(owner -> reach.place(owner) == Reach.Place.INSIDE)
+                        .filter(owner -> binding.place(owner) == TokenBinding.Place.INSIDE)
                         .isPresent();
     }
 
@@ -159,7 +159,7 @@ public final class TokenAuthenticator implements Authenticator {
                     row.operator(),
                     memberships.scopes(),
                     memberships.roles(),
-                    reach(handle, row.resource()),
+                    binding(handle, row.resource()),
                     end == null || row.expiresAt().isBefore(end) ? row.expiresAt() : end,
                     session);
         });
@@ -182,7 +182,7 @@ public final class TokenAuthenticator implements Authenticator {
                     row.scopes().stream().anyMatch(Scopes.ofOperators()::contains),
                     Map.of(row.orgId(), row.scopes()),
                     Map.of(row.orgId(), "service_principal"),
-                    reach(handle, row.resource()),
+                    binding(handle, row.resource()),
                     end,
                     null);
         });
@@ -203,13 +203,13 @@ public final class TokenAuthenticator implements Authenticator {
         }
     }
 
-    private static @Nullable Reach reach(Handle handle, @Nullable String resource) {
+    private static @Nullable TokenBinding binding(Handle handle, @Nullable String resource) {
         if (resource == null) {
             return null;
         }
         return Owners.find(handle, resource)
                 .filter(owner -> owner.orgId() != null)
-                .map(owner -> new Reach(resource, owner))
+                .map(owner -> new TokenBinding(resource, owner))
                 .orElseThrow(
                         () -> refusal(ErrorCode.UNAUTHORIZED, "the resource that the token is bound to is unknown"));
     }

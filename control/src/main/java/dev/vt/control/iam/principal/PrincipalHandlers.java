@@ -6,9 +6,9 @@ import dev.vt.control.framework.http.Caller;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Patch;
-import dev.vt.control.framework.http.Reach;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
@@ -254,11 +254,11 @@ final class PrincipalHandlers {
             return true;
         }
         boolean bindable = Stream.of("org", "prj", "app", "env").anyMatch(prefix -> Ids.isValid(prefix, resource));
-        Reach reach = caller.reach();
+        TokenBinding binding = caller.binding();
         return bindable
                 && owners.find(resource)
                         .filter(owner -> orgId.equals(owner.orgId()))
-                        .filter(owner -> reach == null || reach.place(owner) == Reach.Place.INSIDE)
+                        .filter(owner -> binding == null || binding.place(owner) == TokenBinding.Place.INSIDE)
                         .isPresent();
     }
 

@@ -1,7 +1,7 @@
 package dev.vt.control.iam.token;
 
-import dev.vt.control.framework.http.Reach;
 import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
@@ -35,7 +35,7 @@ final class TokenDecider {
     record Facts(
             Instant now,
             Set<String> ownScopes,
-            @Nullable Reach ownReach,
+            @Nullable TokenBinding ownReach,
             Set<String> visibleOrgs,
             Optional<Owner> resourceOwner) {
         Facts {
@@ -72,7 +72,7 @@ final class TokenDecider {
             return Decision.refuse(ErrorCode.INVALID_ARGUMENT, "expires_at must be in the next 90 days");
         }
         String resource = create.resource();
-        Reach own = facts.ownReach();
+        TokenBinding own = facts.ownReach();
         if (resource == null && own != null) {
             return Decision.refuse(ErrorCode.INSUFFICIENT_SCOPE, "the token is bound to " + own.resource());
         }
@@ -90,9 +90,9 @@ final class TokenDecider {
         if (!bindable || owner.isEmpty() || owner.get().orgId() == null) {
             return false;
         }
-        Reach own = facts.ownReach();
+        TokenBinding own = facts.ownReach();
         return facts.visibleOrgs().contains(owner.get().orgId())
-                && (own == null || own.place(owner.get()) == Reach.Place.INSIDE);
+                && (own == null || own.place(owner.get()) == TokenBinding.Place.INSIDE);
     }
 
     static TokenState evolve(TokenEvent event) {

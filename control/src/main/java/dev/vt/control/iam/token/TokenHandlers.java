@@ -180,7 +180,7 @@ final class TokenHandlers {
         return new TokenDecider.Facts(
                 draft.now(),
                 caller.scopes(),
-                caller.reach(),
+                caller.binding(),
                 caller.orgScopes().keySet(),
                 Optional.ofNullable(resource).flatMap(owners::find));
     }

@@ -95,7 +95,7 @@ public final class ServerJoin {
      * @throws JoinException if a join in this directory was interrupted or refused; starting the server would create a
      *     separate cluster
      */
-    public static void requireEnded(DataDir dataDir) {
+    public static void requireCompleted(DataDir dataDir) {
         if (JoiningKey.exists(dataDir.root())
                 && ServerIdentity.load(dataDir.root()).isEmpty()) {
             throw new JoinException(

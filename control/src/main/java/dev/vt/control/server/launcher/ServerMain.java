@@ -120,7 +120,7 @@ public final class ServerMain {
                         "joined as " + dataDir.serverId(ids) + "; next: vt server run --data-dir " + dataDir.root());
                 return 0;
             }
-            ServerJoin.requireEnded(dataDir);
+            ServerJoin.requireCompleted(dataDir);
             if (config.command() == ServerConfig.Command.INIT && dataDir.isInitialised()) {
                 System.err.println("error: already_bootstrapped: " + dataDir.root()
                         + " is already initialized; next: vt server run --data-dir " + dataDir.root());

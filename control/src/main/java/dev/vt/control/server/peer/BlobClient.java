@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * Replicates blobs with other servers over gRPC, authenticated as a server. Opens one connection per call. Thread-safe.
  */
 public final class BlobClient implements BlobTransport {
-    private static final Duration FIND_WITHIN = Duration.ofSeconds(5);
+    private static final Duration FIND_TIMEOUT = Duration.ofSeconds(5);
 
     private final Supplier<ServerIdentity> identity;
 
@@ -48,7 +48,7 @@ public final class BlobClient implements BlobTransport {
             ServerFindBlobsRequest.Builder request =
                     ServerFindBlobsRequest.newBuilder().setRepository(repository);
             digests.forEach(digest -> request.addDigests(digest.toString()));
-            ServerFindBlobsResponse answer = stub(channel, FIND_WITHIN).findBlobs(request.build());
+            ServerFindBlobsResponse answer = stub(channel, FIND_TIMEOUT).findBlobs(request.build());
             Map<OciDigest, Long> found = new HashMap<>();
             for (ServerBlob blob : answer.getFoundList()) {
                 if (OciDigest.isValid(blob.getDigest())) {

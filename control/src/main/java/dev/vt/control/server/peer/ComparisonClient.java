@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ComparisonClient implements StateComparison.Peer {
     private static final Logger log = LoggerFactory.getLogger(ComparisonClient.class);
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(3);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(3);
 
     private final Supplier<ServerIdentity> identity;
 
@@ -49,7 +49,7 @@ public final class ComparisonClient implements StateComparison.Peer {
         try {
             channel = ServerChannels.open(address, identity.get());
             ServerCompareResponse answer = ServerPlaneGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .compare(ServerCompareRequest.newBuilder()
                             .setEventId(eventId)
                             .build());

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Forwards enrollment requests to the leader. Opens one connection per request. */
 public final class EnrollmentClient implements EnrollmentForwarder {
     private static final Logger log = LoggerFactory.getLogger(EnrollmentClient.class);
-    private static final int ANSWER_SECONDS = 10;
+    private static final int RESPONSE_TIMEOUT_SECONDS = 10;
 
     private final Supplier<ServerIdentity> identity;
     private final Leadership leadership;
@@ -54,7 +54,7 @@ public final class EnrollmentClient implements EnrollmentForwarder {
         try {
             return Optional.of(EnrollmentGrpc.newBlockingStub(channel)
                     .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                    .withDeadlineAfter(ANSWER_SECONDS, TimeUnit.SECONDS)
+                    .withDeadlineAfter(RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .enroll(request));
         } catch (StatusRuntimeException e) {
             Metadata trailers = e.getTrailers();

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ExecClient implements ExecServers {
     private static final Logger log = LoggerFactory.getLogger(ExecClient.class);
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Supplier<ServerIdentity> identity;
     private final Leadership leadership;
@@ -94,7 +94,7 @@ public final class ExecClient implements ExecServers {
         ManagedChannel channel = ServerChannels.open(address, identity.get());
         try {
             return question.apply(ExecPlaneGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS));
+                    .withDeadlineAfter(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException e) {
             throw new IOException("cannot call the server at " + address, e);
         } finally {

@@ -37,8 +37,9 @@ public final class LogClient implements BatchTransport {
 
     @Override
     public AppendResult append(String leaderId, byte[] batch, Duration within) throws IOException {
-        URI address =
-                addresses.apply(leaderId).orElseThrow(() -> new IOException("the address of server " + leaderId + " is unknown"));
+        URI address = addresses
+                .apply(leaderId)
+                .orElseThrow(() -> new IOException("the address of server " + leaderId + " is unknown"));
         ManagedChannel channel = ServerChannels.open(address, identity.get());
         try {
             return result(LogPlaneGrpc.newBlockingStub(channel)

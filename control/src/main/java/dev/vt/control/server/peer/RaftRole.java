@@ -64,7 +64,7 @@ public final class RaftRole implements ClusterRole {
     }
 
     @Override
-    public boolean gone() {
+    public boolean departed() {
         return departures.ofSelf().isPresent();
     }
 

@@ -11,7 +11,7 @@ import java.net.URI;
 /** Opens connections to other servers, with mutual TLS. */
 final class ServerChannels {
     /** A host that is down does not refuse the connection; it never responds. */
-    private static final int CONNECT_WITHIN_MILLIS = 5_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private ServerChannels() {}
 
@@ -19,7 +19,7 @@ final class ServerChannels {
     static ManagedChannel open(URI address, ServerIdentity self) throws IOException {
         String host = address.getHost().replaceAll("[\\[\\]]", "");
         return NettyChannelBuilder.forAddress(host, address.getPort())
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_WITHIN_MILLIS)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .sslContext(GrpcSslContexts.forClient()
                         .trustManager(self.authorities())
                         .keyManager(self.key(), self.certificate(), self.authority())

@@ -54,7 +54,7 @@ public final class SharedRole implements ClusterRole {
     }
 
     @Override
-    public boolean gone() {
+    public boolean departed() {
         return false;
     }
 

@@ -52,7 +52,9 @@ public final class SnapshotClient implements SnapshotTransport {
                     chunks,
                     ServerSnapshotChunk::getData,
                     e -> new IOException(
-                            "the snapshot transfer was interrupted: " + e.getStatus().getDescription(), e));
+                            "the snapshot transfer was interrupted: "
+                                    + e.getStatus().getDescription(),
+                            e));
         } catch (RuntimeException e) {
             channel.shutdownNow();
             throw e;

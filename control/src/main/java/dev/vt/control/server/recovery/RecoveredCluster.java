@@ -27,8 +27,8 @@ import java.util.Optional;
  * @param verification the result of verifying the whole log, including the events that start the epoch
  */
 record RecoveredCluster(long lastEventId, Verification verification) {
-    private static final Duration LOCK_WITHIN = Duration.ofSeconds(30);
-    private static final Duration DERIVED_WITHIN = Duration.ofMinutes(10);
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration DERIVED_VIEW_TIMEOUT = Duration.ofMinutes(10);
 
     /**
      * @param kind {@code backup} or {@code survivor}
@@ -49,7 +49,7 @@ record RecoveredCluster(long lastEventId, Verification verification) {
                     catalogue.schemas(),
                     () -> EventStore.open(
                             address, catalogue.projections(), catalogue.schemas(), EventStore.Config.DEFAULT));
-            if (!store.store().awaitLeadership(LOCK_WITHIN)) {
+            if (!store.store().awaitLeadership(LOCK_TIMEOUT)) {
                 throw new IllegalStateException("another server is using this database");
             }
             int epoch = store.side("recovery", "epoch").orElseThrow().version();
@@ -70,7 +70,7 @@ record RecoveredCluster(long lastEventId, Verification verification) {
             if (!(result instanceof AppendResult.Applied)) {
                 throw new IllegalStateException("cannot append to the recovered log: " + result);
             }
-            store.store().awaitDerived(store.head(), DERIVED_WITHIN);
+            store.store().awaitDerived(store.head(), DERIVED_VIEW_TIMEOUT);
             return new RecoveredCluster(last, store.store().verify());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -75,10 +75,13 @@ final class SurvivorRestore {
     }
 
     private void refuse(String cluster, String self) {
-        err.println("error: --confirm must be the cluster id. This command would make " + self + " the only server of the cluster:");
+        err.println("error: --confirm must be the cluster id. This command would make " + self
+                + " the only server of the cluster:");
         err.println("  - events that only the other servers have are lost;");
-        err.println("  - the other servers must not start with their old data: empty their data directories, then join them again.");
-        err.println("If a majority of the servers can be started, start them instead. Otherwise add --confirm " + cluster);
+        err.println(
+                "  - the other servers must not start with their old data: empty their data directories, then join them again.");
+        err.println(
+                "If a majority of the servers can be started, start them instead. Otherwise add --confirm " + cluster);
     }
 
     private int restore(DataDir dataDir, PostgresAddress address, String self) throws IOException {
@@ -105,7 +108,7 @@ final class SurvivorRestore {
                             .filter(id -> !id.equals(self))
                             .collect(Collectors.toSet());
         }
-        giveUpTheGroup(dataDir, others);
+        abandonRaftGroup(dataDir, others);
         out.println("replaying and verifying the log");
         RecoveredCluster recovered =
                 RecoveredCluster.begin(address, catalogue, "survivor", 0, Optional.of(self), ids, clock);
@@ -118,14 +121,15 @@ final class SurvivorRestore {
                 + " Raft log entries were not in the database yet");
         out.println("the next event is " + (recovered.verification().head() + 1)
                 + ": the ids in between are skipped, because nodes and clients may have seen them");
-        out.println("cannot determine whether the lost servers had acknowledged later events, or whether the newest entries here"
-                + " had been acknowledged at all");
+        out.println(
+                "cannot determine whether the lost servers had acknowledged later events, or whether the newest entries here"
+                        + " had been acknowledged at all");
         out.println("next: vt server run on this directory; then join other servers, with empty directories");
         return Backups.OK;
     }
 
     /** Sets the old Raft log aside for inspection, until the next recovery, and bars the other servers. */
-    private static void giveUpTheGroup(DataDir dataDir, Set<String> others) throws IOException {
+    private static void abandonRaftGroup(DataDir dataDir, Set<String> others) throws IOException {
         if (Files.exists(dataDir.raft())) {
             Path lost = dataDir.root().resolve(LOST);
             if (Files.exists(lost)) {

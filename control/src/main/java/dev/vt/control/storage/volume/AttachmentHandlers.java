@@ -8,9 +8,9 @@ import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.OrgScope;
-import dev.vt.control.framework.http.Reach;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
@@ -120,10 +120,10 @@ final class AttachmentHandlers {
     /** A volume of another environment, or outside the token's binding, is reported as not found. */
     private Volume visible(OrgScope org, Env env, String volumeId) {
         Volume volume = volumes.find(org, volumeId).orElseThrow(Refusals::notFound);
-        Reach reach = org.reach();
+        TokenBinding binding = org.binding();
         boolean here =
                 volume.row().envId() == null || env.id().equals(volume.row().envId());
-        if (!here || (reach != null && reach.place(volume.owner()) != Reach.Place.INSIDE)) {
+        if (!here || (binding != null && binding.place(volume.owner()) != TokenBinding.Place.INSIDE)) {
             throw Refusals.notFound();
         }
         return volume;

@@ -8,7 +8,7 @@ import dev.vt.control.framework.http.Dispatcher;
 import dev.vt.control.framework.http.Gate;
 import dev.vt.control.framework.http.HttpMethod;
 import dev.vt.control.framework.http.Reply;
-import dev.vt.control.framework.http.StreamLife;
+import dev.vt.control.framework.http.StreamLifetime;
 import dev.vt.control.transport.machineapi.GrpcProblems;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -179,14 +179,15 @@ final class RpcCall extends ServerCall.Listener<Message> {
                 remoteAddress(),
                 () -> body(received));
         switch (wiring.dispatcher().dispatch(dispatched, (name, value) -> answered.put(key(name), value))) {
-            case Dispatcher.Outcome.Replied(Reply.Document document, Gate.Knock knock) -> {
+            case Dispatcher.Outcome.Replied(Reply.Document document, Gate.AccessRequest accessRequest) -> {
                 document.headers().forEach((name, value) -> answered.put(key(name), value));
                 send(document.body());
             }
-            case Dispatcher.Outcome.Replied(Reply.Stream stream, Gate.Knock knock) -> stream(stream, knock);
-            case Dispatcher.Outcome.Replied(Reply.Bytes bytes, Gate.Knock knock) ->
+            case Dispatcher.Outcome.Replied(Reply.Stream stream, Gate.AccessRequest accessRequest) ->
+                stream(stream, accessRequest);
+            case Dispatcher.Outcome.Replied(Reply.Bytes bytes, Gate.AccessRequest accessRequest) ->
                 throw new IllegalStateException(method.name() + " is bound to an operation that does not return JSON");
-            case Dispatcher.Outcome.ByLeader(HttpResponse<InputStream> leaders) -> pass(leaders);
+            case Dispatcher.Outcome.Forwarded(HttpResponse<InputStream> leaders) -> pass(leaders);
         }
     }
 
@@ -212,8 +213,8 @@ final class RpcCall extends ServerCall.Listener<Message> {
         call.close(Status.OK, new Metadata());
     }
 
-    private void stream(Reply.Stream stream, Gate.Knock knock) {
-        try (StreamLife life = wiring.dispatcher().streamLife(knock)) {
+    private void stream(Reply.Stream stream, Gate.AccessRequest accessRequest) {
+        try (StreamLifetime life = wiring.dispatcher().streamLifetime(accessRequest)) {
             RpcSink writing = new RpcSink(method, call, life, wiring.stallTimeout());
             sink = writing;
             // The client may have cancelled before the sink was set.

@@ -3,7 +3,7 @@ package dev.vt.control.transport.grpc;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dev.vt.control.framework.http.StreamLife;
+import dev.vt.control.framework.http.StreamLifetime;
 import dev.vt.control.framework.http.StreamSink;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -26,12 +26,12 @@ final class RpcSink implements StreamSink {
 
     private final RpcMethod method;
     private final ServerCall<Message, Message> call;
-    private final StreamLife life;
+    private final StreamLifetime life;
     private final Duration stallTimeout;
     private boolean cancelled;
 
     /** @param stallTimeout a client that reads nothing for this long is disconnected */
-    RpcSink(RpcMethod method, ServerCall<Message, Message> call, StreamLife life, Duration stallTimeout) {
+    RpcSink(RpcMethod method, ServerCall<Message, Message> call, StreamLifetime life, Duration stallTimeout) {
         this.method = method;
         this.call = call;
         this.life = life;

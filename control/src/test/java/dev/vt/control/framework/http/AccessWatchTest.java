@@ -78,7 +78,7 @@ class AccessWatchTest {
         }
 
         @Override
-        public boolean gone() {
+        public boolean departed() {
             return false;
         }
 

@@ -57,7 +57,7 @@ class SlowClientTest {
                         },
                         streamEnded::countDown));
         HttpOptions options = HttpOptions.plain(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .withPatience(new Patience(
+                .withTimeouts(new ClientTimeouts(
                         Duration.ofSeconds(20), Duration.ofSeconds(1), Duration.ofSeconds(1), Duration.ofSeconds(1)));
         dispatcher = new Dispatcher(
                 options,
@@ -209,17 +209,17 @@ class SlowClientTest {
     /** A gate that admits every request. */
     private static final class OpenGate implements Gate {
         @Override
-        public @Nullable Caller admit(Knock knock, Map<String, String> answerHeaders) {
+        public @Nullable Caller admit(AccessRequest accessRequest, Map<String, String> answerHeaders) {
             return null;
         }
 
         @Override
-        public void refused(Knock knock, @Nullable Caller caller, Problem problem) {
+        public void refused(AccessRequest accessRequest, @Nullable Caller caller, Problem problem) {
             throw new IllegalStateException("nothing is refused here", new ProblemException(problem));
         }
 
         @Override
-        public void recheck(Knock knock) {
+        public void recheck(AccessRequest accessRequest) {
             throw new IllegalStateException("no request is authenticated here");
         }
     }

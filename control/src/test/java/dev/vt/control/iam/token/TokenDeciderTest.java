@@ -2,7 +2,7 @@ package dev.vt.control.iam.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.control.framework.http.Reach;
+import dev.vt.control.framework.http.TokenBinding;
 import dev.vt.control.testing.GoldenEvents;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Decision;
@@ -40,7 +40,7 @@ class TokenDeciderTest {
         TokenDecider.Facts facts = new TokenDecider.Facts(
                 NOW,
                 OWN,
-                ownResource == null ? null : new Reach(ownResource, owner(ownResource)),
+                ownResource == null ? null : new TokenBinding(ownResource, owner(ownResource)),
                 Set.of(ORG_A, ORG_B),
                 Optional.ofNullable(wanted).map(TokenDeciderTest::owner));
         return TokenDecider.decide(new TokenState.Absent(), command, facts)

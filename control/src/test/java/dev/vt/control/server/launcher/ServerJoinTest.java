@@ -31,7 +31,7 @@ class ServerJoinTest extends RaftServers {
         try (DataDir data = DataDir.open(home)) {
             JoiningKey.of(home);
             Path kept = Files.copy(home.resolve("joining.key"), directory.resolve("kept.key"));
-            assertThatThrownBy(() -> ServerJoin.requireEnded(data)).hasMessageContaining("repeat it");
+            assertThatThrownBy(() -> ServerJoin.requireCompleted(data)).hasMessageContaining("repeat it");
             ServerJoin.join(data, join, ADDRESSES, "0");
             String id = Files.readString(home.resolve("server-id"));
             ServerIdentity identity = ServerIdentity.load(home).orElseThrow();
@@ -46,7 +46,7 @@ class ServerJoinTest extends RaftServers {
                         .as("after %d files", written)
                         .isEqualTo(id);
                 assertThat(ServerIdentity.load(home)).contains(identity);
-                ServerJoin.requireEnded(data);
+                ServerJoin.requireCompleted(data);
                 assertThat(home.resolve("joining.key")).doesNotExist();
             }
         }

@@ -63,15 +63,15 @@ class SlowReaderTest {
     /** Admits every caller. */
     private static final class OpenGate implements Gate {
         @Override
-        public @Nullable Caller admit(Knock knock, Map<String, String> answerHeaders) {
+        public @Nullable Caller admit(AccessRequest accessRequest, Map<String, String> answerHeaders) {
             return null;
         }
 
         @Override
-        public void refused(Knock knock, @Nullable Caller caller, dev.vt.kernel.Problem problem) {}
+        public void refused(AccessRequest accessRequest, @Nullable Caller caller, dev.vt.kernel.Problem problem) {}
 
         @Override
-        public void recheck(Knock knock) {}
+        public void recheck(AccessRequest accessRequest) {}
     }
 
     @BeforeEach

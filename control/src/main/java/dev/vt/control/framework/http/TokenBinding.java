@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param resource the id in the token's {@code resource} field
  * @param within the ids from the org down to that resource
  */
-public record Reach(String resource, Owner within) {
+public record TokenBinding(String resource, Owner within) {
     /** The position of a resource relative to the bound resource. */
     public enum Place {
         /** The bound resource or one of its descendants. */

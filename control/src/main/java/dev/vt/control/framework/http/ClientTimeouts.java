@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param write a client that reads nothing for this long is disconnected; it can resume its stream with a cursor
  * @param idle the time allowed between requests, and for the request line
  */
-public record Patience(Duration read, Duration request, Duration write, Duration idle) {
-    public static final Patience DEFAULT =
-            new Patience(Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(30), Duration.ofMinutes(2));
+public record ClientTimeouts(Duration read, Duration request, Duration write, Duration idle) {
+    public static final ClientTimeouts DEFAULT = new ClientTimeouts(
+            Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(30), Duration.ofMinutes(2));
 }

@@ -10,24 +10,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when the server must end a stream, and why. Used by the stream's thread; its {@link AccessWatch} has its own.
  */
-public final class StreamLife implements AutoCloseable {
+public final class StreamLifetime implements AutoCloseable {
     /** How long a client that has lost access may take to read the {@code end} message. */
-    private static final Duration FAREWELL = Duration.ofMillis(500);
+    private static final Duration END_GRACE_PERIOD = Duration.ofMillis(500);
 
     private record Loss(String reason, long atNanos) {}
 
     private final Clock clock;
     private final Instant deadline;
-    private final Supplier<@Nullable String> over;
+    private final Supplier<@Nullable String> stopReason;
     private @Nullable AccessWatch watch;
     private volatile @Nullable Loss loss;
     private @Nullable String endReason;
 
-    /** @param over returns the reason for ending all streams, or null if there is none */
-    StreamLife(Clock clock, Duration life, Supplier<@Nullable String> over) {
+    /** @param stopReason returns the reason for ending all streams, or null if there is none */
+    StreamLifetime(Clock clock, Duration life, Supplier<@Nullable String> stopReason) {
         this.clock = clock;
         this.deadline = clock.instant().plus(life);
-        this.over = over;
+        this.stopReason = stopReason;
     }
 
     /** Ends the stream once {@code authorize} refuses its caller. */
@@ -62,11 +62,11 @@ public final class StreamLife implements AutoCloseable {
     /** Whether to drop the connection of a client that has lost access and does not read. Any thread may ask. */
     public boolean overdue() {
         Loss lost = loss;
-        return lost != null && System.nanoTime() - lost.atNanos() > FAREWELL.toNanos();
+        return lost != null && System.nanoTime() - lost.atNanos() > END_GRACE_PERIOD.toNanos();
     }
 
     private @Nullable String findEnd() {
-        String reason = over.get();
+        String reason = stopReason.get();
         if (reason != null) {
             return reason;
         }
