@@ -1,0 +1,26 @@
+import { send, sessionChanged } from '../api';
+import { Form } from '../ui';
+import { EntryPage } from './EntryPage';
+import { useSecondFactor } from './secondFactor';
+
+export function SignIn() {
+  const secondFactor = useSecondFactor();
+  return (
+    <EntryPage title="Sign in">
+      <Form
+        fields={{
+          email: { label: 'Email', type: 'email', autocomplete: 'username', required: true },
+          password: { label: 'Password', type: 'password', autocomplete: 'current-password', required: true },
+          totp: secondFactor.field,
+        }}
+        submitLabel="Sign in"
+        onSubmit={({ email, password, totp }) =>
+          send('post', '/v1/auth/login', {}, { body: { email, password, totp: totp || null } }).then(
+            sessionChanged,
+            secondFactor.onError,
+          )
+        }
+      />
+    </EntryPage>
+  );
+}
