@@ -84,7 +84,7 @@ public final class NetworkDomain {
                 new RouteFeature(mutations, state, envs, routes, apps.desired, certificates),
                 certificates,
                 new NetworkPolicyFeature(mutations, state, envs),
-                new Ipv4Feature(mutations, envs, ipv4, routes, this::config),
+                new Ipv4Feature(mutations, envs, ipv4, this::routesRequiringIpv4, this::config),
                 new HostnameFeature(mutations, system, routes, envs, dns, clock),
                 new EgressFeature(
                         mutations, state, envs, new EgressTraffic(fleet.nodes, fleet.heartbeats), this::config),
@@ -109,6 +109,13 @@ public final class NetworkDomain {
 
     public List<Runnable> gauges() {
         return List.of(new OverlayGauges(cluster.metrics, context.state(), fleet.nodes, fleet.heartbeats, watch));
+    }
+
+    private List<String> routesRequiringIpv4(String envId) {
+        return routes.of(envId).stream()
+                .filter(route -> route.definition().ipv4().equals("required"))
+                .map(route -> route.definition().name())
+                .toList();
     }
 
     private ClusterConfig.Network config() {

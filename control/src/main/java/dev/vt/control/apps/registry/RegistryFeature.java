@@ -101,7 +101,7 @@ public final class RegistryFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(RegistryFeature.class, "repository.events.json");
+        RepositoryEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
 import dev.vt.eventlog.Actor;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.images.OciDigest;
@@ -206,11 +205,7 @@ final class Repositories implements RegistryCatalog {
     private static void decide(Draft draft, String id, String orgId, RepositoryState state, RepositoryCommand command) {
         draft.decided(
                 RepositoryDecider.decide(state, command),
-                event -> new NewEvent(
-                        key(id),
-                        RepositoryEventCodec.type(event),
-                        Owner.org(orgId),
-                        RepositoryEventCodec.payload(event)));
+                event -> RepositoryEvent.CODEC.encode(key(id), Owner.org(orgId), event));
     }
 
     private long write(RegistryAccess.Author author, BiConsumer<Draft, Handle> attempt) {

@@ -4,11 +4,9 @@ import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewWrites;
-import dev.vt.images.registry.BlobRef;
 import java.util.List;
 import java.util.Map;
 import org.jdbi.v3.core.Handle;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Projects {@code repository.*} events into the core views {@code repositories}, {@code repository_manifests},
@@ -97,11 +95,11 @@ final class RepositoryProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (RepositoryEventCodec.parse(event.type(), event.payload())) {
+        switch (RepositoryEvent.CODEC.parse(event)) {
             case RepositoryEvent.Created(var path) -> TABLE.insert(tx, event, Map.of("path", path));
-            case RepositoryEvent.ManifestPushed(var manifest, var tag) -> {
+            case RepositoryEvent.ManifestPushed manifest -> {
                 TABLE.update(tx, event, Map.of());
-                pushed(event, tx, manifest, tag);
+                pushed(event, tx, manifest);
             }
             case RepositoryEvent.TagDeleted(var tag) -> {
                 TABLE.update(tx, event, Map.of());
@@ -122,23 +120,24 @@ final class RepositoryProjection implements Projection {
                                 event.occurredAt(),
                                 event.eventId(),
                                 event.aggregate().id(),
-                                digest.toString(),
+                                digest,
                                 event.eventId());
                 ViewWrites.of(tx)
                         .add(
                                 "DELETE FROM repository_tags"
                                         + " WHERE repository_id = ? AND digest = ? AND last_event_id < ?",
                                 event.aggregate().id(),
-                                digest.toString(),
+                                digest,
                                 event.eventId());
             }
         }
     }
 
-    private static void pushed(StoredEvent event, Handle tx, PushedManifest manifest, @Nullable String tag) {
+    private static void pushed(StoredEvent event, Handle tx, RepositoryEvent.ManifestPushed manifest) {
         ViewWrites writes = ViewWrites.of(tx);
         String repository = event.aggregate().id();
-        String digest = manifest.digest().toString();
+        String digest = manifest.digest();
+        String tag = manifest.tag();
         writes.update("""
             INSERT INTO repository_manifests AS old (repository_id, digest, org_id, media_type, size_bytes,
               created_at, updated_at, deleted_at, subject, last_event_id)
@@ -151,23 +150,21 @@ final class RepositoryProjection implements Projection {
                 .bind("digest", digest)
                 .bind("org", event.owner().orgId())
                 .bind("type", manifest.mediaType())
-                .bind(
-                        "subject",
-                        manifest.subject() == null ? null : manifest.subject().toString())
+                .bind("subject", manifest.subject())
                 .bind("size", manifest.sizeBytes())
                 .bind("at", event.occurredAt())
                 .bind("event", event.eventId())
                 .add();
         int position = 0;
-        for (BlobRef blob : manifest.blobs()) {
+        for (RepositoryEvent.Blob blob : manifest.blobs()) {
             writes.add(
                     "INSERT INTO repository_blobs (repository_id, digest, manifest_digest, position, size_bytes,"
                             + " last_event_id) VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
                     repository,
-                    blob.digest().toString(),
+                    blob.digest(),
                     digest,
                     position++,
-                    blob.size(),
+                    blob.sizeBytes(),
                     event.eventId());
         }
         if (tag != null) {

@@ -7,6 +7,7 @@ import dev.vt.kernel.Json;
 import dev.vt.manifest.Manifest;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 
 /** A row of the {@code releases} view. */
 public record Release(
@@ -24,7 +25,8 @@ public record Release(
                 row.getString("image_ref"),
                 new ReleaseImage(
                         row.getString("image_digest"),
-                        ReleaseEventCodec.platforms(Json.parse(row.getString("resolved_digests"))),
+                        List.of(Json.convert(
+                                Json.parse(row.getString("resolved_digests")), ReleaseImage.PlatformDigest[].class)),
                         Json.parse(row.getString("image_config"))),
                 row.getString("manifest_schema_version"),
                 row.getString("manifest_hash"),
@@ -53,7 +55,7 @@ public record Release(
     ObjectNode json() {
         ObjectNode out = row.json();
         out.put("number", number).put("image_ref", imageRef).put("image_digest", image.digest());
-        out.set("resolved_digests", ReleaseEventCodec.digests(image.platforms()));
+        out.set("resolved_digests", Json.toTree(image.platforms()));
         out.set("image_config", image.config());
         out.put("manifest_schema_version", manifestSchemaVersion).put("manifest_hash", manifestHash);
         out.set("manifest", manifest.normalized());

@@ -30,19 +30,9 @@ final class ReleaseDecider {
                     yield Decision.refuse(
                             ErrorCode.IMAGE_UNSUPPORTED, "the configuration of the image is larger than 64 KiB");
                 }
-                yield Decision.accept(new ReleaseEvent.Created(
+                yield Decision.accept(ReleaseEvent.Created.of(
                         facts.nextNumber(), create.imageRef(), create.image(), create.manifest()));
             }
-        };
-    }
-
-    static ReleaseState evolve(ReleaseState state, ReleaseEvent event) {
-        return switch (event) {
-            case ReleaseEvent.Created created ->
-                new ReleaseState.Released(
-                        created.number(),
-                        created.image().digest(),
-                        created.manifest().hash());
         };
     }
 }

@@ -29,7 +29,7 @@ public final class ReleaseFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(ReleaseFeature.class, "release.events.json");
+        ReleaseEvent.CODEC.register(schemas);
     }
 
     @Override

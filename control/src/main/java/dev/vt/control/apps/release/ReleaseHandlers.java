@@ -14,7 +14,6 @@ import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -110,8 +109,7 @@ final class ReleaseHandlers {
         draft.id("app", app.id()).id("release", id).resource(id);
         boolean created = draft.decided(
                 ReleaseDecider.decide(new ReleaseState.Absent(), command, facts),
-                event -> new NewEvent(
-                        key, ReleaseEventCodec.type(event), app.owner(), ReleaseEventCodec.payload(event)));
+                event -> ReleaseEvent.CODEC.encode(key, app.owner(), event));
         if (created) {
             draft.target(key, 0)
                     .require(new Precondition.Alive(app.key()), ErrorCode.NOT_FOUND, "the app is deleted")

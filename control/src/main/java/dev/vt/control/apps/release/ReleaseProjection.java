@@ -50,7 +50,7 @@ final class ReleaseProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (ReleaseEventCodec.parse(event.type(), event.payload())) {
+        switch (ReleaseEvent.CODEC.parse(event)) {
             case ReleaseEvent.Created created ->
                 TABLE.insert(
                         tx,
@@ -61,15 +61,15 @@ final class ReleaseProjection implements Projection {
                                 "image_ref",
                                 created.imageRef(),
                                 "image_digest",
-                                created.image().digest(),
+                                created.imageDigest(),
                                 "resolved_digests",
                                 CanonicalJson.text(event.payload().path("resolved_digests")),
                                 "image_config",
                                 CanonicalJson.text(event.payload().path("image_config")),
                                 "manifest_schema_version",
-                                created.manifest().schemaVersion(),
+                                created.manifestSchemaVersion(),
                                 "manifest_hash",
-                                event.payload().path("manifest_hash").asText(),
+                                created.manifestHash(),
                                 "manifest",
                                 CanonicalJson.text(event.payload().path("manifest"))));
         }

@@ -68,7 +68,7 @@ final class ScaleDecider {
                 changed.put(process, replicas);
             }
         }
-        return changed.isEmpty() ? Decision.unchanged() : Decision.accept(new ScaleEvent.ScaleSet(changed, "api"));
+        return changed.isEmpty() ? Decision.unchanged() : Decision.accept(ScaleEvent.ScaleSet.of(changed, "api"));
     }
 
     private static Decision<ScaleEvent> restart(List<String> wanted, Facts facts) {

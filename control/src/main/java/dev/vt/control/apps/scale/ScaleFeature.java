@@ -36,7 +36,7 @@ public final class ScaleFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(ScaleFeature.class, "scale.events.json");
+        ScaleEvent.CODEC.register(schemas);
     }
 
     @Override

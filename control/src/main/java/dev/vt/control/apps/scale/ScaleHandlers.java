@@ -18,7 +18,6 @@ import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.kernel.Json;
 import dev.vt.manifest.ProcessSpec;
 import dev.vt.manifest.ProcessSpec.Scaling;
@@ -185,8 +184,7 @@ final class ScaleHandlers {
                                 draft.newId("restart"),
                                 processesWithVolumes.apply(env.id()),
                                 scheduled(env))),
-                event -> new NewEvent(
-                        env.key(), ScaleEventCodec.type(event), env.owner(), ScaleEventCodec.payload(event)));
+                event -> ScaleEvent.CODEC.encode(env.key(), env.owner(), event));
     }
 
     private SortedMap<String, Scaling> limits(Env env) {

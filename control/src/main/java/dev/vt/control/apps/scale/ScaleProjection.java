@@ -41,14 +41,14 @@ final class ScaleProjection implements Projection {
 
     @Override
     public boolean handles(String eventType) {
-        return eventType.equals(ScaleEventCodec.SCALE_SET);
+        return eventType.equals(ScaleEvent.SCALE_SET);
     }
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        if (ScaleEventCodec.parse(event.type(), event.payload()) instanceof ScaleEvent.ScaleSet set) {
-            set.desired()
-                    .forEach((process, desired) -> ViewWrites.of(tx)
+        if (ScaleEvent.CODEC.parse(event) instanceof ScaleEvent.ScaleSet set) {
+            set.scales()
+                    .forEach(scale -> ViewWrites.of(tx)
                             .update("""
                             INSERT INTO env_scale AS old (env_id, process_type, org_id, desired, source, updated_at,
                               last_event_id)
@@ -57,9 +57,9 @@ final class ScaleProjection implements Projection {
                               updated_at = :at, last_event_id = :event
                             WHERE old.last_event_id < :event""")
                             .bind("env", event.aggregate().id())
-                            .bind("process", process)
+                            .bind("process", scale.processType())
                             .bind("org", event.owner().orgId())
-                            .bind("desired", desired)
+                            .bind("desired", scale.desired())
                             .bind("source", set.source())
                             .bind("at", event.occurredAt().atOffset(ZoneOffset.UTC))
                             .bind("event", event.eventId())

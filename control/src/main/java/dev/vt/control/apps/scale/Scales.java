@@ -29,7 +29,7 @@ public final class Scales {
 
     /** Returns the event that a deploy appends when its manifest no longer allows some stored scales. */
     public NewEvent clamped(Env env, SortedMap<String, Integer> allowed) {
-        ScaleEvent event = new ScaleEvent.ScaleSet(allowed, "manifest");
-        return new NewEvent(env.key(), ScaleEventCodec.type(event), env.owner(), ScaleEventCodec.payload(event));
+        ScaleEvent event = ScaleEvent.ScaleSet.of(allowed, "manifest");
+        return ScaleEvent.CODEC.encode(env.key(), env.owner(), event);
     }
 }

@@ -33,7 +33,7 @@ final class SecretDecider {
                     case SecretState.Current current when current.cause().equals(CONFIRM_NONE) -> Decision.unchanged();
                     case SecretState.Current current ->
                         version(state, newVersionId, CONFIRM_NONE, fingerprint, List.of());
-                    case SecretState.Empty empty -> version(state, newVersionId, CONFIRM_NONE, fingerprint, List.of());
+
                     case SecretState.Absent absent ->
                         version(state, newVersionId, CONFIRM_NONE, fingerprint, List.of());
                 };
@@ -48,19 +48,10 @@ final class SecretDecider {
                 events.add(new SecretEvent.Created(FORMAT));
                 yield 1;
             }
-            case SecretState.Empty empty -> 1;
+
             case SecretState.Current current -> current.number() + 1;
         };
         events.add(new SecretEvent.VersionSet(versionId, number, cause, fingerprint, keys));
         return Decision.accept(events);
-    }
-
-    static SecretState evolve(SecretState state, SecretEvent event) {
-        return switch (event) {
-            case SecretEvent.Created created -> new SecretState.Empty();
-            case SecretEvent.VersionSet(String versionId, int number, String cause, String fingerprint, var keys) ->
-                new SecretState.Current(versionId, number, cause, fingerprint, keys);
-            case SecretEvent.MaterialShredded shredded -> state;
-        };
     }
 }

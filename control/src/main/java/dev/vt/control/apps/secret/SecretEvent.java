@@ -1,10 +1,24 @@
 package dev.vt.control.apps.secret;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.vt.control.framework.json.Schema.Id;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.json.Schema.Size;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import java.util.List;
 
 /** The events of a secret bundle. */
 sealed interface SecretEvent {
-    record Created(String format) implements SecretEvent {}
+    EventCodec<SecretEvent> CODEC = EventCodec.of(SecretEvent.class, "secret");
+
+    String VERSION_SET = "secret_bundle.version_set";
+
+    @EventType("secret_bundle.created")
+    record Created(@OneOf(SecretDecider.FORMAT) String format) implements SecretEvent {}
 
     /**
      * @param number consecutive within the bundle, from 1
@@ -12,14 +26,27 @@ sealed interface SecretEvent {
      * @param fingerprint the HMAC of the canonical file under the org's key
      * @param keys the variable names, sorted
      */
-    record VersionSet(String versionId, int number, String cause, String fingerprint, List<String> keys)
+    @EventType(VERSION_SET)
+    record VersionSet(
+            @Ref("version_id") @Id("sv") String versionId,
+            @Range(min = 1) int number,
+
+            @OneOf({"set", "unset", "import", "confirm_none"})
+            String cause,
+
+            @JsonProperty("data_fingerprint") @Text(pattern = "^hmac-sha256:[0-9a-f]{64}$")
+            String fingerprint,
+
+            @Size(max = 256) List<@Ref("key") @Text(pattern = "^[A-Za-z_][A-Za-z0-9_.-]{0,127}$") String> keys)
             implements SecretEvent {
         public VersionSet {
             keys = List.copyOf(keys);
         }
     }
 
-    record MaterialShredded(List<String> versionIds) implements SecretEvent {
+    @EventType("secret_bundle.material_shredded")
+    record MaterialShredded(@Size(min = 1) List<@Ref("version_id") @Id("sv") String> versionIds)
+            implements SecretEvent {
         public MaterialShredded {
             versionIds = List.copyOf(versionIds);
         }

@@ -68,7 +68,7 @@ public final class SecretFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(SecretFeature.class, "secret.events.json");
+        SecretEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -23,7 +23,6 @@ import dev.vt.control.framework.resource.ResourceReader;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -389,8 +388,7 @@ final class SecretHandlers {
             String versionId = draft.newId("sv");
             boolean changed = draft.decided(
                     SecretDecider.decide(before, command.apply(fingerprint), versionId),
-                    event -> new NewEvent(
-                            key, SecretEventCodec.type(event), env.owner(), SecretEventCodec.payload(event)));
+                    event -> SecretEvent.CODEC.encode(key, env.owner(), event));
             if (changed) {
                 vault.put(
                         draft,

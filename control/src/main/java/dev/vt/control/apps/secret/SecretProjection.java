@@ -64,7 +64,7 @@ final class SecretProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (SecretEventCodec.parse(event.type(), event.payload())) {
+        switch (SecretEvent.CODEC.parse(event)) {
             case SecretEvent.Created(String format) ->
                 BUNDLES.insert(tx, event, Map.of("format", format, "current_version_id", ""));
             case SecretEvent.VersionSet set -> {

@@ -4,7 +4,6 @@ import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +49,7 @@ final class SecretShredder implements Reconciler {
 
     @Override
     public boolean wakesOn(String eventType) {
-        return eventType.equals(SecretEventCodec.VERSION_SET);
+        return eventType.equals(SecretEvent.VERSION_SET);
     }
 
     @Override
@@ -83,15 +82,14 @@ final class SecretShredder implements Reconciler {
                     draft.expect(
                                     SecretBundleRow.key(bundle.row().id()),
                                     bundle.row().resourceVersion())
-                            .append(new NewEvent(
+                            .append(SecretEvent.CODEC.encode(
                                     SecretBundleRow.key(bundle.row().id()),
-                                    SecretEventCodec.type(event),
                                     new Owner(
                                             bundle.row().orgId(),
                                             bundle.row().projectId(),
                                             bundle.row().appId(),
                                             bundle.row().envId()),
-                                    SecretEventCodec.payload(event)));
+                                    event));
                     ids.forEach(id -> vault.shred(draft, id));
                 }));
     }

@@ -6,9 +6,6 @@ import java.util.List;
 sealed interface SecretState {
     record Absent() implements SecretState {}
 
-    /** Created but without a version. This state exists only between two events of one batch. */
-    record Empty() implements SecretState {}
-
     record Current(String versionId, int number, String cause, String fingerprint, List<String> keys)
             implements SecretState {
         public Current {

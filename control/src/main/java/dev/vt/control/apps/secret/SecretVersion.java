@@ -37,7 +37,7 @@ public record SecretVersion(
                 row.getInt("number"),
                 row.getString("cause"),
                 row.getString("data_fingerprint"),
-                SecretEventCodec.strings(Json.parse(row.getString("keys"))),
+                List.of(Json.convert(Json.parse(row.getString("keys")), String[].class)),
                 AggregateRow.instant(row, "created_at"),
                 row.getBoolean("shredded"));
     }

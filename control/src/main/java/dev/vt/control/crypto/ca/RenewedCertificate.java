@@ -1,7 +1,7 @@
 package dev.vt.control.crypto.ca;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.vt.control.framework.json.Schema.Text;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -15,27 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param previous the fingerprint of the previous certificate
  * @param previousUntil until when the previous certificate is still accepted
  */
-public record RenewedCertificate(String fingerprint, Instant notAfter, String previous, Instant previousUntil) {
+public record RenewedCertificate(
+        @Text(max = 80) String fingerprint,
+        @Text(max = 32) Instant notAfter,
+
+        @JsonProperty("previous_fingerprint") @Text(max = 80)
+        String previous,
+
+        @Text(max = 32) Instant previousUntil) {
     /** The columns that a view of nodes or edges needs in addition to {@code cert_fingerprint}. */
     public static final List<String> COLUMNS = List.of(
             "cert_not_after text COLLATE \"C\"",
             "cert_previous text COLLATE \"C\"",
             "cert_previous_until text COLLATE \"C\"");
-
-    public static RenewedCertificate parse(JsonNode payload) {
-        return new RenewedCertificate(
-                payload.path("fingerprint").asText(),
-                Instant.parse(payload.path("not_after").asText()),
-                payload.path("previous_fingerprint").asText(),
-                Instant.parse(payload.path("previous_until").asText()));
-    }
-
-    public void write(ObjectNode payload) {
-        payload.put("fingerprint", fingerprint)
-                .put("not_after", notAfter.toString())
-                .put("previous_fingerprint", previous)
-                .put("previous_until", previousUntil.toString());
-    }
 
     /** Sets the certificate columns in the member's view row. */
     public void write(Map<String, @Nullable Object> row) {

@@ -51,7 +51,7 @@ final class AutoRollback implements Reconciler {
 
     @Override
     public boolean wakesOn(String eventType) {
-        return eventType.equals(DeployEventCodec.STATUS_CHANGED);
+        return eventType.equals(DeployEvent.STATUS_CHANGED);
     }
 
     @Override

@@ -42,14 +42,17 @@ public record Deploy(
 
     public static Deploy of(ResultSet row) throws SQLException {
         String gate = row.getString("gate");
+        SortedMap<String, String> previous = new TreeMap<>();
+        Json.parse(row.getString("previous"))
+                .forEachEntry((process, release) -> previous.put(process, release.asText()));
         return new Deploy(
                 AggregateRow.of(row),
                 row.getString("kind"),
                 row.getString("release_id"),
-                DeployEventCodec.strings(Json.parse(row.getString("process_types"))),
+                List.of(Json.convert(Json.parse(row.getString("process_types")), String[].class)),
                 row.getString("strategy"),
                 row.getString("plan_hash"),
-                DeployEventCodec.previous(Json.parse(row.getString("previous"))),
+                previous,
                 DeployStatus.of(row.getString("status")),
                 row.getString("reason_code"),
                 row.getString("detail"),

@@ -120,11 +120,4 @@ final class DeployDecider {
                 .withHint("vt deploy --allow-destructive")
                 .withDetails(Map.of("changes", removed));
     }
-
-    static DeployState evolve(DeployState state, DeployEvent event) {
-        return switch (event) {
-            case DeployEvent.Created created -> new DeployState.Started(DeployStatus.QUEUED);
-            case DeployEvent.StatusChanged changed -> new DeployState.Started(changed.status());
-        };
-    }
 }

@@ -1,5 +1,13 @@
 package dev.vt.control.deploy.rollout;
 
+import dev.vt.control.framework.json.Schema.Id;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.json.Schema.ShortName;
+import dev.vt.control.framework.json.Schema.Size;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -7,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The events of a deploy. */
 sealed interface DeployEvent {
+    EventCodec<DeployEvent> CODEC = EventCodec.of(DeployEvent.class, "deploy");
+
+    String STATUS_CHANGED = "deploy.status_changed";
+
     /**
      * @param kind {@code deploy} or {@code rollback}
      * @param processTypes all affected process types, including removed ones; sorted
@@ -14,13 +26,14 @@ sealed interface DeployEvent {
      * @param previous the previous release of each process type that had one
      * @param gate null if the deploy applied its plan in the same batch
      */
+    @EventType("deploy.created")
     record Created(
-            String kind,
-            String releaseId,
-            List<String> processTypes,
-            String strategy,
-            String planHash,
-            SortedMap<String, String> previous,
+            @OneOf({"deploy", "rollback"}) String kind,
+            @Ref("release_id") @Id("rel") String releaseId,
+            @Size(min = 1) List<@Ref("process_type") @ShortName String> processTypes,
+            @OneOf({"rolling", "replace", "mixed"}) String strategy,
+            @Text(pattern = "^sha256:[0-9a-f]{64}$") String planHash,
+            SortedMap<@ShortName String, @Ref("release_id") @Id("rel") String> previous,
             @Nullable DeployGate gate)
             implements DeployEvent {
         public Created {
@@ -29,9 +42,11 @@ sealed interface DeployEvent {
         }
     }
 
+    @EventType(STATUS_CHANGED)
     record StatusChanged(
             DeployStatus status,
-            @Nullable String reasonCode,
-            @Nullable String detail,
-            @Nullable String message) implements DeployEvent {}
+            @Text(max = 200) @Nullable String reasonCode,
+            @Text(max = 1000) @Nullable String detail,
+            @Text(max = 1000) @Nullable String message)
+            implements DeployEvent {}
 }

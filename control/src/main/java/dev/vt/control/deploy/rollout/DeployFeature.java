@@ -60,7 +60,7 @@ public final class DeployFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(DeployFeature.class, "deploy.events.json");
+        DeployEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -65,7 +65,7 @@ final class DeployProjection implements Projection {
                             event.payload().path("deploy_id").asText());
             return;
         }
-        switch (DeployEventCodec.parse(event.type(), event.payload())) {
+        switch (DeployEvent.CODEC.parse(event)) {
             case DeployEvent.Created created -> {
                 Map<String, @Nullable Object> columns = new TreeMap<>();
                 columns.put("kind", created.kind());

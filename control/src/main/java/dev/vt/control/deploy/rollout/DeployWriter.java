@@ -14,7 +14,6 @@ import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.network.route.Routes;
 import dev.vt.control.storage.volume.Volumes;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -188,11 +187,8 @@ final class DeployWriter {
                                 request.allowDestructive(),
                                 gate),
                         facts),
-                event -> new NewEvent(
-                                Deploy.key(id),
-                                DeployEventCodec.type(event),
-                                env.owner(),
-                                DeployEventCodec.payload(event))
+                event -> DeployEvent.CODEC
+                        .encode(Deploy.key(id), env.owner(), event)
                         .correlatedWith(id));
         if (!started) {
             newest.ifPresent(deploy -> draft.id("deploy", deploy.id()).resource(deploy.id()));

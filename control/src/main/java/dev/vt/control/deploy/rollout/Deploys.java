@@ -4,7 +4,6 @@ import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.kernel.ProblemException;
 import java.util.List;
 import java.util.Optional;
@@ -92,11 +91,8 @@ public final class Deploys {
         boolean changed = draft.decided(
                 DeployDecider.decide(
                         deploy.state(), new DeployCommand.ChangeStatus(status, reasonCode, null, message), NO_FACTS),
-                event -> new NewEvent(
-                                deploy.key(),
-                                DeployEventCodec.type(event),
-                                deploy.owner(),
-                                DeployEventCodec.payload(event))
+                event -> DeployEvent.CODEC
+                        .encode(deploy.key(), deploy.owner(), event)
                         .correlatedWith(deploy.id()));
         if (changed) {
             draft.expect(deploy.key(), deploy.row().resourceVersion());

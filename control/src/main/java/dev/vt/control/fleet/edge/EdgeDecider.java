@@ -53,15 +53,4 @@ final class EdgeDecider {
             case ENROLLED -> false;
         };
     }
-
-    static EdgeState evolve(EdgeState state, EdgeEvent event) {
-        return switch (event) {
-            case EdgeEvent.Enrolled enrolled ->
-                new EdgeState.Member(enrolled.awaited() ? Admission.ENROLLED : Admission.ACTIVE);
-            case EdgeEvent.StateChanged(Admission admission, var reason) -> new EdgeState.Member(admission);
-            case EdgeEvent.RouteStatusChanged changed -> state;
-            case EdgeEvent.CertificateRenewed renewed -> state;
-            case EdgeEvent.ConfigRejected rejected -> state;
-        };
-    }
 }

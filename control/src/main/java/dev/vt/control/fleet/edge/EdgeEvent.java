@@ -1,27 +1,58 @@
 package dev.vt.control.fleet.edge;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.vt.control.crypto.ca.RenewedCertificate;
+import dev.vt.control.fleet.edge.EdgeState.Admission;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The events of an edge. */
 sealed interface EdgeEvent {
+    EventCodec<EdgeEvent> CODEC = EventCodec.of(EdgeEvent.class, "edge");
+
     /**
      * @param awaited whether the edge becomes active only on its first connection; absent in events of older versions
      */
-    record Enrolled(String name, List<String> addresses, String certFingerprint, boolean awaited) implements EdgeEvent {
+    @EventType(value = "edge.enrolled", handWrittenSchema = true)
+    record Enrolled(
+            String name,
+            List<String> addresses,
+            String certFingerprint,
+            @OmitEmpty boolean awaited) implements EdgeEvent {
         public Enrolled {
             addresses = List.copyOf(addresses);
         }
     }
 
-    record StateChanged(EdgeState.Admission state, @Nullable String reasonCode) implements EdgeEvent {}
+    @EventType("edge.state_changed")
+    record StateChanged(
+            @OneOf({"active", "draining", "disabled", "revoked"})
+            Admission state,
 
-    /** @param status {@code bound} or {@code failed} */
+            @JsonInclude(NON_EMPTY) @Text(max = 64) @Nullable
+            String reasonCode)
+            implements EdgeEvent {}
+
+    @EventType("edge.route_status_changed")
     record RouteStatusChanged(
-            String routeId, String status, @Nullable String reasonCode) implements EdgeEvent {}
+            @Text(max = 64) String routeId,
+            @OneOf({"bound", "failed"}) String status,
 
-    record CertificateRenewed(RenewedCertificate certificate) implements EdgeEvent {}
+            @JsonInclude(NON_EMPTY) @Text(max = 64) @Nullable
+            String reasonCode)
+            implements EdgeEvent {}
 
-    record ConfigRejected(String reasonCode) implements EdgeEvent {}
+    @EventType("edge.certificate_renewed")
+    record CertificateRenewed(@JsonUnwrapped RenewedCertificate certificate) implements EdgeEvent {}
+
+    @EventType("edge.config_rejected")
+    record ConfigRejected(@Text(max = 64) String reasonCode) implements EdgeEvent {}
 }

@@ -42,6 +42,6 @@ public final class EdgeFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(EdgeFeature.class, "edge.events.json");
+        EdgeEvent.CODEC.register(schemas);
     }
 }

@@ -66,7 +66,7 @@ final class EdgeProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (EdgeEventCodec.parse(event.type(), event.payload())) {
+        switch (EdgeEvent.CODEC.parse(event)) {
             case EdgeEvent.Enrolled(String name, List<String> addresses, String fingerprint, boolean awaited) ->
                 TABLE.insert(
                         tx,

@@ -146,6 +146,6 @@ public final class Edges {
     }
 
     static NewEvent encode(String edgeId, EdgeEvent event) {
-        return new NewEvent(Edge.key(edgeId), EdgeEventCodec.type(event), Owner.NONE, EdgeEventCodec.payload(event));
+        return EdgeEvent.CODEC.encode(Edge.key(edgeId), Owner.NONE, event);
     }
 }

@@ -55,12 +55,4 @@ final class EnrollmentDecider {
         return Problem.of(ErrorCode.TOKEN_INVALID, "the enrollment token is not valid")
                 .withHint("ask an operator for a new one: vt tokens create");
     }
-
-    static EnrollmentState evolve(EnrollmentEvent event) {
-        return switch (event) {
-            case EnrollmentEvent.Created created -> new EnrollmentState.Open(created.kind(), created.expiresAt());
-            case EnrollmentEvent.Consumed(String byId) -> new EnrollmentState.Consumed(byId);
-            case EnrollmentEvent.Revoked revoked -> new EnrollmentState.Revoked();
-        };
-    }
 }

@@ -36,6 +36,6 @@ public final class EnrollmentFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(EnrollmentFeature.class, "enrollment_token.events.json");
+        EnrollmentEvent.CODEC.register(schemas);
     }
 }

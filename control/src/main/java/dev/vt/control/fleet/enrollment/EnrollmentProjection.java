@@ -49,7 +49,7 @@ final class EnrollmentProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (EnrollmentEventCodec.parse(event.type(), event.payload())) {
+        switch (EnrollmentEvent.CODEC.parse(event)) {
             case EnrollmentEvent.Created(MemberKind kind, var expiresAt, var labels) ->
                 TABLE.insert(
                         tx,

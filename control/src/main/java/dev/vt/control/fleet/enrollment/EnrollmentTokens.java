@@ -67,10 +67,6 @@ final class EnrollmentTokens {
     }
 
     static NewEvent encode(String id, EnrollmentEvent event) {
-        return new NewEvent(
-                EnrollmentToken.key(id),
-                EnrollmentEventCodec.type(event),
-                Owner.NONE,
-                EnrollmentEventCodec.payload(event));
+        return EnrollmentEvent.CODEC.encode(EnrollmentToken.key(id), Owner.NONE, event);
     }
 }

@@ -27,12 +27,4 @@ public record NodeCapacity(long cpuMillis, long memoryBytes, long diskBytes) {
                 .put("memory_bytes", memoryBytes)
                 .put("disk_bytes", diskBytes);
     }
-
-    /** @param allocatable as in {@code node.capacity_updated} */
-    public static NodeCapacity parse(JsonNode allocatable) {
-        return new NodeCapacity(
-                allocatable.path("cpu_millis").asLong(),
-                allocatable.path("memory_bytes").asLong(),
-                allocatable.path("disk_bytes").asLong());
-    }
 }

@@ -136,7 +136,7 @@ final class NodeDecider {
         }
         List<NodeEvent> events = new ArrayList<>();
         if (!member.inventory().equals(inventory)) {
-            events.add(new NodeEvent.CapacityUpdated(NodeCapacity.of(inventory), inventory));
+            events.add(new NodeEvent.CapacityUpdated(NodeCapacity.of(inventory), Map.of(), inventory));
         }
         if (!member.agentVersion().equals(agentVersion)) {
             events.add(new NodeEvent.Upgraded(agentVersion));
@@ -164,35 +164,5 @@ final class NodeDecider {
         return member.health() == Health.OFFLINE
                 ? Decision.accept(new NodeEvent.Fenced(confirmedBy))
                 : Decision.refuse(ErrorCode.INVALID_STATE, "only a node that is offline can be fenced");
-    }
-
-    static NodeState evolve(NodeState state, NodeEvent event) {
-        if (event instanceof NodeEvent.Enrolled e) {
-            return new NodeState.Member(
-                    Admission.ENROLLED,
-                    Health.OFFLINE,
-                    e.inventory(),
-                    e.agentVersion(),
-                    e.labels(),
-                    false,
-                    new OverlayKey(e.wireguardPublicKey(), 1, 1, null, null, Instant.EPOCH));
-        }
-        if (!(state instanceof NodeState.Member member)) {
-            throw new IllegalStateException("an event of a node that was never enrolled");
-        }
-        return switch (event) {
-            case NodeEvent.Enrolled enrolled -> throw new IllegalStateException("handled above");
-            case NodeEvent.StateChanged changed -> member.with(changed.state(), changed.health());
-            case NodeEvent.CapacityUpdated(var allocatable, var inventory) -> member.withInventory(inventory);
-            case NodeEvent.LabelsSet(var labels) -> member.withLabels(labels);
-            case NodeEvent.Fenced fenced -> member.withFenced();
-            case NodeEvent.CertificateRenewed renewed -> member;
-            case NodeEvent.Upgraded(var version) -> member.withAgentVersion(version);
-            case NodeEvent.OverlayKeyRequested(int generation) ->
-                member.withOverlayKey(member.overlayKey().requested(generation));
-            case NodeEvent.OverlayKeyActivated(String key, int generation, Instant at) ->
-                member.withOverlayKey(member.overlayKey().activated(key, generation, at));
-            case NodeEvent.Deleted deleted -> new NodeState.Gone();
-        };
     }
 }

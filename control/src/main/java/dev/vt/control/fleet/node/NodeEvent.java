@@ -1,7 +1,17 @@
 package dev.vt.control.fleet.node;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.crypto.ca.RenewedCertificate;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -9,16 +19,22 @@ import org.jspecify.annotations.Nullable;
 
 /** The events of a node. */
 public sealed interface NodeEvent {
+    EventCodec<NodeEvent> CODEC = EventCodec.of(NodeEvent.class, "node");
+
+    String STATE_CHANGED = "node.state_changed";
+    String DELETED = "node.deleted";
+
     /**
      * @param overlayIpv6 the node's own address, whose last group is the node's ordinal
      * @param underlay the addresses at which peers can reach the node
      * @param inventory a {@link dev.vt.api.node.Inventory} as JSON
      */
+    @EventType(value = "node.enrolled", handWrittenSchema = true)
     record Enrolled(
             String name,
             String tokenId,
             Map<String, String> labels,
-            @Nullable String wireguardPublicKey,
+            @JsonInclude(NON_EMPTY) @Nullable String wireguardPublicKey,
             String certFingerprint,
             String overlayIpv6,
             List<String> underlay,
@@ -35,35 +51,55 @@ public sealed interface NodeEvent {
      * @param signals evidence for operators: {@code silent_s}, {@code link}, {@code forced}
      * @param detail the reason, as free text
      */
+    @EventType(value = STATE_CHANGED, handWrittenSchema = true)
     record StateChanged(
             NodeState.Admission state,
             NodeState.Health health,
             ObjectNode signals,
-            @Nullable String reasonCode,
-            @Nullable String detail)
+            @JsonInclude(NON_EMPTY) @Nullable String reasonCode,
+            @JsonInclude(NON_EMPTY) @Nullable String detail)
             implements NodeEvent {}
 
-    record CapacityUpdated(NodeCapacity allocatable, ObjectNode inventory) implements NodeEvent {}
+    /** @param reserved always empty, but required by the schema */
+    @EventType(value = "node.capacity_updated", handWrittenSchema = true)
+    record CapacityUpdated(NodeCapacity allocatable, Map<String, Long> reserved, ObjectNode inventory)
+            implements NodeEvent {
+        public CapacityUpdated {
+            reserved = Map.copyOf(reserved);
+        }
+    }
 
-    record LabelsSet(Map<String, String> labels) implements NodeEvent {
+    @EventType("node.labels_set")
+    record LabelsSet(@Ref("labels") Map<String, @Text(max = 128) String> labels) implements NodeEvent {
         public LabelsSet {
             labels = Map.copyOf(labels);
         }
     }
 
     /** @param confirmedBy the actor who confirmed that the machine runs nothing */
-    record Fenced(String confirmedBy) implements NodeEvent {}
+    @EventType("node.fenced")
+    record Fenced(@Text(max = 64) String confirmedBy) implements NodeEvent {}
 
-    record CertificateRenewed(RenewedCertificate certificate) implements NodeEvent {}
+    @EventType("node.certificate_renewed")
+    record CertificateRenewed(@JsonUnwrapped RenewedCertificate certificate) implements NodeEvent {}
 
-    record Upgraded(String agentVersion) implements NodeEvent {}
+    @EventType("node.upgraded")
+    record Upgraded(@Text(max = 64) String agentVersion) implements NodeEvent {}
 
     /** The node is asked to generate a new WireGuard key. */
-    record OverlayKeyRequested(int generation) implements NodeEvent {}
+    @EventType("node.overlay_key_requested")
+    record OverlayKeyRequested(
+            @JsonProperty("key_generation") @Range(min = 2) int generation) implements NodeEvent {}
 
     /** The node has generated the key, and all peers use it from {@code activateAt} on. */
-    record OverlayKeyActivated(String publicKey, int generation, Instant activateAt) implements NodeEvent {}
+    @EventType("node.overlay_key_activated")
+    record OverlayKeyActivated(
+            @Text(max = 64) String publicKey,
+            @JsonProperty("key_generation") @Range(min = 2) int generation,
+            @Text(max = 32) Instant activateAt)
+            implements NodeEvent {}
 
     /** @param forced whether the node still had instances or volumes, which are lost */
+    @EventType(DELETED)
     record Deleted(boolean forced) implements NodeEvent {}
 }

@@ -57,7 +57,7 @@ public final class NodeFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(NodeFeature.class, "node.events.json");
+        NodeEvent.CODEC.register(schemas);
     }
 
     @Override

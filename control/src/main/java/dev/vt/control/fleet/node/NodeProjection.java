@@ -10,7 +10,6 @@ import dev.vt.kernel.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
@@ -20,17 +19,6 @@ import org.jspecify.annotations.Nullable;
  * documents have equal bytes.
  */
 final class NodeProjection implements Projection {
-    private static final Set<String> TYPES = Set.of(
-            NodeEventCodec.ENROLLED,
-            NodeEventCodec.STATE_CHANGED,
-            NodeEventCodec.CAPACITY_UPDATED,
-            NodeEventCodec.LABELS_SET,
-            NodeEventCodec.FENCED,
-            NodeEventCodec.CERTIFICATE_RENEWED,
-            NodeEventCodec.UPGRADED,
-            NodeEventCodec.OVERLAY_KEY_REQUESTED,
-            NodeEventCodec.OVERLAY_KEY_ACTIVATED,
-            NodeEventCodec.DELETED);
 
     private static final AggregateTable TABLE = AggregateTable.of(
                     "nodes",
@@ -83,13 +71,13 @@ final class NodeProjection implements Projection {
 
     @Override
     public boolean handles(String eventType) {
-        return TYPES.contains(eventType);
+        return NodeEvent.CODEC.knows(eventType);
     }
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
         Map<String, @Nullable Object> row = new TreeMap<>();
-        switch (NodeEventCodec.parse(event.type(), event.payload())) {
+        switch (NodeEvent.CODEC.parse(event)) {
             case NodeEvent.Enrolled enrolled -> {
                 enroll(row, enrolled);
                 row.put("overlay_key_since", event.occurredAt());
@@ -110,7 +98,8 @@ final class NodeProjection implements Projection {
                     row.put("fenced", false);
                 }
             }
-            case NodeEvent.CapacityUpdated(var allocatable, var inventory) -> putInventory(row, inventory, allocatable);
+            case NodeEvent.CapacityUpdated(var allocatable, var reserved, var inventory) ->
+                putInventory(row, inventory, allocatable);
             case NodeEvent.LabelsSet(var labels) -> row.put("labels", CanonicalJson.text(Json.toTree(labels)));
             case NodeEvent.Fenced fenced -> row.put("fenced", true);
             case NodeEvent.CertificateRenewed(RenewedCertificate certificate) -> certificate.write(row);

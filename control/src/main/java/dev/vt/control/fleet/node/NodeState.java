@@ -27,31 +27,6 @@ public sealed interface NodeState {
         public Member {
             labels = Map.copyOf(labels);
         }
-
-        Member with(Admission newAdmission, Health newHealth) {
-            boolean stillFenced = fenced && newHealth == Health.OFFLINE;
-            return new Member(newAdmission, newHealth, inventory, agentVersion, labels, stillFenced, overlayKey);
-        }
-
-        Member withInventory(JsonNode newInventory) {
-            return new Member(admission, health, newInventory, agentVersion, labels, fenced, overlayKey);
-        }
-
-        Member withAgentVersion(String newVersion) {
-            return new Member(admission, health, inventory, newVersion, labels, fenced, overlayKey);
-        }
-
-        Member withLabels(Map<String, String> newLabels) {
-            return new Member(admission, health, inventory, agentVersion, newLabels, fenced, overlayKey);
-        }
-
-        Member withFenced() {
-            return new Member(admission, health, inventory, agentVersion, labels, true, overlayKey);
-        }
-
-        Member withOverlayKey(OverlayKey newKey) {
-            return new Member(admission, health, inventory, agentVersion, labels, fenced, newKey);
-        }
     }
 
     /** The administrative state, which operators set. */

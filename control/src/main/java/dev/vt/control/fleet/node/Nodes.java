@@ -177,7 +177,7 @@ public final class Nodes {
     }
 
     static NewEvent encode(String nodeId, NodeEvent event) {
-        return new NewEvent(Node.key(nodeId), NodeEventCodec.type(event), Owner.NONE, NodeEventCodec.payload(event));
+        return NodeEvent.CODEC.encode(Node.key(nodeId), Owner.NONE, event);
     }
 
     /** Returns the nodes with these ids, including deleted ones. */

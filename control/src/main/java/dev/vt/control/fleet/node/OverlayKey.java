@@ -20,8 +20,6 @@ public record OverlayKey(
         @Nullable String previousKey,
         @Nullable Instant switchAt,
         Instant since) {
-    /** The value for a node without a key. */
-    static final OverlayKey NONE = new OverlayKey(null, 1, 1, null, null, Instant.EPOCH);
 
     boolean isWanted() {
         return wantedGeneration > generation;
@@ -30,13 +28,5 @@ public record OverlayKey(
     /** Whether a rotation is in progress. */
     boolean isChanging(Instant now) {
         return isWanted() || (switchAt != null && now.isBefore(switchAt));
-    }
-
-    OverlayKey requested(int newGeneration) {
-        return new OverlayKey(publicKey, generation, newGeneration, previousKey, switchAt, since);
-    }
-
-    OverlayKey activated(String newKey, int newGeneration, Instant at) {
-        return new OverlayKey(newKey, newGeneration, newGeneration, publicKey, at, at);
     }
 }

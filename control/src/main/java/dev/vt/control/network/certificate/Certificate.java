@@ -1,5 +1,6 @@
 package dev.vt.control.network.certificate;
 
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.network.route.Route;
@@ -26,7 +27,7 @@ record Certificate(AggregateRow row, String hostname, CertificateState state, lo
         return new Certificate(
                 AggregateRow.of(row),
                 row.getString("hostname"),
-                CertificateEventCodec.read(Json.parse(row.getString("state")), CertificateState.class),
+                RecordJson.read(Json.parse(row.getString("state")), CertificateState.class),
                 row.getLong("revision"),
                 row.getLong("first_revision"));
     }
@@ -72,11 +73,8 @@ record Certificate(AggregateRow row, String hostname, CertificateState state, lo
     }
 
     NewEvent encode(CertificateEvent event) {
-        return new NewEvent(
-                key(),
-                CertificateEventCodec.type(event),
-                new Owner(row.orgId(), row.projectId(), row.appId(), row.envId()),
-                CertificateEventCodec.json(event));
+        return CertificateEvent.CODEC.encode(
+                key(), new Owner(row.orgId(), row.projectId(), row.appId(), row.envId()), event);
     }
 
     /** Adds the certificate of a route's hostname to a draft. The result can take further events in the same draft. */

@@ -79,7 +79,7 @@ public final class CertificateFeature implements Feature, RouteCertificates {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(CertificateFeature.class, "certificate.events.json");
+        CertificateEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ListQuery;
@@ -196,7 +197,7 @@ final class CertificateHandlers {
                 policy.issuer(certificate.hostname()),
                 EdgeDelivery.recipients(handle, certificate),
                 clock.instant());
-        return certificate.row().json().setAll(CertificateEventCodec.json(status));
+        return certificate.row().json().setAll(RecordJson.write(status));
     }
 
     private Env env(Call call) {

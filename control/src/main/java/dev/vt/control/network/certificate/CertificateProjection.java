@@ -1,5 +1,6 @@
 package dev.vt.control.network.certificate;
 
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
@@ -49,7 +50,7 @@ final class CertificateProjection implements Projection {
 
     @Override
     public void apply(StoredEvent stored, Handle tx) {
-        CertificateEvent event = CertificateEventCodec.parse(stored.type(), stored.payload());
+        CertificateEvent event = CertificateEvent.CODEC.parse(stored);
         if (event instanceof CertificateEvent.Created(String hostname)) {
             TABLE.insert(
                     tx,
@@ -88,6 +89,6 @@ final class CertificateProjection implements Projection {
     }
 
     private static String text(CertificateState state) {
-        return CanonicalJson.text(CertificateEventCodec.json(state));
+        return CanonicalJson.text(RecordJson.write(state));
     }
 }

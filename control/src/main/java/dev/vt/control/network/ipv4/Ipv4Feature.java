@@ -5,23 +5,24 @@ import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
-import dev.vt.control.network.route.Routes;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Registers the endpoints, events and view of IPv4 addresses. */
 public final class Ipv4Feature implements Feature {
     private final Ipv4Handlers handlers;
 
+    /** @param dependentRoutes returns the names of the routes that require an environment's address, given its id */
     public Ipv4Feature(
             Mutations mutations,
             Envs envs,
             Ipv4Addresses addresses,
-            Routes routes,
+            Function<String, List<String>> dependentRoutes,
             Supplier<ClusterConfig.Network> config) {
-        this.handlers = new Ipv4Handlers(mutations, envs, addresses, routes, config);
+        this.handlers = new Ipv4Handlers(mutations, envs, addresses, dependentRoutes, config);
     }
 
     @Override

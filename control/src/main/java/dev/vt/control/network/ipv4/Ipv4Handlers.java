@@ -15,7 +15,6 @@ import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
 import dev.vt.control.network.ipv4.Ipv4Addresses.Allocation;
-import dev.vt.control.network.route.Routes;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The HTTP endpoints that allocate and release an environment's IPv4 address. */
@@ -35,19 +35,19 @@ final class Ipv4Handlers {
     private final Mutations mutations;
     private final Envs envs;
     private final Ipv4Addresses addresses;
-    private final Routes routes;
+    private final Function<String, List<String>> dependentRoutes;
     private final Supplier<ClusterConfig.Network> config;
 
     Ipv4Handlers(
             Mutations mutations,
             Envs envs,
             Ipv4Addresses addresses,
-            Routes routes,
+            Function<String, List<String>> dependentRoutes,
             Supplier<ClusterConfig.Network> config) {
         this.mutations = mutations;
         this.envs = envs;
         this.addresses = addresses;
-        this.routes = routes;
+        this.dependentRoutes = dependentRoutes;
         this.config = config;
     }
 
@@ -113,10 +113,7 @@ final class Ipv4Handlers {
                     if (held == null) {
                         return;
                     }
-                    List<String> users = routes.of(env.id()).stream()
-                            .filter(route -> route.definition().ipv4().equals("required"))
-                            .map(route -> route.definition().name())
-                            .toList();
+                    List<String> users = dependentRoutes.apply(env.id());
                     if (!users.isEmpty() && !forced) {
                         draft.refuse(Problem.of(
                                         ErrorCode.IPV4_IN_USE, "routes need the address: " + String.join(", ", users))

@@ -12,7 +12,7 @@ import dev.vt.api.proto.ToNode;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Inventories;
-import dev.vt.control.fleet.node.NodeEventCodec;
+import dev.vt.control.fleet.node.NodeEvent;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
@@ -115,12 +115,12 @@ final class NodeStreams implements NodeLinks {
                     "env.log_redaction_set",
                     "secret_bundle.version_set" ->
                 streams.values().forEach(stream -> stream.sender().snapshotDue());
-            case NodeEventCodec.STATE_CHANGED -> {
+            case NodeEvent.STATE_CHANGED -> {
                 if (event.payload().path("state").asText().equals("revoked")) {
                     end(event.aggregate().id(), "forbidden: the node is revoked");
                 }
             }
-            case NodeEventCodec.DELETED -> end(event.aggregate().id(), "forbidden: the node was deleted");
+            case NodeEvent.DELETED -> end(event.aggregate().id(), "forbidden: the node was deleted");
             default -> onStorageEvent(event);
         }
         Sources.Networks.AffectedNodes affected = networks.affected(event);

@@ -13,6 +13,7 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -55,12 +56,36 @@ class RepositoryDeciderTest {
         return ((Decision.Refused<RepositoryEvent>) decision).problem().code();
     }
 
+    /** An in-memory model of the projection, for the property tests. */
     private static RepositoryState after(RepositoryState state, List<RepositoryEvent> events) {
-        RepositoryState out = state;
-        for (RepositoryEvent event : events) {
-            out = RepositoryDecider.evolve(out, event);
+        Map<OciDigest, PushedManifest> manifests = new HashMap<>();
+        Map<String, OciDigest> tags = new HashMap<>();
+        if (state instanceof RepositoryState.Present present) {
+            manifests.putAll(present.manifests());
+            tags.putAll(present.tags());
         }
-        return out;
+        for (RepositoryEvent event : events) {
+            switch (event) {
+                case RepositoryEvent.Created _ -> {}
+                case RepositoryEvent.ManifestPushed pushed -> {
+                    PushedManifest manifest = Stream.of(A, B, manifest("c"))
+                            .filter(each -> RepositoryEvent.ManifestPushed.of(each, pushed.tag())
+                                    .equals(pushed))
+                            .findFirst()
+                            .orElseThrow();
+                    manifests.put(manifest.digest(), manifest);
+                    if (pushed.tag() != null) {
+                        tags.put(pushed.tag(), manifest.digest());
+                    }
+                }
+                case RepositoryEvent.TagDeleted(var tag) -> tags.remove(tag);
+                case RepositoryEvent.ManifestDeleted(var digest) -> {
+                    manifests.remove(OciDigest.parse(digest));
+                    tags.values().removeIf(OciDigest.parse(digest)::equals);
+                }
+            }
+        }
+        return new RepositoryState.Present(manifests, tags);
     }
 
     @Test
@@ -69,7 +94,7 @@ class RepositoryDeciderTest {
         RepositoryState tagged = new RepositoryState.Present(Map.of(A.digest(), A), Map.of("v1", A.digest()));
 
         assertThat(accepted(ABSENT, push))
-                .containsExactly(new RepositoryEvent.Created("acme/web"), new RepositoryEvent.ManifestPushed(A, "v1"));
+                .containsExactly(new RepositoryEvent.Created("acme/web"), RepositoryEvent.ManifestPushed.of(A, "v1"));
         assertThat(refused(ABSENT, new RepositoryCommand.DeleteTag("v1"))).isEqualTo(ErrorCode.NOT_FOUND);
         assertThat(refused(ABSENT, new RepositoryCommand.DeleteManifest(A.digest())))
                 .isEqualTo(ErrorCode.NOT_FOUND);
@@ -77,14 +102,14 @@ class RepositoryDeciderTest {
         assertThat(accepted(tagged, new RepositoryCommand.Push("acme/web", A, null)))
                 .isEmpty();
         assertThat(accepted(tagged, new RepositoryCommand.Push("acme/web", A, "v2")))
-                .containsExactly(new RepositoryEvent.ManifestPushed(A, "v2"));
+                .containsExactly(RepositoryEvent.ManifestPushed.of(A, "v2"));
         assertThat(accepted(tagged, new RepositoryCommand.Push("acme/web", B, "v1")))
-                .containsExactly(new RepositoryEvent.ManifestPushed(B, "v1"));
+                .containsExactly(RepositoryEvent.ManifestPushed.of(B, "v1"));
         assertThat(accepted(tagged, new RepositoryCommand.DeleteTag("v1")))
                 .containsExactly(new RepositoryEvent.TagDeleted("v1"));
         assertThat(refused(tagged, new RepositoryCommand.DeleteTag("v2"))).isEqualTo(ErrorCode.NOT_FOUND);
         assertThat(accepted(tagged, new RepositoryCommand.DeleteManifest(A.digest())))
-                .containsExactly(new RepositoryEvent.ManifestDeleted(A.digest()));
+                .containsExactly(new RepositoryEvent.ManifestDeleted(A.digest().toString()));
         assertThat(refused(tagged, new RepositoryCommand.DeleteManifest(B.digest())))
                 .isEqualTo(ErrorCode.NOT_FOUND);
     }
@@ -146,28 +171,27 @@ class RepositoryDeciderTest {
         GoldenEvents goldens = new GoldenEvents(RegistryFeature.class, "repository");
         Stream.<RepositoryEvent>of(
                         new RepositoryEvent.Created("acme/web"),
-                        new RepositoryEvent.ManifestPushed(A, "v1"),
+                        RepositoryEvent.ManifestPushed.of(A, "v1"),
                         new RepositoryEvent.TagDeleted("v1"),
-                        new RepositoryEvent.ManifestDeleted(A.digest()))
+                        new RepositoryEvent.ManifestDeleted(A.digest().toString()))
                 .forEach(event -> {
-                    String type = RepositoryEventCodec.type(event);
-                    goldens.check(type, "", read(RepositoryEventCodec.payload(event)));
-                    assertThat(RepositoryEventCodec.parse(type, goldens.read(type + "@1")))
+                    String type = RepositoryEvent.CODEC.type(event);
+                    goldens.check(type, "", read(RepositoryEvent.CODEC.payload(event)));
+                    assertThat(RepositoryEvent.CODEC.parse(type, goldens.read(type + "@1")))
                             .isEqualTo(event);
                 });
         goldens.check(
-                RepositoryEventCodec.MANIFEST_PUSHED,
+                "repository.manifest_pushed",
                 "by-digest",
-                read(RepositoryEventCodec.payload(new RepositoryEvent.ManifestPushed(B, null))));
+                read(RepositoryEvent.CODEC.payload(RepositoryEvent.ManifestPushed.of(B, null))));
         PushedManifest signature = new PushedManifest(digest("s"), MediaTypes.OCI_MANIFEST, 1, List.of(), A.digest());
         goldens.check(
-                RepositoryEventCodec.MANIFEST_PUSHED,
+                "repository.manifest_pushed",
                 "signature",
-                read(RepositoryEventCodec.payload(new RepositoryEvent.ManifestPushed(signature, null))));
-        assertThat(RepositoryEventCodec.parse(
-                        RepositoryEventCodec.MANIFEST_PUSHED,
-                        goldens.read(RepositoryEventCodec.MANIFEST_PUSHED + "@1-signature")))
-                .isEqualTo(new RepositoryEvent.ManifestPushed(signature, null));
+                read(RepositoryEvent.CODEC.payload(RepositoryEvent.ManifestPushed.of(signature, null))));
+        assertThat(RepositoryEvent.CODEC.parse(
+                        "repository.manifest_pushed", goldens.read("repository.manifest_pushed" + "@1-signature")))
+                .isEqualTo(RepositoryEvent.ManifestPushed.of(signature, null));
         goldens.checkComplete();
     }
 
@@ -183,7 +207,7 @@ class RepositoryDeciderTest {
                 .toList();
         PushedManifest largest = new PushedManifest(digest("x"), "m".repeat(255), 4 << 20, blobs, digest("y"));
         byte[] payload =
-                Json.bytes(RepositoryEventCodec.payload(new RepositoryEvent.ManifestPushed(largest, "t".repeat(128))));
+                Json.bytes(RepositoryEvent.CODEC.payload(RepositoryEvent.ManifestPushed.of(largest, "t".repeat(128))));
         assertThat(payload).hasSizeLessThan(64 << 10);
     }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
+import dev.vt.manifest.Manifest;
 import org.junit.jupiter.api.Test;
 
 class ReleaseDeciderTest {
     private static final ReleaseEvent.Created EVENT = ReleaseEventCodecTest.created();
-    private static final ReleaseCommand.Create COMMAND =
-            new ReleaseCommand.Create(EVENT.imageRef(), EVENT.image(), EVENT.manifest());
+    private static final ReleaseCommand.Create COMMAND = new ReleaseCommand.Create(
+            EVENT.imageRef(),
+            new ReleaseImage(EVENT.imageDigest(), EVENT.resolvedDigests(), EVENT.imageConfig()),
+            Manifest.ofNormalized(EVENT.manifest()));
     private static final ReleaseState ABSENT = new ReleaseState.Absent();
 
     private static Decision<ReleaseEvent> decide(ReleaseState state, ReleaseDecider.Facts facts) {
@@ -19,14 +22,11 @@ class ReleaseDeciderTest {
     @Test
     void aNewContentGetsTheNextNumber() {
         assertThat(decide(ABSENT, new ReleaseDecider.Facts(ABSENT, 12, 100))).isEqualTo(Decision.accept(EVENT));
-        assertThat(ReleaseDecider.evolve(ABSENT, EVENT))
-                .isEqualTo(new ReleaseState.Released(
-                        12, EVENT.image().digest(), EVENT.manifest().hash()));
     }
 
     @Test
     void aKnownContentIsUnchanged() {
-        ReleaseState known = ReleaseDecider.evolve(ABSENT, EVENT);
+        ReleaseState known = new ReleaseState.Released(12, EVENT.imageDigest(), EVENT.manifestHash());
         assertThat(decide(ABSENT, new ReleaseDecider.Facts(known, 13, 100))).isEqualTo(Decision.unchanged());
     }
 

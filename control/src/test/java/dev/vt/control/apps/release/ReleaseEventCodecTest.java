@@ -29,7 +29,7 @@ class ReleaseEventCodecTest {
                 "app",
                 "SIGTERM",
                 List.of("8443/tcp"));
-        return new ReleaseEvent.Created(
+        return ReleaseEvent.Created.of(
                 12,
                 "ghcr.io/acme/shop:1.4",
                 new ReleaseImage(
@@ -42,12 +42,12 @@ class ReleaseEventCodecTest {
     @Test
     void createdIsGoldenAndRoundTrips() {
         ReleaseEvent.Created event = created();
-        ObjectNode payload = ReleaseEventCodec.payload(event);
+        ObjectNode payload = ReleaseEvent.CODEC.payload(event);
 
-        EventGoldens.check(ReleaseFeature.class, "release", "created", ReleaseEventCodec.type(event), payload);
-        ReleaseEvent.Created parsed = (ReleaseEvent.Created)
-                ReleaseEventCodec.parse(ReleaseEventCodec.CREATED, Json.parse(Json.bytes(payload)));
-        assertThat(ReleaseEventCodec.payload(parsed).toString()).isEqualTo(payload.toString());
-        assertThat(parsed.manifest().hash()).isEqualTo(event.manifest().hash());
+        EventGoldens.check(ReleaseFeature.class, "release", "created", ReleaseEvent.CODEC.type(event), payload);
+        ReleaseEvent.Created parsed =
+                (ReleaseEvent.Created) ReleaseEvent.CODEC.parse("release.created", Json.parse(Json.bytes(payload)));
+        assertThat(ReleaseEvent.CODEC.payload(parsed).toString()).isEqualTo(payload.toString());
+        assertThat(Manifest.ofNormalized(parsed.manifest()).hash()).isEqualTo(event.manifestHash());
     }
 }

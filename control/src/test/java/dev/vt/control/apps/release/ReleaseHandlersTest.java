@@ -117,7 +117,7 @@ class ReleaseHandlersTest {
     }
 
     @Test
-    void theSameKeyAnswersTheSameReleaseEvenIfTheTagMovedA8() {
+    void theSameKeyAnswersTheSameReleaseEvenIfTheTagMoved() {
         var body = Json.object().put("image_ref", IMAGE).put("manifest", Shop.MANIFEST);
         TestReply first = shop.client().key("release-key-1").post(shop.app() + "/releases", body);
         server.images().put(IMAGE, "two");
@@ -145,7 +145,7 @@ class ReleaseHandlersTest {
     }
 
     @Test
-    void aReleaseOfAnotherOrgIsNotFoundA3() {
+    void aReleaseOfAnotherOrgIsNotFound() {
         String release = shop.release(IMAGE, Shop.MANIFEST).id();
         String other = shop.client()
                 .post("/v1/orgs", Json.object().put("name", "other"))

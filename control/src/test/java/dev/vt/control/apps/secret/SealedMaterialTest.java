@@ -39,7 +39,7 @@ class SealedMaterialTest {
     }
 
     @Test
-    void eachFieldOfThePlaceIsAuthenticatedSE6() {
+    void eachFieldOfThePlaceIsAuthenticated() {
         for (SealedMaterial.Place other : List.of(
                 new SealedMaterial.Place("org2", "env", "sb", "sv", "fp"),
                 new SealedMaterial.Place("org", "env2", "sb", "sv", "fp"),

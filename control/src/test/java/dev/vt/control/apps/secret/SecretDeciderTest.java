@@ -18,8 +18,9 @@ class SecretDeciderTest {
 
     private static SecretState apply(SecretState state, SecretCommand command, String id) {
         if (SecretDecider.decide(state, command, id) instanceof Decision.Accepted<SecretEvent>(var events)) {
-            for (SecretEvent event : events) {
-                state = SecretDecider.evolve(state, event);
+            if (!events.isEmpty() && events.getLast() instanceof SecretEvent.VersionSet set) {
+                return new SecretState.Current(
+                        set.versionId(), set.number(), set.cause(), set.fingerprint(), set.keys());
             }
         }
         return state;

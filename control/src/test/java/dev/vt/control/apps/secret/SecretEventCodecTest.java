@@ -23,9 +23,9 @@ class SecretEventCodecTest {
     @Test
     void eventsAreGoldenAndRoundTrip() {
         EVENTS.forEach((name, event) -> {
-            var payload = SecretEventCodec.payload(event);
-            EventGoldens.check(SecretFeature.class, "secret", name, SecretEventCodec.type(event), payload);
-            assertThat(SecretEventCodec.parse(SecretEventCodec.type(event), Json.parse(Json.bytes(payload))))
+            var payload = SecretEvent.CODEC.payload(event);
+            EventGoldens.check(SecretFeature.class, "secret", name, SecretEvent.CODEC.type(event), payload);
+            assertThat(SecretEvent.CODEC.parse(SecretEvent.CODEC.type(event), Json.parse(Json.bytes(payload))))
                     .isEqualTo(event);
         });
     }

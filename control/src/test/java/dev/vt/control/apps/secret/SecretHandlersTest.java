@@ -286,7 +286,7 @@ class SecretHandlersTest {
     }
 
     @Test
-    void noColumnOfTheDatabaseHoldsAValueSE11() {
+    void noColumnOfTheDatabaseHoldsAValue() {
         shop.client().patch(secrets, set("TOKEN", CANARY));
         shop.client().put(secrets, values("TOKEN", CANARY + "-2", "BLOB", CANARY + "\n" + CANARY));
         shop.client().post(secrets + "/preview", values("TOKEN", CANARY));
@@ -299,7 +299,7 @@ class SecretHandlersTest {
     }
 
     @Test
-    void anotherMasterKeyIsNoticedAtStartSE8() {
+    void anotherMasterKeyIsNoticedAtStart() {
         var ids = Ids.uuidV7(Clock.systemUTC(), new SecureRandom());
         MasterKeyFile own = MasterKeyFile.open(server.dataDir().resolve("master.key"));
         MasterKeyFile other =

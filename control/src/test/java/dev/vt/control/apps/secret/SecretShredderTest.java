@@ -31,7 +31,7 @@ class SecretShredderTest {
      * all.
      */
     @Test
-    void valuesThatNobodyNeedsAreShreddedAndTheirEventsStay_S22() {
+    void valuesThatNobodyNeedsAreShreddedAndTheirEventsStay() {
         Shop shop = Shop.on(server);
         String secrets = shop.env() + "/secrets";
         SecretDelivery delivery = server.control().secretDelivery();

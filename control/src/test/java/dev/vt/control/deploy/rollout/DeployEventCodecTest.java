@@ -43,9 +43,9 @@ class DeployEventCodecTest {
     @Test
     void eventsAreGoldenAndRoundTrip() {
         EVENTS.forEach((name, event) -> {
-            var payload = DeployEventCodec.payload(event);
-            EventGoldens.check(DeployFeature.class, "deploy", name, DeployEventCodec.type(event), payload);
-            assertThat(DeployEventCodec.parse(DeployEventCodec.type(event), Json.parse(Json.bytes(payload))))
+            var payload = DeployEvent.CODEC.payload(event);
+            EventGoldens.check(DeployFeature.class, "deploy", name, DeployEvent.CODEC.type(event), payload);
+            assertThat(DeployEvent.CODEC.parse(DeployEvent.CODEC.type(event), Json.parse(Json.bytes(payload))))
                     .isEqualTo(event);
         });
     }

@@ -3,11 +3,13 @@ package dev.vt.control.fleet.edge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.testing.TestMember;
 import dev.vt.control.testing.TestServer;
+import dev.vt.eventlog.NewEvent;
+import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.Json;
-import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -33,7 +35,7 @@ class EdgeMonitorTest {
     }
 
     @Test
-    void anEdgeThatEnrolledAndNeverCameIsGivenUp_SC4() {
+    void anEdgeThatEnrolledAndNeverCameIsGivenUp() {
         try (TestMember silent = TestMember.enrolled(server, "edge", "e1");
                 TestMember late = TestMember.enrolled(server, "edge", "e2")) {
             assertThat(edge(silent.id()).path("state").asText()).isEqualTo("enrolled");
@@ -58,13 +60,19 @@ class EdgeMonitorTest {
 
     /** An edge whose enrollment event was written by an older version is active even if it never connected. */
     @Test
-    void oneThatWasEnrolledBeforeThereWasThisStateIsActive_S23() {
-        EdgeEvent old = EdgeEventCodec.parse(
-                EdgeEventCodec.ENROLLED,
-                Json.parse("{\"name\":\"e\",\"addresses\":[],\"cert_fingerprint\":\"ab\"}"
-                        .getBytes(StandardCharsets.UTF_8)));
-        EdgeState state = EdgeDecider.evolve(new EdgeState.Absent(), old);
-        assertThat(state).isEqualTo(new EdgeState.Member(EdgeState.Admission.ACTIVE));
+    void anEdgeEnrolledByAnOlderVersionIsActive() {
+        String old = "{\"name\":\"e\",\"addresses\":[],\"cert_fingerprint\":\"ab\"}";
+        String id = "edge_00000000000000000000000001";
+        server.control()
+                .system()
+                .asSystem(
+                        "test",
+                        draft -> draft.expect(Edge.key(id), 0)
+                                .append(new NewEvent(
+                                        Edge.key(id), "edge.enrolled", Owner.NONE, (ObjectNode) Json.parse(old))));
+
+        assertThat(edge(id).path("state").asText()).isEqualTo("active");
+        EdgeState state = new EdgeState.Member(EdgeState.Admission.ACTIVE);
         for (EdgeCommand command : List.of(new EdgeCommand.Confirm(), new EdgeCommand.GiveUp())) {
             assertThat(EdgeDecider.decide(state, command)).isEqualTo(Decision.unchanged());
         }

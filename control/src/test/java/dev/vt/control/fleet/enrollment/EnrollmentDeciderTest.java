@@ -56,8 +56,8 @@ class EnrollmentDeciderTest {
                 new EnrollmentEvent.Created(MemberKind.EDGE, NOW, Map.of("zone", "a")),
                 new EnrollmentEvent.Consumed("edge_1"),
                 new EnrollmentEvent.Revoked("operator"))) {
-            assertThat(EnrollmentEventCodec.parse(
-                            EnrollmentEventCodec.type(event), EnrollmentEventCodec.payload(event)))
+            assertThat(EnrollmentEvent.CODEC.parse(
+                            EnrollmentEvent.CODEC.type(event), EnrollmentEvent.CODEC.payload(event)))
                     .isEqualTo(event);
         }
     }

@@ -116,7 +116,7 @@ class EnrollmentTest {
     }
 
     @Test
-    void whoDidNotHearTheAnswerGetsItAgain_V1() {
+    void whoDidNotHearTheAnswerGetsItAgain() {
         String wireguard = Base64.getEncoder().encodeToString("another machine's key, 32 bytes.".getBytes(US_ASCII));
         for (String kind : List.of("node", "edge")) {
             KeyPair key = key();

@@ -133,7 +133,7 @@ class RenewalTest {
     }
 
     @Test
-    void lifeAndOverlapAreAsTheClusterIsConfigured_SC6_C4() {
+    void lifeAndOverlapAreAsTheClusterIsConfigured() {
         try (TestMember member = TestMember.enrolled(server, "node", "n1")) {
             member.hello().next();
             server.advance(DUE);

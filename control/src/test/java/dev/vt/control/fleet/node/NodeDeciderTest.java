@@ -29,6 +29,10 @@ class NodeDeciderTest {
         return new NodeState.Member(admission, health, Json.object(), "1", Map.of(), false, KEY);
     }
 
+    private static NodeState.Member memberWith(OverlayKey key) {
+        return new NodeState.Member(Admission.ACTIVE, Health.ONLINE, Json.object(), "1", Map.of(), false, key);
+    }
+
     @Test
     void everyTransitionByPeopleIsAllowedOrRefusedAsTheTableSays() {
         for (Admission from : Admission.values()) {
@@ -56,18 +60,18 @@ class NodeDeciderTest {
     }
 
     @Test
-    void onlyAnOfflineNodeIsFencedAndHearingItAgainEndsThatH3() {
+    void onlyAnOfflineNodeCanBeFenced() {
         assertThat(NodeDecider.decide(member(Admission.ACTIVE, Health.SUSPECT), new NodeCommand.Fence("usr_1")))
                 .isInstanceOf(Decision.Refused.class);
-        NodeState fenced = NodeDecider.evolve(member(Admission.ACTIVE, Health.OFFLINE), new NodeEvent.Fenced("usr_1"));
-        assertThat(((NodeState.Member) fenced).fenced()).isTrue();
-        NodeState back = NodeDecider.evolve(
-                fenced, new NodeEvent.StateChanged(Admission.ACTIVE, Health.ONLINE, Json.object(), "heartbeat", null));
-        assertThat(((NodeState.Member) back).fenced()).isFalse();
+        assertThat(NodeDecider.decide(member(Admission.ACTIVE, Health.OFFLINE), new NodeCommand.Fence("usr_1")))
+                .isEqualTo(Decision.accept(new NodeEvent.Fenced("usr_1")));
+        NodeState fenced =
+                new NodeState.Member(Admission.ACTIVE, Health.OFFLINE, Json.object(), "1", Map.of(), true, KEY);
+        assertThat(NodeDecider.decide(fenced, new NodeCommand.Fence("usr_1"))).isEqualTo(Decision.unchanged());
     }
 
     @Test
-    void aNodeGoesWithNothingOnItOrByForceOnceItIsSilent_D5() {
+    void aNodeGoesWithNothingOnItOrByForceOnceItIsSilent() {
         NodeState online = member(Admission.ACTIVE, Health.ONLINE);
         NodeState offline = member(Admission.ACTIVE, Health.OFFLINE);
 
@@ -82,10 +86,9 @@ class NodeDeciderTest {
     }
 
     @Test
-    void aDeletedNodeIsAskedNothingAndDeletedAgainWithoutHarm_D5() {
-        NodeState gone = NodeDecider.evolve(member(Admission.ACTIVE, Health.ONLINE), new NodeEvent.Deleted(false));
+    void aDeletedNodeIsAskedNothingAndDeletedAgainWithoutHarm() {
+        NodeState gone = new NodeState.Gone();
 
-        assertThat(gone).isEqualTo(new NodeState.Gone());
         assertThat(NodeDecider.decide(gone, new NodeCommand.Delete(List.of(), false)))
                 .isEqualTo(Decision.unchanged());
         assertThat(code(NodeDecider.decide(gone, new NodeCommand.Admit(Admission.ACTIVE, null, false))))
@@ -105,14 +108,18 @@ class NodeDeciderTest {
                                 Instant.parse("2030-01-02T03:04:05Z")))
                 .forEach((name, event) -> {
                     EventGoldens.check(
-                            NodeFeature.class, "node", name, NodeEventCodec.type(event), NodeEventCodec.payload(event));
-                    assertThat(NodeEventCodec.parse(NodeEventCodec.type(event), NodeEventCodec.payload(event)))
+                            NodeFeature.class,
+                            "node",
+                            name,
+                            NodeEvent.CODEC.type(event),
+                            NodeEvent.CODEC.payload(event));
+                    assertThat(NodeEvent.CODEC.parse(NodeEvent.CODEC.type(event), NodeEvent.CODEC.payload(event)))
                             .isEqualTo(event);
                 });
     }
 
     @Test
-    void oneKeyIsChangedAtATime_O12() {
+    void oneKeyIsChangedAtATime() {
         Instant now = Instant.parse("2030-01-01T00:00:00Z");
         NodeState node = member(Admission.ACTIVE, Health.ONLINE);
         NodeCommand rotate = new NodeCommand.RotateKey(now);
@@ -121,7 +128,7 @@ class NodeDeciderTest {
                 .as("no key was requested")
                 .isEqualTo(Decision.unchanged());
         assertThat(NodeDecider.decide(node, rotate)).isEqualTo(Decision.accept(new NodeEvent.OverlayKeyRequested(2)));
-        NodeState asked = NodeDecider.evolve(node, new NodeEvent.OverlayKeyRequested(2));
+        NodeState asked = memberWith(new OverlayKey("a", 1, 2, null, null, Instant.EPOCH));
         assertThat(code(NodeDecider.decide(asked, rotate))).isEqualTo(ErrorCode.ROTATION_IN_PROGRESS);
         assertThat(NodeDecider.decide(asked, new NodeCommand.ActivateKey("a", now)))
                 .as("the old one")
@@ -129,7 +136,7 @@ class NodeDeciderTest {
         NodeEvent activated = new NodeEvent.OverlayKeyActivated("b", 2, now.plusSeconds(5));
         assertThat(NodeDecider.decide(asked, new NodeCommand.ActivateKey("b", now.plusSeconds(5))))
                 .isEqualTo(Decision.accept(activated));
-        NodeState changed = NodeDecider.evolve(asked, activated);
+        NodeState changed = memberWith(new OverlayKey("b", 2, 2, "a", now.plusSeconds(5), now));
         assertThat(code(NodeDecider.decide(changed, rotate))).isEqualTo(ErrorCode.ROTATION_IN_PROGRESS);
         assertThat(NodeDecider.decide(changed, new NodeCommand.RotateKey(now.plusSeconds(5))))
                 .isEqualTo(Decision.accept(new NodeEvent.OverlayKeyRequested(3)));
@@ -142,7 +149,7 @@ class NodeDeciderTest {
     }
 
     @Test
-    void addressesAndBlocksFollowTheOrdinalA2() {
+    void addressesAndBlocksFollowTheOrdinal() {
         String address = OverlayAddresses.node("fd12:3456:789a::/48", 258);
         assertThat(address).isEqualTo("fd12:3456:789a::102");
         assertThat(OverlayAddresses.block(address)).isEqualTo("fd12:3456:789a:0:202::/80");

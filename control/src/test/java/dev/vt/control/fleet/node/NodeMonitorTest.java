@@ -103,7 +103,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void silenceMakesANodeSuspectAndThenOfflineD2() {
+    void silenceMakesANodeSuspectAndThenOffline() {
         String id = node(1);
         connected.remove(id);
 
@@ -116,7 +116,22 @@ class NodeMonitorTest {
     }
 
     @Test
-    void theTimesAreThoseOfTheConfigurationInForceC4() {
+    void aFencedNodeThatReturnsIsNoLongerFenced() {
+        String id = node(1);
+        connected.remove(id);
+        assertThat(after(id, Duration.ofMinutes(1))).isEqualTo(Health.OFFLINE);
+        nodes.observe(id, new NodeCommand.Fence("usr_1"));
+        assertThat(nodes.find(id).orElseThrow().fenced()).isTrue();
+
+        for (int i = 0; i < detection.heartbeatsToReturn(); i++) {
+            beat(id);
+        }
+        assertThat(after(id, Duration.ZERO)).isEqualTo(Health.ONLINE);
+        assertThat(nodes.find(id).orElseThrow().fenced()).isFalse();
+    }
+
+    @Test
+    void theTimeoutsFollowTheActiveConfiguration() {
         String id = node(1);
         connected.remove(id);
         assertThat(after(id, Duration.ofSeconds(10))).isEqualTo(Health.ONLINE);
@@ -130,13 +145,13 @@ class NodeMonitorTest {
     }
 
     @Test
-    void offlineNeedsASecondSignalD2() {
+    void offlineNeedsASecondSignal() {
         String id = node(1);
         assertThat(after(id, Duration.ofSeconds(90))).isEqualTo(Health.SUSPECT);
     }
 
     @Test
-    void aNodeThatAnotherServerHearsIsNotOfflineD2() {
+    void aNodeThatAnotherServerHearsIsNotOffline() {
         String id = node(1);
         connected.remove(id);
         elsewhere.add(id);
@@ -146,7 +161,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void aMachineThatEnrolledAndNeverCameIsGivenUp_SC4() {
+    void aMachineThatEnrolledAndNeverCameIsGivenUp() {
         String id = enrolled(1);
         log.clock().advance(Duration.ofMinutes(9));
         assertThat(monitor.reconcile().changed()).isZero();
@@ -163,7 +178,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void aMachineThatComesLateIsTaken_SC4() {
+    void aMachineThatComesLateIsTaken() {
         String id = enrolled(1);
         log.clock().advance(Duration.ofMinutes(20));
         monitor.reconcile();
@@ -174,7 +189,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void aNodeReturnsAfterThreeHeartbeatsD2() {
+    void aNodeReturnsAfterThreeHeartbeats() {
         String id = node(1);
         after(id, Duration.ofSeconds(20));
         for (int heartbeats = 1; heartbeats <= 3; heartbeats++) {
@@ -186,7 +201,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void aNewLeaderGivesEveryNodeAFreshMinuteK4() {
+    void aNewLeaderGivesEveryNodeAFreshMinute() {
         String id = node(1);
         log.clock().advance(Duration.ofHours(1));
         heartbeats = new Heartbeats(log.clock(), () -> detection);
@@ -201,7 +216,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void ifMostNodesFallSilentNobodyIsGivenUpD3() {
+    void ifMostNodesFallSilentNobodyIsGivenUp() {
         List<String> all = List.of(node(1), node(2), node(3));
         connected.clear();
         log.clock().advance(Duration.ofSeconds(70));
@@ -215,7 +230,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void threeChangesInTenMinutesAreFlappingD4() {
+    void threeChangesInTenMinutesAreFlapping() {
         String id = node(1);
         for (int i = 0; i < 3; i++) {
             conditions.changed(id);
@@ -226,7 +241,7 @@ class NodeMonitorTest {
     }
 
     @Test
-    void aClockThatIsOffByMoreThanFiveSecondsIsSkewD7() {
+    void aClockThatIsOffByMoreThanFiveSecondsIsSkew() {
         String id = node(1);
         assertThat(conditions.clockSkew(id)).isFalse();
         heartbeats.heartbeat(id, log.clock().instant().minusSeconds(6), 0, Json.object());

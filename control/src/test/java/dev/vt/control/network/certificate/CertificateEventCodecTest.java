@@ -34,11 +34,11 @@ class CertificateEventCodecTest {
                 new CertificateEvent.RenewalRequested(),
                 new CertificateEvent.Withdrawn(),
                 new CertificateEvent.Deleted())) {
-            String type = CertificateEventCodec.type(event);
-            ObjectNode payload = CertificateEventCodec.json(event);
+            String type = CertificateEvent.CODEC.type(event);
+            ObjectNode payload = CertificateEvent.CODEC.payload(event);
             EventGoldens.check(
                     CertificateFeature.class, "certificate", type.substring(type.indexOf('.') + 1), type, payload);
-            assertThat(CertificateEventCodec.parse(type, Json.parse(Json.bytes(payload))))
+            assertThat(CertificateEvent.CODEC.parse(type, Json.parse(Json.bytes(payload))))
                     .isEqualTo(event);
         }
     }

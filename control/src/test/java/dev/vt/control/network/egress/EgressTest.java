@@ -74,7 +74,7 @@ class EgressTest {
     }
 
     @Test
-    void ipv4IsReachedByTranslation_E3() {
+    void ipv4IsReachedByTranslation() {
         Shop shop = Shop.on(server);
         ObjectNode body = Json.object().put("mode", "list").put("ipv4", "nat64");
         body.putArray("rules").addObject().put("cidr", "8.8.8.0/24").put("port", 443);

@@ -65,7 +65,7 @@ class HostnameProverTest {
     }
 
     @Test
-    void aRouteIsNoEdgesUntilItsHostnameIsProvenR2() {
+    void aRouteIsNoEdgesUntilItsHostnameIsProven() {
         try (TestMember edge = TestMember.enrolled(server, "edge", "edge-1")) {
             TestReply route = shop.route(NAME);
             assertThat(route.status()).as(route.toString()).isEqualTo(201);
@@ -96,7 +96,7 @@ class HostnameProverTest {
     }
 
     @Test
-    void oneRecordServesAllRoutesOfANameR2() {
+    void oneRecordServesAllRoutesOfAName() {
         TestReply first = shop.route(NAME);
         ObjectNode body = Json.object().put("hostname", NAME).put("listen_port", 8443);
         body.putObject("target").put("process_type", "web").put("port", "https");
@@ -123,7 +123,7 @@ class HostnameProverTest {
     }
 
     @Test
-    void aNameThatNobodyProvesIsGivenUpAfterAWeekR2() {
+    void aNameThatNobodyProvesIsGivenUpAfterAWeek() {
         TestReply route = shop.route(NAME);
         server.advance(HostnameProver.PROOF_TIMEOUT.minusHours(1));
         assertThat(route(route).has("verification")).isTrue();
@@ -142,7 +142,7 @@ class HostnameProverTest {
     }
 
     @Test
-    void aDeployDrawsOneChallengeForAllRoutesOfANameR2() {
+    void aDeployDrawsOneChallengeForAllRoutesOfAName() {
         shop.deployed("two", Shop.MANIFEST + """
                 [[routes]]
                 hostname = "proven.example.com"

@@ -55,7 +55,7 @@ class ReservationHandlersTest {
     }
 
     @Test
-    void aFreedHostnameIsKeptForItsOrgForADayR2() {
+    void aFreedHostnameIsKeptForItsOrgForADay() {
         freed();
 
         assertThat(stranger.route(NAME).code()).isEqualTo("hostname_taken");
@@ -71,7 +71,7 @@ class ReservationHandlersTest {
     }
 
     @Test
-    void anotherEnvironmentOfTheOrgMayTakeItR2() {
+    void anotherEnvironmentOfTheOrgMayTakeIt() {
         Shop other = shop.another("other");
         other.deployed("one", Shop.MANIFEST.replace("shop.example.com", "other.example.com"));
         freed();
@@ -80,7 +80,7 @@ class ReservationHandlersTest {
     }
 
     @Test
-    void aDeployOfAnotherOrgDoesNotGetItEitherR2() {
+    void aDeployOfAnotherOrgDoesNotGetItEither() {
         freed();
 
         TestReply deploy = stranger.deploy(Json.object()
@@ -91,7 +91,7 @@ class ReservationHandlersTest {
     }
 
     @Test
-    void anOperatorLiftsAReservationOnceR2() throws InterruptedException {
+    void anOperatorLiftsAReservationOnce() throws InterruptedException {
         freed();
         assertThat(reservations()).hasSize(1);
         assertThat(reservations().at("/0/hostname").asText()).isEqualTo(NAME);
@@ -134,7 +134,7 @@ class ReservationHandlersTest {
 
     /** In any order of requests, a hostname that one org used and freed is unavailable to the other. */
     @Test
-    void racingOrgsNeverTakeFromEachOtherR2() throws InterruptedException, ExecutionException {
+    void racingOrgsNeverTakeFromEachOther() throws InterruptedException, ExecutionException {
         int rounds = 25;
         try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
             for (int round = 0; round < rounds; round++) {

@@ -67,7 +67,7 @@ class Ipv4Test {
     }
 
     @Test
-    void aRouteMayNeedTheAddressAndKeepsItThen_R5() {
+    void aRouteMayNeedTheAddressAndKeepsItThen() {
         Shop shop = Shop.on(server);
         shop.deployed("one", Shop.MANIFEST);
         assertThat(route(shop).code()).isEqualTo("ipv4_not_enabled");

@@ -39,7 +39,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void aNodeThatIsNotInTheMeshIsNobodysPeerAndHasNone_O13() {
+    void aNodeThatIsNotInTheMeshIsNobodysPeerAndHasNone() {
         assertThat(plan(facts(List.of(node(1, true), node(2, false), node(3, true))))
                         .peers())
                 .extracting(NodeNetwork.Peer::nodeId)
@@ -56,7 +56,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void behindATranslatorItKeepsItsWayOpen_O8() {
+    void behindATranslatorItKeepsItsWayOpen() {
         Host nat = new Host(
                 "node_1", "fd00:1:2::1", "fd00:1:2:0:101::/80", true, key(KEYS.getFirst()), List.of("192.0.2.1"), true);
 
@@ -65,7 +65,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void oneRouteThatInjectsTheHeaderMakesThePortOnlyForEdges_P4() {
+    void oneRouteThatInjectsTheHeaderMakesThePortOnlyForEdges() {
         NetworkFacts facts = new NetworkFacts(
                 "fd00:1:2::/48",
                 List.of(node(1, true)),
@@ -98,7 +98,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void fiftyNodesAreNoPrefixTwice_O15() {
+    void fiftyNodesAreNoPrefixTwice() {
         List<Host> nodes = IntStream.rangeClosed(1, 50)
                 .mapToObj(n -> new Host(
                         "node_" + n,
@@ -117,7 +117,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void whatTwoCutOffNodesSendGoesByTheOneThatReachesBoth_O11() {
+    void whatTwoCutOffNodesSendGoesByTheOneThatReachesBoth() {
         NetworkFacts facts = new NetworkFacts(
                 "fd00:1:2::/48",
                 List.of(node(1, true), node(2, true), node(3, true)),
@@ -142,7 +142,7 @@ class NetworkPlannerTest {
     }
 
     @Test
-    void aChangedKeyComesWithTheMomentFromWhichItIsValid_O12() {
+    void aChangedKeyComesWithTheMomentFromWhichItIsValid() {
         Instant at = Instant.parse("2030-01-01T00:00:00Z");
         Host changed = new Host(
                 "node_2",

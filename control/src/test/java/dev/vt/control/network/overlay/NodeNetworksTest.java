@@ -85,7 +85,7 @@ class NodeNetworksTest {
     }
 
     @Test
-    void aPolicyIsInThePlansOfBothSidesAndExplained_P8() {
+    void aPolicyIsInThePlansOfBothSidesAndExplained() {
         try (TestNode node = node(6)) {
             Shop shop = Shop.on(server);
             Shop other = shop.another("db");
@@ -121,7 +121,7 @@ class NodeNetworksTest {
     }
 
     @Test
-    void aNodeMakesAnotherKeyAndAllAreToldFromWhenOnItIsValid_O12() {
+    void aNodeMakesAnotherKeyAndAllAreToldFromWhenOnItIsValid() {
         try (TestNode one = node(8);
                 TestNode two = node(9)) {
             await("peers", () -> peers(two).equals(List.of(one.id())));
@@ -152,7 +152,7 @@ class NodeNetworksTest {
     }
 
     @Test
-    void theMatrixShowsWhatNodesSaidLast_O10() {
+    void theMatrixShowsWhatNodesSaidLast() {
         try (TestNode one = node(4);
                 TestNode two = node(5)) {
             await("connected", () -> network(one).isPresent() && network(two).isPresent());

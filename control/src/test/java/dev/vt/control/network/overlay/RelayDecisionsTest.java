@@ -83,7 +83,7 @@ class RelayDecisionsTest {
     }
 
     @Test
-    void whoIsCutOffFromAnotherWithoutAWayAroundIsACondition_O11_O15_A9() {
+    void whoIsCutOffFromAnotherWithoutAWayAroundIsACondition() {
         String[] alone = {"a>b down", "b>a down", "a>c up", "c>a up", "c>b down", "b>c down"};
         assertThat(NetworkConditions.of(links(START, alone), List.of(), 3, 0.8))
                 .extracting(NetworkConditions.Condition::code)

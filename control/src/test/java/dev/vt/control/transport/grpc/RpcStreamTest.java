@@ -170,7 +170,7 @@ class RpcStreamTest {
     }
 
     @Test
-    void theAuditTrailIsExportedWithItsProof_A1() {
+    void theAuditTrailIsExportedWithItsProof() {
         String token = server.bootstrapped().token();
         List<ExportAuditResponse> answers = new ArrayList<>();
 

@@ -72,7 +72,7 @@ class NodeStreamsTest {
     }
 
     @Test
-    void whatTheHeartbeatSaysIsShownWithItsTimeS4() {
+    void whatTheHeartbeatSaysIsShownWithItsTime() {
         try (TestMember node = node()) {
             TestStream<FromNode, ToNode> link = node.hello();
             plan(link);
