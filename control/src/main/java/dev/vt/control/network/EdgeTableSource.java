@@ -7,6 +7,7 @@ import dev.vt.control.compute.placement.Backends;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
 import dev.vt.control.network.route.Route;
+import dev.vt.control.network.route.Routes;
 import dev.vt.control.transport.machineapi.Sources;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,8 +31,7 @@ record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
         Map<String, List<Backends.Backend>> backends = Backends.byRoute(handle);
         Map<String, String> ipv4 = Ipv4Addresses.byEnv(handle);
         List<EdgeTable.Route> routes = new ArrayList<>();
-        handle.createQuery("SELECT * FROM routes WHERE deleted_at IS NULL AND challenge IS NULL")
-                .map((row, context) -> Route.of(row))
+        Routes.served(handle)
                 .forEach(route -> routes.add(route(
                         route,
                         ipv4.get(Objects.requireNonNull(route.row().envId())),

@@ -73,4 +73,12 @@ public final class Envs {
                 .mapTo(String.class)
                 .list();
     }
+
+    /** Returns the environments with these ids, including deleted ones, ordered by id. */
+    public static List<Env> withIds(Handle handle, Collection<String> ids) {
+        return handle.createQuery("SELECT * FROM envs WHERE id = ANY(:ids) ORDER BY id")
+                .bindArray("ids", String.class, ids)
+                .map((row, context) -> Env.of(row))
+                .list();
+    }
 }

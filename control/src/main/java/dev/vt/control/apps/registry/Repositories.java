@@ -4,6 +4,7 @@ import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Leadership;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
 import dev.vt.eventlog.Actor;
@@ -66,10 +67,14 @@ final class Repositories implements RegistryCatalog {
     }
 
     static Optional<String> owner(StateReader state, String path) {
-        return state.read(handle -> handle.createQuery("SELECT org_id FROM repositories WHERE path = :path")
+        return state.read(handle -> owner(handle, path));
+    }
+
+    private static Optional<String> owner(Handle handle, String path) {
+        return handle.createQuery("SELECT org_id FROM repositories WHERE path = :path")
                 .bind("path", path)
                 .mapTo(String.class)
-                .findOne());
+                .findOne();
     }
 
     @Override
@@ -234,12 +239,8 @@ final class Repositories implements RegistryCatalog {
 
     /** Returns the repository's owner or, for a new repository, the org named by the first segment of the path. */
     private static String org(Handle handle, String path) {
-        return handle.createQuery("SELECT COALESCE((SELECT org_id FROM repositories WHERE path = :path),"
-                        + " (SELECT id FROM orgs WHERE name = :name AND deleted_at IS NULL))")
-                .bind("path", path)
-                .bind("name", path.substring(0, Math.max(0, path.indexOf('/'))))
-                .mapTo(String.class)
-                .findOne()
+        return owner(handle, path)
+                .or(() -> Orgs.idByName(handle, path.substring(0, Math.max(0, path.indexOf('/')))))
                 .orElseThrow(() -> new RegistryException(Code.DENIED, "access to the repository is denied"));
     }
 

@@ -4,8 +4,10 @@ import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
+import dev.vt.control.iam.org.Orgs;
 import java.time.Duration;
 import java.util.List;
+import org.jdbi.v3.core.Handle;
 
 /** Deletes the logins of deleted orgs. */
 final class LoginShredder implements Reconciler {
@@ -34,11 +36,7 @@ final class LoginShredder implements Reconciler {
 
     @Override
     public ReconcileReport reconcile() {
-        List<RegistryLogin> orphans = state.read(handle -> handle.createQuery("""
-                        SELECT l.* FROM registry_logins l JOIN orgs o ON o.id = l.org_id
-                        WHERE l.deleted_at IS NULL AND o.deleted_at IS NOT NULL ORDER BY l.id LIMIT 500""")
-                .map((row, context) -> RegistryLogin.of(row))
-                .list());
+        List<RegistryLogin> orphans = state.read(LoginShredder::ofDeletedOrgs);
         for (RegistryLogin login : orphans) {
             system.asSystem(
                     "registry-logins",
@@ -46,5 +44,16 @@ final class LoginShredder implements Reconciler {
                             draft.expect(login.key(), login.row().resourceVersion()), login));
         }
         return ReconcileReport.of(orphans.size(), orphans.size());
+    }
+
+    private static List<RegistryLogin> ofDeletedOrgs(Handle handle) {
+        List<String> orgIds = handle.createQuery("SELECT DISTINCT org_id FROM registry_logins WHERE deleted_at IS NULL")
+                .mapTo(String.class)
+                .list();
+        return handle.createQuery(
+                        "SELECT * FROM registry_logins WHERE deleted_at IS NULL AND org_id = ANY(:orgs) ORDER BY id LIMIT 500")
+                .bindArray("orgs", String.class, Orgs.deletedAmong(handle, orgIds))
+                .map((row, context) -> RegistryLogin.of(row))
+                .list();
     }
 }

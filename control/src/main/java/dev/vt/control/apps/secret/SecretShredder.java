@@ -1,5 +1,6 @@
 package dev.vt.control.apps.secret;
 
+import dev.vt.control.apps.env.Envs;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 
 /**
  * Destroys the values of old secret versions. It retains the current version, the ten before it, and any that an
@@ -58,11 +60,11 @@ final class SecretShredder implements Reconciler {
             SELECT v.* FROM secret_versions v
             JOIN secret_bundles b ON b.id = v.bundle_id
             JOIN secret_versions c ON c.id = b.current_version_id
-            LEFT JOIN envs e ON e.id = v.env_id
-            WHERE NOT v.shredded AND (v.number < c.number - :kept OR e.deleted_at IS NOT NULL)
+            WHERE NOT v.shredded AND (v.number < c.number - :kept OR v.env_id = ANY(:deleted))
             ORDER BY v.bundle_id, v.number LIMIT :limit\
             """)
                 .bind("kept", RETAINED_VERSIONS)
+                .bindArray("deleted", String.class, deletedEnvs(handle))
                 .bind("limit", BATCH_SIZE)
                 .map((row, context) -> SecretVersion.of(row))
                 .list());
@@ -71,6 +73,14 @@ final class SecretShredder implements Reconciler {
                 .collect(Collectors.groupingBy(SecretVersion::envId, TreeMap::new, Collectors.toList()));
         unused.forEach(this::shred);
         return ReconcileReport.of(old.size(), unused.size());
+    }
+
+    private static List<String> deletedEnvs(Handle handle) {
+        return Envs.deletedAmong(
+                handle,
+                handle.createQuery("SELECT DISTINCT env_id FROM secret_versions WHERE NOT shredded")
+                        .mapTo(String.class)
+                        .list());
     }
 
     private void shred(String envId, List<SecretVersion> versions) {

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 
 /** The facade for servers: looks them up and builds their events. Thread-safe. */
 public final class Servers {
@@ -72,6 +73,24 @@ public final class Servers {
         SortedMap<String, String> names = new TreeMap<>();
         live().forEach(server -> names.put(server.id(), server.name()));
         return names;
+    }
+
+    /** Returns the addresses of the servers that have not left, within the caller's transaction. */
+    public static List<ServerAddresses> liveAddresses(Handle handle) {
+        return handle
+                .createQuery("SELECT addresses FROM servers WHERE deleted_at IS NULL")
+                .mapTo(String.class)
+                .list()
+                .stream()
+                .flatMap(json -> addresses(json).stream())
+                .toList();
+    }
+
+    /** Returns the ids of the servers that left or were removed, within the caller's transaction. */
+    public static List<String> departedIds(Handle handle) {
+        return handle.createQuery("SELECT id FROM servers WHERE deleted_at IS NOT NULL")
+                .mapTo(String.class)
+                .list();
     }
 
     public Optional<Server> find(String id) {

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.vt.control.crypto.ca.RenewedCertificate;
 import dev.vt.control.fleet.edge.EdgeState.Admission;
+import dev.vt.control.framework.json.Schema.Name;
 import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Size;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.EventCodec;
 import dev.vt.control.framework.resource.EventType;
@@ -21,12 +23,14 @@ sealed interface EdgeEvent {
     /**
      * @param awaited whether the edge becomes active only on its first connection; absent in events of older versions
      */
-    @EventType(value = "edge.enrolled", handWrittenSchema = true)
+    @EventType("edge.enrolled")
     record Enrolled(
-            String name,
-            List<String> addresses,
-            String certFingerprint,
-            @OmitEmpty boolean awaited) implements EdgeEvent {
+            @Name String name,
+            @Size(max = 16) List<@Text(max = 64) String> addresses,
+            @Text(max = 64) @Nullable String region,
+            @Text(max = 80) String certFingerprint,
+            @OmitEmpty boolean awaited)
+            implements EdgeEvent {
         public Enrolled {
             addresses = List.copyOf(addresses);
         }

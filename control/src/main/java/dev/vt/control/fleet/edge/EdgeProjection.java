@@ -67,7 +67,7 @@ final class EdgeProjection implements Projection {
     @Override
     public void apply(StoredEvent event, Handle tx) {
         switch (EdgeEvent.CODEC.parse(event)) {
-            case EdgeEvent.Enrolled(String name, List<String> addresses, String fingerprint, boolean awaited) ->
+            case EdgeEvent.Enrolled(var name, var addresses, var region, var fingerprint, var awaited) ->
                 TABLE.insert(
                         tx,
                         event,

@@ -36,9 +36,14 @@ public final class Edges {
     }
 
     public List<Edge> all() {
-        return state.read(handle -> handle.createQuery("SELECT * FROM edges WHERE deleted_at IS NULL ORDER BY id")
+        return state.read(Edges::all);
+    }
+
+    /** Like {@link #all()}, within the caller's transaction. */
+    public static List<Edge> all(Handle handle) {
+        return handle.createQuery("SELECT * FROM edges WHERE deleted_at IS NULL ORDER BY id")
                 .map((row, context) -> Edge.of(row))
-                .list());
+                .list();
     }
 
     /**
@@ -75,7 +80,7 @@ public final class Edges {
         draft.decided(
                 EdgeDecider.decide(
                         new EdgeState.Absent(),
-                        new EdgeCommand.Enroll(new EdgeEvent.Enrolled(name, addresses, certFingerprint, true))),
+                        new EdgeCommand.Enroll(new EdgeEvent.Enrolled(name, addresses, null, certFingerprint, true))),
                 event -> encode(edgeId, event));
     }
 

@@ -197,6 +197,7 @@ public final class Enroller {
         return new NodeEvent.Enrolled(
                 request.name(),
                 token.row().id(),
+                null,
                 labels,
                 request.wireguardPublicKey(),
                 fingerprint,

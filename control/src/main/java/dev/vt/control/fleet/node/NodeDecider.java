@@ -136,7 +136,7 @@ final class NodeDecider {
         }
         List<NodeEvent> events = new ArrayList<>();
         if (!member.inventory().equals(inventory)) {
-            events.add(new NodeEvent.CapacityUpdated(NodeCapacity.of(inventory), Map.of(), inventory));
+            events.add(new NodeEvent.CapacityUpdated(NodeCapacity.of(inventory), Map.of(), null, inventory));
         }
         if (!member.agentVersion().equals(agentVersion)) {
             events.add(new NodeEvent.Upgraded(agentVersion));

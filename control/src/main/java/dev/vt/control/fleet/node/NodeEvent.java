@@ -25,7 +25,8 @@ public sealed interface NodeEvent {
     String DELETED = "node.deleted";
 
     /**
-     * @param overlayIpv6 the node's own address, whose last group is the node's ordinal
+     * @param region allowed by the schema, but never set
+     * @param overlayIpv6  the node's own address, whose last group is the node's ordinal
      * @param underlay the addresses at which peers can reach the node
      * @param inventory a {@link dev.vt.api.node.Inventory} as JSON
      */
@@ -33,6 +34,7 @@ public sealed interface NodeEvent {
     record Enrolled(
             String name,
             String tokenId,
+            @Nullable String region,
             Map<String, String> labels,
             @JsonInclude(NON_EMPTY) @Nullable String wireguardPublicKey,
             String certFingerprint,
@@ -60,10 +62,16 @@ public sealed interface NodeEvent {
             @JsonInclude(NON_EMPTY) @Nullable String detail)
             implements NodeEvent {}
 
-    /** @param reserved always empty, but required by the schema */
+    /**
+     * @param reserved required by the schema, but always empty
+     * @param mtu allowed by the schema, but never set
+     */
     @EventType(value = "node.capacity_updated", handWrittenSchema = true)
-    record CapacityUpdated(NodeCapacity allocatable, Map<String, Long> reserved, ObjectNode inventory)
-            implements NodeEvent {
+    record CapacityUpdated(
+            NodeCapacity allocatable,
+            Map<String, Long> reserved,
+            @Nullable Integer mtu,
+            ObjectNode inventory) implements NodeEvent {
         public CapacityUpdated {
             reserved = Map.copyOf(reserved);
         }

@@ -98,8 +98,7 @@ final class NodeProjection implements Projection {
                     row.put("fenced", false);
                 }
             }
-            case NodeEvent.CapacityUpdated(var allocatable, var reserved, var inventory) ->
-                putInventory(row, inventory, allocatable);
+            case NodeEvent.CapacityUpdated updated -> putInventory(row, updated.inventory(), updated.allocatable());
             case NodeEvent.LabelsSet(var labels) -> row.put("labels", CanonicalJson.text(Json.toTree(labels)));
             case NodeEvent.Fenced fenced -> row.put("fenced", true);
             case NodeEvent.CertificateRenewed(RenewedCertificate certificate) -> certificate.write(row);

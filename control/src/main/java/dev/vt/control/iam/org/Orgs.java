@@ -39,6 +39,22 @@ public final class Orgs {
                 .findOne());
     }
 
+    /** Returns the id of the undeleted org with this name. */
+    public static Optional<String> idByName(Handle handle, String name) {
+        return handle.createQuery("SELECT id FROM orgs WHERE name = :name AND deleted_at IS NULL")
+                .bind("name", name)
+                .mapTo(String.class)
+                .findOne();
+    }
+
+    /** Returns those of the given orgs that are deleted. */
+    public static List<String> deletedAmong(Handle handle, Collection<String> ids) {
+        return handle.createQuery("SELECT id FROM orgs WHERE id = ANY(:ids) AND deleted_at IS NOT NULL")
+                .bindArray("ids", String.class, ids)
+                .mapTo(String.class)
+                .list();
+    }
+
     public Optional<ObjectNode> json(String id) {
         return find(id).map(Org::json);
     }

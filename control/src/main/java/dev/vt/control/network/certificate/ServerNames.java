@@ -1,6 +1,7 @@
 package dev.vt.control.network.certificate;
 
 import dev.vt.control.cluster.membership.ServerAddresses;
+import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.eventlog.Actor;
@@ -85,18 +86,14 @@ public final class ServerNames {
     /** Returns the normalized published and advertised names of all servers, within the caller's transaction. */
     Set<String> all(Handle handle) {
         Set<String> names = new HashSet<>(own);
-        handle.createQuery("""
-                        SELECT content FROM log.side_records
-                        WHERE kind = :kind AND key NOT IN (SELECT id FROM servers WHERE deleted_at IS NOT NULL)""")
+        handle.createQuery("SELECT content FROM log.side_records WHERE kind = :kind AND key <> ALL(:departed)")
                 .bind("kind", KIND)
+                .bindArray("departed", String.class, Servers.departedIds(handle))
                 .mapTo(byte[].class)
                 .forEach(content -> names.addAll(List.of(Json.read(content, String[].class))));
-        handle.createQuery("SELECT addresses FROM servers WHERE deleted_at IS NULL")
-                .mapTo(String.class)
-                .forEach(json -> ServerAddresses.parse(List.of(Json.convert(Json.parse(json), String[].class)))
-                        .ifPresent(addresses -> addresses
-                                .hosts()
-                                .forEach(host -> Hostname.normalize(host).ifPresent(names::add))));
+        for (ServerAddresses addresses : Servers.liveAddresses(handle)) {
+            addresses.hosts().forEach(host -> Hostname.normalize(host).ifPresent(names::add));
+        }
         return names;
     }
 }

@@ -1,7 +1,11 @@
 package dev.vt.control.network.overlay;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.node.NodeNetwork;
 import dev.vt.api.node.NodeNetwork.Allowance;
+import dev.vt.control.apps.app.Apps;
+import dev.vt.control.apps.env.Env;
+import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.cluster.metadata.Clusters;
@@ -9,19 +13,21 @@ import dev.vt.control.compute.placement.EnvMembers;
 import dev.vt.control.compute.vm.VmPlans;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vmnetwork.VmNetworks;
+import dev.vt.control.fleet.edge.Edges;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState.Admission;
 import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.network.egress.Egress;
 import dev.vt.control.network.egress.Egresses;
 import dev.vt.control.network.overlay.NetworkFacts.Host;
 import dev.vt.control.network.policy.NetworkPolicies;
 import dev.vt.control.network.route.Route;
 import dev.vt.control.network.route.RouteDefinition;
+import dev.vt.control.network.route.Routes;
 import dev.vt.control.transport.machineapi.Sources;
 import dev.vt.eventlog.StoredEvent;
-import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv6Prefix;
 import java.util.ArrayList;
 import java.util.List;
@@ -169,29 +175,36 @@ public final class NodeNetworks implements Sources.Networks {
     }
 
     private static List<NetworkFacts.Env> environments(Handle handle, List<String> envIds) {
+        if (envIds.isEmpty()) {
+            return List.of();
+        }
         Map<String, Egress> egress = Egresses.of(handle, envIds);
-        return envIds.isEmpty()
-                ? List.of()
-                : handle.createQuery("""
-                    SELECT e.id, e.name || '.' || a.name || '.' || o.name AS label
-                    FROM envs e JOIN apps a ON a.id = e.app_id JOIN orgs o ON o.id = e.org_id
-                    WHERE e.id IN (<envs>) ORDER BY e.id\
-                    """)
-                        .bindList("envs", envIds)
-                        .map((row, context) -> new NetworkFacts.Env(
-                                row.getString("id"),
-                                row.getString("label"),
-                                egress.getOrDefault(row.getString("id"), Egress.INTERNET)))
-                        .list();
+        List<Env> envs = Envs.withIds(handle, envIds);
+        Map<String, String> apps = Apps.namesById(
+                handle,
+                envs.stream()
+                        .map(env -> Objects.requireNonNull(env.row().appId()))
+                        .toList());
+        Map<String, String> orgs = Orgs.namesById(
+                handle,
+                envs.stream()
+                        .map(env -> Objects.requireNonNull(env.row().orgId()))
+                        .toList());
+        return envs.stream()
+                .map(env -> new NetworkFacts.Env(
+                        env.id(),
+                        env.name() + "." + apps.get(env.row().appId()) + "."
+                                + orgs.get(env.row().orgId()),
+                        egress.getOrDefault(env.id(), Egress.INTERNET)))
+                .toList();
     }
 
     private static List<NetworkFacts.Target> targets(Handle handle, List<String> envIds) {
         return envIds.isEmpty()
                 ? List.of()
-                : handle.createQuery("SELECT * FROM routes WHERE deleted_at IS NULL AND env_id IN (<envs>) ORDER BY id")
-                        .bindList("envs", envIds)
-                        .map((row, context) -> target(Route.of(row)))
-                        .list();
+                : Routes.inEnvs(handle, envIds).stream()
+                        .map(NodeNetworks::target)
+                        .toList();
     }
 
     private static NetworkFacts.Target target(Route route) {
@@ -204,11 +217,11 @@ public final class NodeNetworks implements Sources.Networks {
     }
 
     private static List<String> edgeAddresses(Handle handle) {
-        List<String> out = new ArrayList<>();
-        handle.createQuery("SELECT addresses FROM edges WHERE deleted_at IS NULL ORDER BY id")
-                .mapTo(String.class)
-                .forEach(json -> Json.parse(json).forEach(address -> out.add(address.asText())));
-        return out.stream().filter(NodeNetworks::isAddress).toList();
+        return Edges.all(handle).stream()
+                .flatMap(edge -> edge.addresses().valueStream())
+                .map(JsonNode::asText)
+                .filter(NodeNetworks::isAddress)
+                .toList();
     }
 
     private static boolean isAddress(String host) {

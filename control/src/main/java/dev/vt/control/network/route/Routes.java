@@ -93,6 +93,21 @@ public final class Routes {
                 .list());
     }
 
+    /** Returns the undeleted routes of these environments ordered by id, within the caller's transaction. */
+    public static List<Route> inEnvs(Handle handle, List<String> envIds) {
+        return handle.createQuery("SELECT * FROM routes WHERE deleted_at IS NULL AND env_id = ANY(:envs) ORDER BY id")
+                .bindArray("envs", String.class, envIds)
+                .map((row, context) -> Route.of(row))
+                .list();
+    }
+
+    /** Returns the routes that edges serve, which excludes those with an unverified hostname, in no particular order. */
+    public static List<Route> served(Handle handle) {
+        return handle.createQuery("SELECT * FROM routes WHERE deleted_at IS NULL AND challenge IS NULL")
+                .map((row, context) -> Route.of(row))
+                .list();
+    }
+
     /** The HTTP routes that edges serve, by id; within the caller's read. */
     public static List<Route> http(Handle handle) {
         return handle.createQuery(

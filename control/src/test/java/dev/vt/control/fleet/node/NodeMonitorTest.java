@@ -74,6 +74,7 @@ class NodeMonitorTest {
         NodeEvent.Enrolled enrolled = new NodeEvent.Enrolled(
                 "node-" + ordinal,
                 "etk_1",
+                null,
                 Map.of(),
                 null,
                 "00",
