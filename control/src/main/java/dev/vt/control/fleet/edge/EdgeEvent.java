@@ -21,6 +21,7 @@ sealed interface EdgeEvent {
     EventCodec<EdgeEvent> CODEC = EventCodec.of(EdgeEvent.class, "edge");
 
     /**
+     * @param region allowed by the schema, but never set
      * @param awaited whether the edge becomes active only on its first connection; absent in events of older versions
      */
     @EventType("edge.enrolled")
