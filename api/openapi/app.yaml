@@ -1,49 +1,52 @@
+# Generated from AppFeature. Do not edit; run GeneratedFragmentsTest with -Dvt.golden.write=true.
 paths:
   /v1/orgs/{org_id}/apps:
     get:
       operationId: apps.list
-      summary: Apps of an org
+      summary: List the apps of an org
       responses:
         "200":
-          description: A page
+          description: One page of results
           content:
             application/json:
               schema:
                 type: object
-                required: [items, next_cursor]
                 properties:
-                  items: { type: array, items: { $ref: "#/components/schemas/App" } }
+                  items:
+                    type: array
+                    items: { $ref: "#/components/schemas/App" }
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
+                required: [items, next_cursor]
     post:
       operationId: apps.create
-      summary: Create an app in a project
+      summary: Create an app
       requestBody:
         required: true
         content:
           application/json:
             schema:
               type: object
-              required: [project_id, name]
               properties:
                 project_id: { $ref: "#/components/schemas/Id" }
                 name: { type: string, minLength: 1, maxLength: 64 }
                 description: { type: string, maxLength: 1000 }
+              required: [project_id, name]
       responses:
-        "201": { $ref: "#/components/responses/AppMutation" }
         "200": { $ref: "#/components/responses/AppMutation" }
+        "201": { $ref: "#/components/responses/AppMutation" }
   /v1/orgs/{org_id}/apps/{app_id}:
     get:
       operationId: apps.get
-      summary: An app
+      summary: Get an app
       responses:
         "200":
-          description: The app
+          description: The resource
           content:
             application/json:
               schema: { $ref: "#/components/schemas/App" }
     patch:
       operationId: apps.update
-      summary: Rename or describe an app
+      summary: Change the name or description of an app
       requestBody:
         required: true
         content:
@@ -57,37 +60,36 @@ paths:
         "200": { $ref: "#/components/responses/AppMutation" }
     delete:
       operationId: apps.delete
-      summary: Delete an app without environments
+      summary: Delete an app that has no environments
       responses:
         "200":
-          description: Deleted
+          description: The receipt of the deletion
           content:
             application/json:
               schema: { $ref: "#/components/schemas/NoResource" }
 components:
   responses:
     AppMutation:
-      description: The app and the receipt
+      description: The resource and the receipt
       content:
         application/json:
           schema:
             type: object
-            required: [resource, receipt]
             properties:
-              resource:
-                oneOf: [{ $ref: "#/components/schemas/App" }, { type: "null" }]
+              resource: { oneOf: [{ $ref: "#/components/schemas/App" }, { type: "null" }] }
               receipt: { $ref: "#/components/schemas/Receipt" }
+            required: [resource, receipt]
   schemas:
     App:
       type: object
-      required: [id, org_id, project_id, name, description, created_at, updated_at, resource_version]
       properties:
         id: { $ref: "#/components/schemas/Id" }
         org_id: { $ref: "#/components/schemas/Id" }
         project_id: { $ref: "#/components/schemas/Id" }
-        name: { type: string }
-        description: { type: string }
+        resource_version: { type: integer, minimum: 1 }
         created_at: { $ref: "#/components/schemas/Time" }
         updated_at: { $ref: "#/components/schemas/Time" }
         deleted_at: { $ref: "#/components/schemas/Time" }
-        resource_version: { type: integer, minimum: 1 }
+        name: { type: string }
+        description: { type: string }
+      required: [id, resource_version, created_at, updated_at, name, description, org_id, project_id]

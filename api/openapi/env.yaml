@@ -1,19 +1,22 @@
+# Generated from EnvFeature. Do not edit; run GeneratedFragmentsTest with -Dvt.golden.write=true.
 paths:
   /v1/orgs/{org_id}/apps/{app_id}/envs:
     get:
       operationId: envs.list
-      summary: Environments of an app
+      summary: List the environments of an app
       responses:
         "200":
-          description: A page
+          description: One page of results
           content:
             application/json:
               schema:
                 type: object
-                required: [items, next_cursor]
                 properties:
-                  items: { type: array, items: { $ref: "#/components/schemas/Env" } }
+                  items:
+                    type: array
+                    items: { $ref: "#/components/schemas/Env" }
                   next_cursor: { $ref: "#/components/schemas/NextCursor" }
+                required: [items, next_cursor]
     post:
       operationId: envs.create
       summary: Create an environment
@@ -23,26 +26,26 @@ paths:
           application/json:
             schema:
               type: object
-              required: [name]
               properties:
-                name: { type: string, minLength: 1, maxLength: 32 }
+                name: { type: string, pattern: "^[a-z][a-z0-9-]{0,31}$" }
                 protected: { type: boolean }
+              required: [name]
       responses:
-        "201": { $ref: "#/components/responses/EnvMutation" }
         "200": { $ref: "#/components/responses/EnvMutation" }
+        "201": { $ref: "#/components/responses/EnvMutation" }
   /v1/orgs/{org_id}/envs/{env_id}:
     get:
       operationId: envs.get
-      summary: An environment
+      summary: Get an environment
       responses:
         "200":
-          description: The environment
+          description: The resource
           content:
             application/json:
               schema: { $ref: "#/components/schemas/Env" }
     patch:
       operationId: envs.update
-      summary: Rename or protect an environment, or say how long its logs are kept
+      summary: "Change the name, protection or log settings of an environment"
       requestBody:
         required: true
         content:
@@ -50,48 +53,47 @@ paths:
             schema:
               type: object
               properties:
-                name: { type: string, minLength: 1, maxLength: 32 }
+                name: { type: string, pattern: "^[a-z][a-z0-9-]{0,31}$" }
                 protected: { type: boolean }
-                log_days: { type: integer, minimum: 1, maximum: 30, description: "How long nodes keep lines" }
-                log_redaction: { type: boolean, description: "Whether nodes take values of secrets out of lines before they store them" }
+                log_days: { type: integer, minimum: 1, maximum: 30, description: How many days nodes retain log lines. }
+                log_redaction: { type: boolean, description: Whether nodes remove secret values from log lines before storing them. }
       responses:
         "200": { $ref: "#/components/responses/EnvMutation" }
     delete:
       operationId: envs.delete
-      summary: Delete an environment without routes
+      summary: Delete an environment that has no routes or volumes
       responses:
         "200":
-          description: Deleted
+          description: The receipt of the deletion
           content:
             application/json:
               schema: { $ref: "#/components/schemas/NoResource" }
 components:
   responses:
     EnvMutation:
-      description: The environment and the receipt
+      description: The resource and the receipt
       content:
         application/json:
           schema:
             type: object
-            required: [resource, receipt]
             properties:
-              resource:
-                oneOf: [{ $ref: "#/components/schemas/Env" }, { type: "null" }]
+              resource: { oneOf: [{ $ref: "#/components/schemas/Env" }, { type: "null" }] }
               receipt: { $ref: "#/components/schemas/Receipt" }
+            required: [resource, receipt]
   schemas:
     Env:
       type: object
-      required: [id, org_id, project_id, app_id, name, protected, created_at, updated_at, resource_version]
       properties:
         id: { $ref: "#/components/schemas/Id" }
         org_id: { $ref: "#/components/schemas/Id" }
         project_id: { $ref: "#/components/schemas/Id" }
         app_id: { $ref: "#/components/schemas/Id" }
+        resource_version: { type: integer, minimum: 1 }
+        created_at: { $ref: "#/components/schemas/Time" }
+        updated_at: { $ref: "#/components/schemas/Time" }
+        deleted_at: { $ref: "#/components/schemas/Time" }
         name: { type: string }
         protected: { type: boolean }
         log_days: { type: integer, minimum: 1, maximum: 30 }
         log_redaction: { type: boolean }
-        created_at: { $ref: "#/components/schemas/Time" }
-        updated_at: { $ref: "#/components/schemas/Time" }
-        deleted_at: { $ref: "#/components/schemas/Time" }
-        resource_version: { type: integer, minimum: 1 }
+      required: [id, resource_version, created_at, updated_at, name, protected, org_id, project_id, app_id]

@@ -124,17 +124,10 @@ public final class AppsDomain {
         Mutations mutations = context.mutations();
         Projects projects = new Projects(state);
         return List.of(
-                new ProjectFeature(mutations, state, projects),
-                new AppFeature(
-                        mutations,
-                        state,
-                        apps,
-                        projects,
-                        (call, app) -> envs.requireAdminOfApp(call, app, "renaming its app")),
+                new ProjectFeature(context),
+                new AppFeature(context, projects, (call, app) -> envs.requireAdminOfApp(call, app, "renaming its app")),
                 new EnvFeature(
-                        mutations,
-                        state,
-                        envs,
+                        context,
                         apps,
                         () -> cluster.committedConfig().retention().workloadLogs()),
                 new RegistryLoginFeature(mutations, context.system(), state, logins, registries::verifyLogin),

@@ -81,9 +81,9 @@ public final class NetworkDomain {
                 serverNames,
                 clock));
         return List.of(
-                new RouteFeature(mutations, state, envs, routes, apps.desired, certificates),
+                new RouteFeature(cluster.context, envs, routes, apps.desired, certificates),
                 certificates,
-                new NetworkPolicyFeature(mutations, state, envs),
+                new NetworkPolicyFeature(cluster.context, envs),
                 new Ipv4Feature(mutations, envs, ipv4, this::routesRequiringIpv4, this::config),
                 new HostnameFeature(mutations, system, routes, envs, dns, clock),
                 new EgressFeature(

@@ -7,6 +7,7 @@ import dev.vt.control.cluster.membership.LeaderTerm;
 import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.http.Dispatcher;
+import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.iam.auth.PasswordHash;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
@@ -27,8 +28,9 @@ import org.slf4j.LoggerFactory;
  *
  * @param projections every view
  * @param schemas every event
+ * @param features every feature, for inspection only: their endpoints cannot be called
  */
-public record Catalogue(ProjectionSet projections, EventSchemas schemas) {
+public record Catalogue(ProjectionSet projections, EventSchemas schemas, List<Feature> features) {
     private static final Logger log = LoggerFactory.getLogger(Catalogue.class);
 
     /** Projections never decrypt, so a replay needs no master key. */
@@ -90,7 +92,7 @@ public record Catalogue(ProjectionSet projections, EventSchemas schemas) {
             }
         });
         try (ServerMetrics _ = domains.cluster.metrics) {
-            return new Catalogue(domains.projections, domains.schemas);
+            return new Catalogue(domains.projections, domains.schemas, domains.features);
         }
     }
 

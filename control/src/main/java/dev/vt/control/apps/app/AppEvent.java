@@ -1,14 +1,26 @@
 package dev.vt.control.apps.app;
 
+import dev.vt.control.framework.json.Schema.Name;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to an app (state.md §3). */
+/** The events of an app. */
 sealed interface AppEvent {
-    /** @param description empty if there is none */
-    record Created(String name, String description) implements AppEvent {}
+    EventCodec<AppEvent> CODEC = EventCodec.of(AppEvent.class, "app");
 
-    /** Null means unchanged; at least one is not. */
-    record Updated(@Nullable String name, @Nullable String description) implements AppEvent {}
+    @EventType("app.created")
+    record Created(
+            @Name String name, @OmitEmpty @Text(max = 1000) String description) implements AppEvent {}
 
+    /** A null component is unchanged. */
+    @EventType("app.updated")
+    record Updated(
+            @Name @Nullable String name,
+            @Text(max = 1000) @Nullable String description) implements AppEvent {}
+
+    @EventType("app.deleted")
     record Deleted() implements AppEvent {}
 }

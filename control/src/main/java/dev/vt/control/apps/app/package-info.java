@@ -1,15 +1,8 @@
 /**
- * An app: what a team ships, with releases and environments below it. Apps belong to a project; the name is unique there.
+ * Apps. An app is what a team ships, and has releases and environments. It belongs to a project, in which its name is unique.
  *
- * <pre>
- * Absent ──Create──► Live ──Update──► Live ──Delete──► Gone
- * </pre>
- *
- * <p>Invariants: an app is deleted only when no environment is left; its name is free again then. It is not the unit of
- * running (that is the environment's process type) nor of access (that is the org).
- *
- * <p>This package is the pattern for a small noun: command and event types, a pure decider, a codec with golden files, a
- * projection, queries, handlers, a feature that ties them together, and a facade for other nouns.
+ * <p>An app can be deleted only when it has no environments, and its name is then free again. An app is neither the unit of execution (that is a
+ * process type in an environment) nor the unit of access control (that is the org).
  */
 @NullMarked
 package dev.vt.control.apps.app;

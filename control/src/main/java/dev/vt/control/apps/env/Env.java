@@ -1,21 +1,48 @@
 package dev.vt.control.apps.env;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.framework.json.Schema.AddedLater;
+import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.AggregateTable;
+import dev.vt.control.framework.resource.Resource;
+import dev.vt.control.framework.resource.ResourceType;
+import dev.vt.control.framework.resource.Scope;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.Owner;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * An environment as the view shows it.
+ * An environment of an app, such as {@code prod}.
  *
- * @param logDays how long nodes keep lines, also after their instance (exec-and-logs.md §7)
- * @param logRedaction whether they take values of secrets out of them (LG16)
+ * @param guarded whether the environment is protected; see {@link Protection}
+ * @param logDays how long nodes retain log lines, even after the instance is deleted
+ * @param logRedaction whether nodes remove secret values from log lines
  */
-public record Env(AggregateRow row, String name, boolean guarded, int logDays, boolean logRedaction) {
-    static final int LOG_DAYS = 7;
+public record Env(
+        @JsonUnwrapped AggregateRow row,
+        String name,
+        @JsonProperty("protected") boolean guarded,
+        @AddedLater @Range(min = 1, max = MAX_LOG_DAYS) int logDays,
+        @AddedLater boolean logRedaction)
+        implements Resource {
+    static final int DEFAULT_LOG_DAYS = 7;
     static final int MAX_LOG_DAYS = 30;
+
+    static final ResourceType<Env> TYPE = new ResourceType<>(
+            "env",
+            "env",
+            Scope.APP,
+            AggregateTable.of(
+                            "envs",
+                            "name text COLLATE \"C\" NOT NULL",
+                            "protected boolean NOT NULL",
+                            "log_days integer NOT NULL",
+                            "log_redaction boolean NOT NULL")
+                    .indexedBy("app_id, name"),
+            Env::of,
+            Env.class);
 
     static Env of(ResultSet row) throws SQLException {
         return new Env(
@@ -26,32 +53,8 @@ public record Env(AggregateRow row, String name, boolean guarded, int logDays, b
                 row.getBoolean("log_redaction"));
     }
 
-    public String id() {
-        return row.id();
-    }
-
+    @Override
     public AggregateKey key() {
-        return key(row.id());
-    }
-
-    static AggregateKey key(String id) {
-        return new AggregateKey("env", id);
-    }
-
-    /** Of the environment's events, and of what is below it. */
-    public Owner owner() {
-        return new Owner(row.orgId(), row.projectId(), row.appId(), row.id());
-    }
-
-    EnvState state() {
-        return row.deleted() ? new EnvState.Gone() : new EnvState.Live(name, guarded, logDays, logRedaction);
-    }
-
-    ObjectNode json() {
-        return row.json()
-                .put("name", name)
-                .put("protected", guarded)
-                .put("log_days", logDays)
-                .put("log_redaction", logRedaction);
+        return TYPE.key(id());
     }
 }

@@ -1,23 +1,30 @@
 package dev.vt.control.apps.env;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.vt.control.framework.json.Schema.Name;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import org.jspecify.annotations.Nullable;
 
-/** What happened to an environment (state.md §3); {@code guarded} is the payload's {@code protected}. */
+/** The events of an environment that this package writes. */
 sealed interface EnvEvent {
-    record Created(String name, boolean guarded) implements EnvEvent {}
+    EventCodec<EnvEvent> CODEC = EventCodec.of(EnvEvent.class, "env");
 
-    /**
-     * Null means unchanged; at least one is not.
-     *
-     * @param logDays how long nodes keep lines
-     */
+    @EventType("env.created")
+    record Created(
+            @Name String name, @JsonProperty("protected") boolean guarded) implements EnvEvent {}
+
+    /** A null component is unchanged. The released schema also allows a field {@code priority}, which is never written. */
+    @EventType(value = "env.updated", handWrittenSchema = true)
     record Updated(
             @Nullable String name,
-            @Nullable Boolean guarded,
+            @JsonProperty("protected") @Nullable Boolean guarded,
             @Nullable Integer logDays) implements EnvEvent {}
 
-    /** Whether nodes take values of secrets out of its lines from now on (LG16). */
+    /** Turns the removal of secret values from new log lines on or off. */
+    @EventType("env.log_redaction_set")
     record LogRedactionSet(boolean on) implements EnvEvent {}
 
+    @EventType("env.deleted")
     record Deleted() implements EnvEvent {}
 }

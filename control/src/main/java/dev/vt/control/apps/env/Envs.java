@@ -1,41 +1,19 @@
 package dev.vt.control.apps.env;
 
 import dev.vt.control.framework.http.Call;
-import dev.vt.control.framework.http.OrgScope;
-import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.kernel.ProblemException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
-/** What other nouns may know of environments. Thread-safe. */
-public final class Envs {
-    private final StateReader state;
+/** Looks up environments for other packages. Thread-safe. */
+public final class Envs extends ResourceQueries<Env> {
 
     public Envs(StateReader state) {
-        this.state = state;
-    }
-
-    /** Also one that was deleted. */
-    public Optional<Env> find(OrgScope org, String id) {
-        return state.read(handle -> handle.createQuery("SELECT * FROM envs WHERE org_id = :org AND id = :id")
-                .bind("org", org.orgId())
-                .bind("id", id)
-                .map((row, context) -> Env.of(row))
-                .findOne());
-    }
-
-    /** @throws ProblemException {@code not_found} if the org has none with this id, {@code resource_deleted} */
-    public Env require(OrgScope org, String id) {
-        Env env = find(org, id).orElseThrow(Refusals::notFound);
-        if (env.row().deleted()) {
-            throw Refusals.deleted();
-        }
-        return env;
+        super(state, Env.TYPE);
     }
 
     /** As {@link Protection#requireAdmin}, for each environment of an app. */
@@ -60,7 +38,7 @@ public final class Envs {
     public Map<String, Integer> logDays() {
         Map<String, Integer> out = new TreeMap<>();
         state.read(handle -> handle.createQuery("SELECT id, log_days FROM envs WHERE log_days <> :usual ORDER BY id")
-                .bind("usual", Env.LOG_DAYS)
+                .bind("usual", Env.DEFAULT_LOG_DAYS)
                 .map((row, context) -> out.put(row.getString("id"), row.getInt("log_days")))
                 .list());
         return out;

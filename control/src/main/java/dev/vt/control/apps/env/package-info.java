@@ -1,15 +1,11 @@
 /**
- * An environment of an app: where its process types run, with their own scale, secrets and routes. The name is unique in the
- * app.
+ * Environments. An environment runs the process types of an app with its own scale, secrets and routes. Its name is unique in the app.
  *
- * <pre>
- * Absent ──Create──► Live ──Update──► Live ──Delete──► Gone
- * </pre>
+ * <p>An environment cannot be deleted while it has routes or volumes. After deletion its name is free again. In a protected environment, exec,
+ * secret writes and deletions require an admin.
  *
- * <p>Invariants: an environment with routes is not deleted; its name is free again after. {@code protected} asks for more
- * rights on exec, secret writes and deletions (api.md §7). What runs in it, and how much, belongs to other packages, which
- * append to the same aggregate ({@code env.scale_set}, {@code env.desired_release_set} …): this one ignores those but for the
- * version.
+ * <p>Other packages decide what runs in an environment. They append their events, such as {@code env.scale_set} and
+ * {@code env.desired_release_set}, to the same aggregate. For those events this package only advances the resource version.
  */
 @NullMarked
 package dev.vt.control.apps.env;

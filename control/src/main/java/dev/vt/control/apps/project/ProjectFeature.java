@@ -1,38 +1,69 @@
 package dev.vt.control.apps.project;
 
+import static dev.vt.control.framework.resource.Edit.changed;
+
+import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
-import dev.vt.control.framework.resource.Feature;
-import dev.vt.control.framework.resource.Mutations;
-import dev.vt.control.framework.resource.StateReader;
-import dev.vt.eventlog.EventSchemas;
-import dev.vt.eventlog.Projection;
+import dev.vt.control.framework.json.Schema.Name;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ResourceFeature;
+import dev.vt.control.framework.resource.ServerContext;
 import java.util.List;
 
-/** Registers the noun. */
-public final class ProjectFeature implements Feature {
-    private final ProjectHandlers handlers;
-
-    public ProjectFeature(Mutations mutations, StateReader state, Projects projects) {
-        this.handlers = new ProjectHandlers(mutations, state, projects);
+/** Serves the project endpoints. */
+public final class ProjectFeature extends ResourceFeature<Project, ProjectEvent> {
+    /** The body of a create request, and the target of a merge patch. */
+    record Settings(
+            @Name String name, @OmitEmpty @Text(max = 1000) String description) {
+        static Settings of(Project project) {
+            return new Settings(project.name(), project.description());
+        }
     }
 
-    @Override
-    public String name() {
-        return "project";
+    private static final String PATH = "/v1/orgs/{org_id}/projects";
+    private static final String ITEM = PATH + "/{project_id}";
+    private static final Access READ = Access.org("projects:read");
+    private static final Access WRITE = Access.org("projects:write");
+
+    public ProjectFeature(ServerContext context) {
+        super(context, Project.TYPE, ProjectEvent.CODEC, new ProjectProjection());
     }
 
     @Override
     public List<Endpoint> endpoints() {
-        return handlers.endpoints();
+        return List.of(
+                list("List the projects of an org", PATH, READ, call -> all(), "name", "include_deleted"),
+                create("Create a project", PATH, WRITE, Settings.class, this::onCreate),
+                get("Get a project", ITEM, READ),
+                update(
+                        "Change the name or description of a project",
+                        ITEM,
+                        WRITE,
+                        Settings.class,
+                        Settings::of,
+                        this::onUpdate),
+                delete("Delete a project that has no apps", ITEM, WRITE, this::onDelete));
     }
 
-    @Override
-    public void registerEvents(EventSchemas.Builder schemas) {
-        ProjectEvent.CODEC.register(schemas);
+    private void onCreate(Call call, Draft draft, Settings body) {
+        add(draft, call.org(), body.name())
+                .claimName()
+                .create(new ProjectEvent.Created(body.name(), body.description()));
     }
 
-    @Override
-    public List<Projection> coreProjections() {
-        return List.of(new ProjectProjection());
+    private void onUpdate(Call call, Draft draft, Project project, Settings wanted) {
+        edit(draft, project)
+                .rename(wanted.name())
+                .update(new ProjectEvent.Updated(
+                        changed(project.name(), wanted.name()), changed(project.description(), wanted.description())));
+    }
+
+    private void onDelete(Call call, Draft draft, Project project) {
+        edit(draft, project)
+                .requireNoChildren("app", "the project still has apps")
+                .delete(new ProjectEvent.Deleted());
     }
 }

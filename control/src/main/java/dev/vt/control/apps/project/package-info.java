@@ -1,12 +1,8 @@
 /**
- * A project: a folder of apps inside an org. The name is unique in the org.
+ * Projects, which group the apps of an org.
  *
- * <pre>
- * Absent ──Create──► Live ──Update──► Live ──Delete──► Gone
- * </pre>
- *
- * <p>Invariant: a project is deleted only when no app is left; its name is free again then. It grants nothing: rights come
- * with the org.
+ * <p>A project's name is unique in its org. A project can be deleted only when it has no apps, and its name is then free again. A project grants
+ * no permissions; those come from membership in the org.
  */
 @NullMarked
 package dev.vt.control.apps.project;

@@ -102,6 +102,10 @@ public final class Checks {
         }
     }
 
+    int count() {
+        return errors.size();
+    }
+
     ProblemException toProblem(ErrorCode code) {
         Map<String, Object> first = errors.getFirst();
         String more = errors.size() == 1 ? "" : " (and " + (errors.size() - 1) + " more)";

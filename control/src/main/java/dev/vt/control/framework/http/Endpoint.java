@@ -2,6 +2,7 @@ package dev.vt.control.framework.http;
 
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of one API operation.
@@ -12,6 +13,7 @@ import java.util.TreeSet;
  * @param keyRequired whether the {@code Idempotency-Key} header is required
  * @param maxBodyBytes larger bodies are refused with {@code payload_too_large}
  * @param local whether the operation concerns the server that receives it, and so is never forwarded to the leader
+ * @param signature null if the OpenAPI operation is written by hand
  */
 public record Endpoint(
         String operation,
@@ -23,6 +25,7 @@ public record Endpoint(
         int maxBodyBytes,
         boolean local,
         Safeguards safeguards,
+        @Nullable Signature signature,
         Handler handler) {
     /** 1 MiB. */
     public static final int DEFAULT_MAX_BODY = 1 << 20;
@@ -73,12 +76,23 @@ public record Endpoint(
                 DEFAULT_MAX_BODY,
                 false,
                 Safeguards.NONE,
+                null,
                 handler);
     }
 
     public Endpoint withParameters(Set<String> names) {
         return new Endpoint(
-                operation, method, path, access, names, keyRequired, maxBodyBytes, local, safeguards, handler);
+                operation,
+                method,
+                path,
+                access,
+                names,
+                keyRequired,
+                maxBodyBytes,
+                local,
+                safeguards,
+                signature,
+                handler);
     }
 
     /**
@@ -87,18 +101,38 @@ public record Endpoint(
      */
     public Endpoint withoutKey() {
         return new Endpoint(
-                operation, method, path, access, parameters, false, maxBodyBytes, local, safeguards, handler);
+                operation,
+                method,
+                path,
+                access,
+                parameters,
+                false,
+                maxBodyBytes,
+                local,
+                safeguards,
+                signature,
+                handler);
     }
 
     public Endpoint withMaxBody(int bytes) {
         return new Endpoint(
-                operation, method, path, access, parameters, keyRequired, bytes, local, safeguards, handler);
+                operation, method, path, access, parameters, keyRequired, bytes, local, safeguards, signature, handler);
     }
 
     /** Marks an operation that acts on the receiving server and appends no event. It is never forwarded. */
     public Endpoint onThisServer() {
         return new Endpoint(
-                operation, method, path, access, parameters, keyRequired, maxBodyBytes, true, safeguards, handler);
+                operation,
+                method,
+                path,
+                access,
+                parameters,
+                keyRequired,
+                maxBodyBytes,
+                true,
+                safeguards,
+                signature,
+                handler);
     }
 
     /** Records calls in the audit log under the name of the operation. */
@@ -126,8 +160,34 @@ public record Endpoint(
         return with(new Safeguards(safeguards.action(), safeguards.stepUp(), safeguards.ownerOnly(), true));
     }
 
+    /** Declares the request and response, so that the OpenAPI operation is generated. */
+    public Endpoint withSignature(Signature declared) {
+        return new Endpoint(
+                operation,
+                method,
+                path,
+                access,
+                parameters,
+                keyRequired,
+                maxBodyBytes,
+                local,
+                safeguards,
+                declared,
+                handler);
+    }
+
     private Endpoint with(Safeguards changed) {
         return new Endpoint(
-                operation, method, path, access, parameters, keyRequired, maxBodyBytes, local, changed, handler);
+                operation,
+                method,
+                path,
+                access,
+                parameters,
+                keyRequired,
+                maxBodyBytes,
+                local,
+                changed,
+                signature,
+                handler);
     }
 }

@@ -1,17 +1,18 @@
 package dev.vt.control.framework.http;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
 import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.type.LogicalType;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.NearestName;
@@ -39,10 +40,9 @@ final class StrictJson {
     private StrictJson() {}
 
     private static ObjectMapper binding() {
-        ObjectMapper mapper = ((JsonMapper) Json.MAPPER)
-                .rebuild()
+        ObjectMapper mapper = RecordJson.mapperBuilder()
+                .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
                 .build();
         mapper.coercionConfigFor(LogicalType.Textual)
                 .setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
@@ -121,8 +121,17 @@ final class StrictJson {
 
     /** @throws ProblemException {@code unknown_field} or {@code invalid_argument} */
     static <T> T bind(JsonNode tree, Class<T> type) {
+        return bind(BINDING.reader().with(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES), tree, type);
+    }
+
+    /** Like {@link #bind}, but leaves it to the caller to report missing primitives and unknown enum constants, which become 0 and null. */
+    static <T> T bindIncomplete(JsonNode tree, Class<T> type) {
+        return bind(BINDING.reader().with(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL), tree, type);
+    }
+
+    private static <T> T bind(ObjectReader reader, JsonNode tree, Class<T> type) {
         try {
-            return BINDING.treeToValue(tree, type);
+            return reader.treeToValue(tree, type);
         } catch (UnrecognizedPropertyException e) {
             List<String> known = new ArrayList<>();
             for (Object id : e.getKnownPropertyIds()) {

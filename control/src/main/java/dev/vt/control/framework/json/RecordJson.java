@@ -22,27 +22,33 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 
 /** Converts records to JSON trees and back. Thread-safe. Jackson builds the serializer of a record on first use. */
 public final class RecordJson {
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            .annotationIntrospector(new LowerCaseEnums())
-            .defaultPropertyInclusion(
-                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
-            // A method such as isEmpty() is not a field.
-            .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
-            .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-            .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-            // A newer server may have added an optional field to an event.
+    /** Ignores unknown fields, because a newer server may have added an optional field to an event. */
+    private static final JsonMapper MAPPER = mapperBuilder()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .addModule(new SimpleModule()
-                    .addSerializer(Instant.class, ToStringSerializer.instance)
-                    .addDeserializer(Instant.class, new InstantDeserializer()))
             .build();
 
     private RecordJson() {}
+
+    /** Returns a builder with the mapping rules of this package, for a reader that is stricter than {@link #read}. */
+    public static JsonMapper.Builder mapperBuilder() {
+        return JsonMapper.builder()
+                .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+                .annotationIntrospector(new LowerCaseEnums())
+                .defaultPropertyInclusion(
+                        JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+                // A method such as isEmpty() is not a field.
+                .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
+                .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+                .addModule(new SimpleModule()
+                        .addSerializer(Instant.class, ToStringSerializer.instance)
+                        .addDeserializer(Instant.class, new InstantDeserializer()));
+    }
 
     public static ObjectNode write(Record value) {
         return MAPPER.valueToTree(value);
@@ -61,9 +67,11 @@ public final class RecordJson {
         }
     }
 
-    /** Returns the JSON string of an enum constant. */
-    static String word(Object constant) {
-        return MAPPER.valueToTree(constant).asText();
+    /** Returns the JSON strings of the constants of an enum. */
+    public static List<String> enumValues(Class<?> type) {
+        return Arrays.stream(type.getEnumConstants())
+                .map(constant -> MAPPER.valueToTree(constant).asText())
+                .toList();
     }
 
     /** Jackson's enum naming strategies would override {@code @JsonValue} on reading. */

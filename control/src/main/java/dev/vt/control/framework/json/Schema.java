@@ -14,12 +14,15 @@ import java.lang.annotation.Target;
 
 /**
  * The annotations that constrain and describe record components. Constraints also apply to type arguments, as in
- * {@code List<@Id("env") String>}.
+ * {@code List<@Schema.Id("env") String>}.
  */
 public final class Schema {
     private Schema() {}
 
-    /** Limits the length of a string, and optionally requires a match of a regular expression (write the anchors). */
+    /**
+     * Limits the length of a string, and optionally requires a match of a regular expression (write the anchors). In a request the string must
+     * not contain control characters.
+     */
     @Retention(RUNTIME)
     @Target({RECORD_COMPONENT, TYPE_USE})
     public @interface Text {
@@ -40,7 +43,7 @@ public final class Schema {
     @Target({RECORD_COMPONENT, TYPE_USE})
     public @interface ShortName {}
 
-    /** An id with the given prefix, such as {@code env}. */
+    /** An id with the given prefix, such as {@code env}. A request must name the prefix. */
     @Retention(RUNTIME)
     @Target({RECORD_COMPONENT, TYPE_USE})
     public @interface Id {
@@ -72,12 +75,32 @@ public final class Schema {
         int max() default Integer.MAX_VALUE;
     }
 
-    /** Stores the schema of a value as a named definition and refers to it with {@code $ref}. */
+    /** Stores a schema as a named definition and refers to it with {@code $ref}. On a record, this applies wherever the record is used. */
     @Retention(RUNTIME)
     @Target({RECORD_COMPONENT, TYPE_USE})
     public @interface Ref {
         String value();
     }
+
+    /** Lists the JSON types that a {@code JsonNode} component may have, such as {@code integer} and {@code string}. Not validated. */
+    @Retention(RUNTIME)
+    @Target(RECORD_COMPONENT)
+    public @interface AnyOf {
+        String[] value();
+    }
+
+    /** Marks a field that an update request must not contain. It is not in the schema, and a request that sets it is invalid. */
+    @Retention(RUNTIME)
+    @Target(RECORD_COMPONENT)
+    public @interface Immutable {
+        /** What the user can do instead. */
+        String value();
+    }
+
+    /** Marks a response field that older servers do not send. It is always written, but the schema does not require it. */
+    @Retention(RUNTIME)
+    @Target(RECORD_COMPONENT)
+    public @interface AddedLater {}
 
     /** The description of a record or component in the schema. */
     @Retention(RUNTIME)

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,6 +19,24 @@ public final class SchemaGenerator {
     private static final Set<Class<?>> INTEGERS = Set.of(int.class, Integer.class, long.class, Long.class);
 
     private final ObjectNode definitions = Json.object();
+    private final boolean api;
+
+    private SchemaGenerator(boolean api) {
+        this.api = api;
+    }
+
+    /** Returns a generator for event payloads. Objects are closed, and definitions belong in {@code $defs}. */
+    public static SchemaGenerator forEvents() {
+        return new SchemaGenerator(false);
+    }
+
+    /**
+     * Returns a generator for OpenAPI. Objects are open, definitions belong in {@code components/schemas}, and ids and times refer to the
+     * schemas in {@code common.yaml}.
+     */
+    public static SchemaGenerator forApi() {
+        return new SchemaGenerator(true);
+    }
 
     /** Returns the definitions that the schemas generated so far refer to. */
     public ObjectNode definitions() {
@@ -32,33 +50,56 @@ public final class SchemaGenerator {
         if (doc != null) {
             schema.put("description", doc.value());
         }
-        schema.put("additionalProperties", false);
+        if (!api) {
+            schema.put("additionalProperties", false);
+        }
         ObjectNode properties = schema.putObject("properties");
         for (JsonField field : JsonField.of(record)) {
+            if (field.type().has(Schema.Immutable.class)) {
+                continue;
+            }
             ObjectNode property = value(field.type());
             properties.set(field.name(), field.writesNull() ? orNull(property) : property);
-            if (field.required()) {
+            if (field.required() && !field.type().has(Schema.AddedLater.class)) {
                 schema.withArrayProperty("required").add(field.name());
             }
         }
         return schema;
     }
 
-    private ObjectNode value(JsonType type) {
-        ObjectNode inline = inline(type);
-        ObjectNode schema = type.annotation(Schema.Ref.class)
-                .map(ref -> define(ref.value(), inline))
-                .orElse(inline);
-        type.annotation(Schema.Doc.class).ifPresent(doc -> schema.put("description", doc.value()));
+    /** Returns the schema of a JSON Merge Patch of a record: no field is required, and {@code null} clears an optional field. */
+    public ObjectNode mergePatch(Class<?> record) {
+        ObjectNode schema = object(record).without("required");
+        ObjectNode properties = schema.withObjectProperty("properties");
+        for (JsonField field : JsonField.of(record)) {
+            if (!field.required()) {
+                properties.set(field.name(), orNull(value(field.type())));
+            }
+        }
         return schema;
     }
 
-    private ObjectNode define(String name, ObjectNode schema) {
+    /** Adds a definition and returns a reference to it. */
+    public ObjectNode define(String name, ObjectNode schema) {
         JsonNode previous = definitions.replace(name, schema);
         if (previous != null && !previous.equals(schema)) {
             throw new IllegalArgumentException("two different schemas are named " + name);
         }
-        return Json.object().put("$ref", "#/$defs/" + name);
+        return reference(name);
+    }
+
+    public ObjectNode reference(String name) {
+        return Json.object().put("$ref", (api ? "#/components/schemas/" : "#/$defs/") + name);
+    }
+
+    private ObjectNode value(JsonType type) {
+        ObjectNode inline = inline(type);
+        ObjectNode schema = type.annotation(Schema.Ref.class)
+                .or(() -> Optional.ofNullable(type.raw().getAnnotation(Schema.Ref.class)))
+                .map(ref -> define(ref.value(), inline))
+                .orElse(inline);
+        type.annotation(Schema.Doc.class).ifPresent(doc -> schema.put("description", doc.value()));
+        return schema;
     }
 
     private ObjectNode inline(JsonType type) {
@@ -67,8 +108,16 @@ public final class SchemaGenerator {
             return oneOf(
                     List.of(type.annotation(Schema.OneOf.class).orElseThrow().value()));
         } else if (raw.isEnum()) {
-            return oneOf(
-                    Arrays.stream(raw.getEnumConstants()).map(RecordJson::word).toList());
+            return oneOf(RecordJson.enumValues(raw));
+        } else if (api && (type.has(Schema.Id.class) || raw == Instant.class)) {
+            return reference(raw == Instant.class ? "Time" : "Id");
+        } else if (type.has(Schema.AnyOf.class)) {
+            return Json.object()
+                    .set(
+                            "type",
+                            Json.toTree(type.annotation(Schema.AnyOf.class)
+                                    .orElseThrow()
+                                    .value()));
         } else if (raw == String.class || raw == Instant.class) {
             return string(type);
         } else if (raw == boolean.class || raw == Boolean.class) {
@@ -142,7 +191,11 @@ public final class SchemaGenerator {
         return schema;
     }
 
-    private static ObjectNode orNull(ObjectNode schema) {
+    public static ObjectNode orNull(ObjectNode schema) {
+        if (schema.has("enum")) {
+            schema.withArrayProperty("enum").addNull();
+            return schema;
+        }
         if (schema.has("type")) {
             return schema.set("type", Json.array().add(schema.get("type")).add("null"));
         }

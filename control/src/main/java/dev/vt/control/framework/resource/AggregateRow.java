@@ -1,6 +1,10 @@
 package dev.vt.control.framework.resource;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.kernel.Json;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,18 +12,19 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import org.jspecify.annotations.Nullable;
 
-/** The common columns of a core view's row (A7). */
+/** The columns that every row of a core view has. All but {@code lastEventId} are also the common fields of a resource in the API. */
+@JsonPropertyOrder({"id", "org_id", "project_id", "app_id", "env_id", "created_at", "updated_at", "deleted_at"})
 public record AggregateRow(
-        String id,
-        @Nullable String orgId,
-        @Nullable String projectId,
-        @Nullable String appId,
-        @Nullable String envId,
-        int resourceVersion,
+        @Schema.Id String id,
+        @Schema.Id @Nullable String orgId,
+        @Schema.Id @Nullable String projectId,
+        @Schema.Id @Nullable String appId,
+        @Schema.Id @Nullable String envId,
+        @Range(min = 1) int resourceVersion,
         Instant createdAt,
         Instant updatedAt,
         @Nullable Instant deletedAt,
-        long lastEventId) {
+        @JsonIgnore long lastEventId) {
     public static AggregateRow of(ResultSet row) throws SQLException {
         return new AggregateRow(
                 row.getString("id"),
@@ -38,7 +43,7 @@ public record AggregateRow(
         return deletedAt != null;
     }
 
-    /** The resource with its A7 fields; the noun adds its own. Ids of the owner are shown where the row has them. */
+    /** Returns the common fields, for a resource that builds its JSON by hand. An owner id that is the row's own id is omitted. */
     public ObjectNode json() {
         ObjectNode out = Json.object();
         out.put("id", id);

@@ -75,6 +75,12 @@ public final class Draft {
         return expect(aggregate, version);
     }
 
+    /** Exempts the request from the {@code If-Match} check that {@link #target} set up. */
+    public Draft ignoreIfMatch() {
+        targetVersion = null;
+        return this;
+    }
+
     /** Another aggregate that was read: its head must still be this; if not, the attempt is repeated (S9). */
     public Draft expect(AggregateKey aggregate, int version) {
         return require(new Precondition.Seq(aggregate, version));

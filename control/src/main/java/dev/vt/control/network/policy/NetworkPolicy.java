@@ -1,44 +1,50 @@
 package dev.vt.control.network.policy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.AggregateTable;
+import dev.vt.control.framework.resource.Resource;
+import dev.vt.control.framework.resource.ResourceType;
+import dev.vt.control.framework.resource.Scope;
 import dev.vt.eventlog.AggregateKey;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.Objects;
 
-/** A policy as the view shows it. */
-record NetworkPolicy(AggregateRow row, Opening opening) {
-    /**
-     * What it allows.
-     *
-     * @param port of TCP
-     */
-    record Opening(String fromEnvId, String toEnvId, int port) {}
+/** A rule that lets instances of one environment connect to a TCP port of another. It belongs to the target environment. */
+record NetworkPolicy(
+        @JsonUnwrapped AggregateRow row,
+        @Schema.Id String fromEnvId,
+        @Schema.Id String toEnvId,
+        @Range(min = 1, max = 65_535) int port)
+        implements Resource {
+    static final ResourceType<NetworkPolicy> TYPE = new ResourceType<>(
+            "network_policy",
+            "npol",
+            Scope.ENV,
+            AggregateTable.of("network_policies", "from_env_id text COLLATE \"C\" NOT NULL", "port integer NOT NULL")
+                    .indexedBy("env_id")
+                    .indexedBy("from_env_id"),
+            NetworkPolicy::of,
+            NetworkPolicy.class);
 
     static NetworkPolicy of(ResultSet row) throws SQLException {
-        AggregateRow common = AggregateRow.of(row);
         return new NetworkPolicy(
-                common,
-                new Opening(row.getString("from_env_id"), Objects.requireNonNull(common.envId()), row.getInt("port")));
+                AggregateRow.of(row), row.getString("from_env_id"), row.getString("env_id"), row.getInt("port"));
     }
 
-    static AggregateKey key(String id) {
-        return new AggregateKey("network_policy", id);
+    static String describe(String from, String to, int port) {
+        return from + " -> " + to + ":" + port;
     }
 
-    AggregateKey key() {
-        return key(row.id());
+    @Override
+    public AggregateKey key() {
+        return TYPE.key(id());
     }
 
-    NetworkPolicyState state() {
-        return row.deleted() ? new NetworkPolicyState.Gone() : new NetworkPolicyState.Live(opening);
-    }
-
-    ObjectNode json() {
-        return row.json()
-                .put("from_env_id", opening.fromEnvId())
-                .put("to_env_id", opening.toEnvId())
-                .put("port", opening.port());
+    @Override
+    public String name() {
+        return describe(fromEnvId, toEnvId, port);
     }
 }

@@ -1,44 +1,20 @@
 package dev.vt.control.network.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.network.policy.NetworkPolicy.Opening;
-import dev.vt.kernel.Json;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 
-/** What happened to a policy (state.md §3), with its form on the wire; every form ever written has a golden file. */
+/** The events of a network policy. */
 sealed interface NetworkPolicyEvent {
-    String CREATED = "network_policy.created";
-    String DELETED = "network_policy.deleted";
+    EventCodec<NetworkPolicyEvent> CODEC = EventCodec.of(NetworkPolicyEvent.class, "network_policy");
 
-    record Created(Opening opening) implements NetworkPolicyEvent {}
+    @EventType("network_policy.created")
+    record Created(
+            @Text(max = 64) String fromEnvId,
+            @Text(max = 64) String toEnvId,
+            @Range(min = 1, max = 65_535) int port) implements NetworkPolicyEvent {}
 
+    @EventType("network_policy.deleted")
     record Deleted() implements NetworkPolicyEvent {}
-
-    default String type() {
-        return switch (this) {
-            case Created created -> CREATED;
-            case Deleted deleted -> DELETED;
-        };
-    }
-
-    default ObjectNode payload() {
-        return switch (this) {
-            case Created(Opening(String from, String to, int port)) ->
-                Json.object().put("from_env_id", from).put("to_env_id", to).put("port", port);
-            case Deleted() -> Json.object();
-        };
-    }
-
-    /** @throws IllegalArgumentException on a type that is not a policy's */
-    static NetworkPolicyEvent parse(String type, JsonNode payload) {
-        return switch (type) {
-            case CREATED ->
-                new Created(new Opening(
-                        payload.path("from_env_id").asText(),
-                        payload.path("to_env_id").asText(),
-                        payload.path("port").asInt()));
-            case DELETED -> new Deleted();
-            default -> throw new IllegalArgumentException("not a network policy event: " + type);
-        };
-    }
 }

@@ -1,44 +1,21 @@
 package dev.vt.control.network.policy;
 
-import dev.vt.control.framework.resource.AggregateTable;
-import dev.vt.eventlog.Projection;
+import dev.vt.control.framework.resource.ResourceProjection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewWrites;
-import java.util.List;
-import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
-/** {@code network_policy.*} → the core view {@code network_policies}. A policy goes with either of its environments. */
-final class NetworkPolicyProjection implements Projection {
+/** Maintains the core view {@code network_policies}. Deleting either environment of a policy deletes the policy. */
+final class NetworkPolicyProjection extends ResourceProjection<NetworkPolicyEvent> {
     private static final String ENV_DELETED = "env.deleted";
-    private static final AggregateTable TABLE = AggregateTable.of(
-                    "network_policies", "from_env_id text COLLATE \"C\" NOT NULL", "port integer NOT NULL")
-            .indexedBy("env_id")
-            .indexedBy("from_env_id");
 
-    @Override
-    public String name() {
-        return "network_policies";
-    }
-
-    @Override
-    public int codeVersion() {
-        return 1;
-    }
-
-    @Override
-    public List<String> ddl() {
-        return TABLE.ddl();
-    }
-
-    @Override
-    public List<ViewTable> tables() {
-        return List.of(TABLE.view());
+    NetworkPolicyProjection() {
+        super(NetworkPolicy.TYPE, NetworkPolicyEvent.CODEC, 1);
     }
 
     @Override
     public boolean handles(String eventType) {
-        return eventType.startsWith("network_policy.") || eventType.equals(ENV_DELETED);
+        return super.handles(eventType) || eventType.equals(ENV_DELETED);
     }
 
     @Override
@@ -52,12 +29,19 @@ final class NetworkPolicyProjection implements Projection {
                     .bind("event", event.eventId())
                     .bind("env", event.aggregate().id())
                     .add();
-            return;
+        } else {
+            super.apply(event, tx);
         }
-        switch (NetworkPolicyEvent.parse(event.type(), event.payload())) {
-            case NetworkPolicyEvent.Created(NetworkPolicy.Opening opening) ->
-                TABLE.insert(tx, event, Map.of("from_env_id", opening.fromEnvId(), "port", opening.port()));
-            case NetworkPolicyEvent.Deleted() -> TABLE.delete(tx, event);
+    }
+
+    @Override
+    protected void project(NetworkPolicyEvent event, Row row) {
+        switch (event) {
+            case NetworkPolicyEvent.Created created ->
+                row.set("from_env_id", created.fromEnvId())
+                        .set("port", created.port())
+                        .insert();
+            case NetworkPolicyEvent.Deleted() -> row.delete();
         }
     }
 }

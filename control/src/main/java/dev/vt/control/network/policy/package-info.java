@@ -1,13 +1,12 @@
 /**
- * Openings between environments of one org (network.md P8): instances of one may open a TCP port of another's. Without any, an
- * environment reaches only itself.
+ * Network policies. A policy lets the instances of one environment connect to a TCP port of another environment in the same org. Without a
+ * policy, an environment can reach only itself.
  *
- * <pre>
- * created ──► in force on every node that has instances of either ──► deleted: open connections end (P11)
- * </pre>
+ * <p>A policy is enforced on every node that runs instances of either environment; {@code dev.vt.overlay.filter} filters the packets. Deleting
+ * a policy closes its open connections.
  *
- * <p>A policy belongs to the environment that it opens: who may change that one decides. It goes with either environment. What
- * packets make of it is {@code dev.vt.overlay.filter}'s.
+ * <p>A policy belongs to its target environment, so the permission to change that environment is required. Deleting either environment deletes
+ * the policy.
  */
 @NullMarked
 package dev.vt.control.network.policy;

@@ -8,7 +8,7 @@ final class HttpRouteChecks {
     private HttpRouteChecks() {}
 
     /** Refuses settings that the kind of route would ignore. */
-    static void check(Checks checks, boolean http, RouteHandlers.Body body) {
+    static void check(Checks checks, boolean http, RouteRequest body) {
         String prefix = body.pathPrefix();
         if (!http) {
             checks.that(prefix == null, "/path_prefix", "needs kind http");

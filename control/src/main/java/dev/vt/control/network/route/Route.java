@@ -1,7 +1,14 @@
 package dev.vt.control.network.route;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.resource.AggregateRow;
+import dev.vt.control.framework.resource.AggregateTable;
+import dev.vt.control.framework.resource.Resource;
+import dev.vt.control.framework.resource.ResourceType;
+import dev.vt.control.framework.resource.Scope;
 import dev.vt.control.network.route.RouteDefinition.Target;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.kernel.Json;
@@ -17,9 +24,37 @@ import org.jspecify.annotations.Nullable;
 public record Route(
         AggregateRow row,
         RouteDefinition definition,
-        @Nullable String challenge) {
+        @Nullable String challenge) implements Resource {
     /** Before the name whose TXT record holds the challenge. */
     public static final String CHALLENGE_LABEL = "_vt-challenge.";
+
+    static final ResourceType<Route> TYPE = new ResourceType<>(
+            "route",
+            "rt",
+            Scope.ENV,
+            AggregateTable.of(
+                            "routes",
+                            "kind text COLLATE \"C\" NOT NULL",
+                            "hostname text COLLATE \"C\"",
+                            "listen_port integer NOT NULL",
+                            "path_prefix text COLLATE \"C\"",
+                            "process_type text COLLATE \"C\" NOT NULL",
+                            "port integer NOT NULL",
+                            "proxy_protocol text COLLATE \"C\" NOT NULL",
+                            "backend_expects_proxy_protocol boolean NOT NULL",
+                            "proxy_tlvs text COLLATE \"C\" NOT NULL",
+                            "ipv4 text COLLATE \"C\" NOT NULL",
+                            "allow_no_sni boolean NOT NULL",
+                            "balance text COLLATE \"C\" NOT NULL",
+                            "max_connections integer NOT NULL",
+                            "terminate_on_delete boolean NOT NULL",
+                            "challenge text COLLATE \"C\"",
+                            "managed_by text COLLATE \"C\" NOT NULL")
+                    .indexedBy("challenge")
+                    .indexedBy("env_id")
+                    .indexedBy("hostname"),
+            Route::of,
+            RouteResponse.class);
 
     public static Route of(ResultSet row) throws SQLException {
         return new Route(
@@ -31,7 +66,10 @@ public record Route(
                         new Target(row.getString("process_type"), row.getInt("port")),
                         row.getString("proxy_protocol"),
                         row.getBoolean("backend_expects_proxy_protocol"),
-                        RouteEventCodec.strings(Json.parse(row.getString("proxy_tlvs"))),
+                        Json.parse(row.getString("proxy_tlvs"))
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList(),
                         row.getString("ipv4"),
                         row.getBoolean("allow_no_sni"),
                         row.getString("balance"),
@@ -42,16 +80,19 @@ public record Route(
                 row.getString("challenge"));
     }
 
-    public String id() {
-        return row.id();
-    }
-
+    @Override
     public AggregateKey key() {
-        return key(row.id());
+        return TYPE.key(id());
     }
 
-    static AggregateKey key(String id) {
-        return new AggregateKey("route", id);
+    @Override
+    public String name() {
+        return definition.name();
+    }
+
+    @Override
+    public Record response() {
+        return RouteResponse.of(this);
     }
 
     RouteState state() {
@@ -61,23 +102,16 @@ public record Route(
         return challenge == null ? new RouteState.Live(definition) : new RouteState.Pending(definition, challenge);
     }
 
-    ObjectNode json() {
-        ObjectNode out = row.json();
-        out.setAll(RouteEventCodec.json(definition));
-        if (definition.http()) {
-            out.put("url", definition.url());
-        }
-        putVerification(out);
-        return out;
+    /** Returns the DNS record that the owner of the hostname must create; null if none is awaited. */
+    @Nullable
+    Verification verification() {
+        return challenge == null || row.deleted()
+                ? null
+                : new Verification("TXT", CHALLENGE_LABEL + definition.hostname(), challenge);
     }
 
-    /** Which record the owner of the name has to make, while it is awaited. */
-    void putVerification(ObjectNode out) {
-        if (challenge != null && !row.deleted()) {
-            out.putObject("verification")
-                    .put("record_type", "TXT")
-                    .put("record_name", CHALLENGE_LABEL + definition.hostname())
-                    .put("record_value", challenge);
-        }
-    }
+    /** A DNS record that proves control of a hostname. */
+    @Ref("RouteVerification")
+    @Doc("The DNS record that proves control of the hostname. Present until the record is found.")
+    record Verification(@OneOf("TXT") String recordType, String recordName, String recordValue) {}
 }

@@ -1,11 +1,12 @@
 package dev.vt.control.network.route;
 
+import static dev.vt.control.framework.resource.Edit.changed;
+
 import dev.vt.control.framework.http.Refusals;
 import dev.vt.control.network.route.RouteEvent.Updated;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -95,10 +96,6 @@ final class RouteDecider {
                         changed(old.terminateOnDelete(), wanted.terminateOnDelete())));
     }
 
-    private static <T> @Nullable T changed(T old, T wanted) {
-        return Objects.equals(old, wanted) ? null : wanted;
-    }
-
     /** R3 to R5, as far as one route alone can break them. */
     private static @Nullable Problem problem(RouteDefinition route, Facts facts) {
         if (facts.hostnameTaken() && route.hostname() != null) {
@@ -139,43 +136,5 @@ final class RouteDecider {
     static Problem hostnameTaken(String hostname) {
         return Problem.of(ErrorCode.HOSTNAME_TAKEN, "hostname " + hostname + " is already in use")
                 .withHint("choose another name, or delete the route that holds it");
-    }
-
-    static RouteState evolve(RouteState state, RouteEvent event) {
-        return switch (event) {
-            case RouteEvent.Created(RouteDefinition definition, String challenge) ->
-                challenge == null ? new RouteState.Live(definition) : new RouteState.Pending(definition, challenge);
-            case RouteEvent.Verified() ->
-                state instanceof RouteState.Pending(RouteDefinition definition, String challenge)
-                        ? new RouteState.Live(definition)
-                        : state;
-            case Updated updated ->
-                switch (state) {
-                    case RouteState.Pending(RouteDefinition old, String challenge) ->
-                        new RouteState.Pending(applied(old, updated), challenge);
-                    case RouteState.Live(RouteDefinition old) -> new RouteState.Live(applied(old, updated));
-                    case RouteState.Absent absent -> absent;
-                    case RouteState.Gone gone -> gone;
-                };
-            case RouteEvent.Deleted() -> new RouteState.Gone();
-        };
-    }
-
-    static RouteDefinition applied(RouteDefinition old, Updated updated) {
-        return new RouteDefinition(
-                old.kind(),
-                old.hostname(),
-                old.listenPort(),
-                Objects.requireNonNullElse(updated.target(), old.target()),
-                Objects.requireNonNullElse(updated.proxyProtocol(), old.proxyProtocol()),
-                Objects.requireNonNullElse(updated.backendExpectsProxyProtocol(), old.backendExpectsProxyProtocol()),
-                Objects.requireNonNullElse(updated.proxyTlvs(), old.proxyTlvs()),
-                Objects.requireNonNullElse(updated.ipv4(), old.ipv4()),
-                Objects.requireNonNullElse(updated.allowNoSni(), old.allowNoSni()),
-                Objects.requireNonNullElse(updated.balance(), old.balance()),
-                Objects.requireNonNullElse(updated.maxConnections(), old.maxConnections()),
-                Objects.requireNonNullElse(updated.terminateOnDelete(), old.terminateOnDelete()),
-                old.managedBy(),
-                old.pathPrefix());
     }
 }

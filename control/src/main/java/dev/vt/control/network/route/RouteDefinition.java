@@ -1,6 +1,13 @@
 package dev.vt.control.network.route;
 
 import dev.vt.api.edge.EdgeTable;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.json.Schema.ShortName;
+import dev.vt.control.framework.json.Schema.Size;
+import dev.vt.control.framework.json.Schema.Text;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,26 +28,31 @@ import org.jspecify.annotations.Nullable;
  * @param pathPrefix only of an {@code http} route, without a trailing slash; null: every path
  */
 public record RouteDefinition(
-        String kind,
-        @Nullable String hostname,
-        int listenPort,
-        Target target,
-        String proxyProtocol,
+        @OneOf({TLS, RAW, HTTP}) String kind,
+        @Text(min = 3, max = 253) @Nullable String hostname,
+        @Range(min = 1, max = 65_535) int listenPort,
+        @Ref("target") Target target,
+        @OneOf({"off", "v2"}) String proxyProtocol,
         boolean backendExpectsProxyProtocol,
-        List<String> proxyTlvs,
-        String ipv4,
+        @Ref("tlvs") @Size(max = 4) List<@OneOf({"authority", "unique_id", "route_id", "crc32c"}) String> proxyTlvs,
+        @OneOf({"off", "also", "required"}) String ipv4,
         boolean allowNoSni,
-        String balance,
-        int maxConnections,
-        boolean terminateOnDelete,
-        String managedBy,
-        @Nullable String pathPrefix) {
+        @OneOf({"round_robin", "least_connections"}) String balance,
+        @OmitEmpty @Range(min = 0, max = MAX_CONNECTIONS) int maxConnections,
+        @OmitEmpty boolean terminateOnDelete,
+        @OneOf({MANIFEST, API}) String managedBy,
+        @Text(min = 2, max = 256) @Nullable String pathPrefix) {
     public static final String TLS = "tls_passthrough";
     public static final String RAW = "tcp_raw";
     public static final String HTTP = EdgeTable.Route.HTTP;
     public static final String MANIFEST = "manifest";
     public static final String API = "api";
     public static final List<String> DEFAULT_TLVS = List.of("authority", "unique_id");
+
+    /** A name for {@link #HTTP} that requests may use. The API reserved it before HTTP routes existed. */
+    static final String HTTP_ALIAS = "http_terminate";
+
+    static final int MAX_CONNECTIONS = 10_000_000;
 
     public RouteDefinition {
         proxyTlvs = List.copyOf(proxyTlvs);
@@ -79,7 +91,9 @@ public record RouteDefinition(
     }
 
     /** A process type of the route's environment and one of its ports. */
-    public record Target(String processType, int port) {
+    public record Target(
+            @ShortName String processType,
+            @Range(min = 1, max = 65_535) int port) {
         @Override
         public String toString() {
             return processType + ":" + port;

@@ -1,14 +1,19 @@
 package dev.vt.control.network.route;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.fleet.edge.Edge;
 import dev.vt.control.fleet.edge.Edges.RouteOnEdge;
-import dev.vt.kernel.Json;
+import dev.vt.control.framework.json.RecordJson;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.Schema.Doc;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Ref;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -39,13 +44,48 @@ record RouteEndpoint(
      * @param outdated whether the edge refused its newest table and goes on with an older one; why is for operators only, because
      *     it may name what others have
      */
-    record OnEdge(String edgeId, JsonNode addresses, String status, boolean outdated) {
-        private ObjectNode json() {
-            ObjectNode out = Json.object().put("edge_id", edgeId);
-            out.set("addresses", addresses);
-            return out.put("status", status).put("outdated", outdated);
-        }
-    }
+    @Ref("EndpointEdge")
+    record OnEdge(
+            @Schema.Id String edgeId,
+            List<String> addresses,
+
+            @Doc("pending until the edge reports on the route.") @OneOf({"bound", "failed", "pending"})
+            String status,
+
+            @Doc("Whether the edge rejected its newest routing table and still uses an older one.")
+            boolean outdated) {}
+
+    /** An endpoint in the API. */
+    @Ref("Endpoint")
+    record Response(
+            @Schema.Id String id,
+            @Schema.Id String routeId,
+            @Schema.Id String envId,
+
+            @OneOf({RouteDefinition.TLS, RouteDefinition.RAW, RouteDefinition.HTTP, RouteDefinition.HTTP_ALIAS})
+            String kind,
+
+            @Nullable String hostname,
+            int listenPort,
+            @Nullable String pathPrefix,
+
+            @Doc("Only for kind http: https://host[:port][/prefix].") @Nullable
+            String url,
+
+            @Doc("The addresses of the edges that serve the route.")
+            List<String> addresses,
+
+            State state,
+
+            @Doc("Null if the route is served as configured.") @JsonInclude(JsonInclude.Include.ALWAYS) @Nullable
+            Reason reasonCode,
+
+            @Doc("Explains the reason and where to investigate.") @Nullable
+            String detail,
+
+            Route.@Nullable Verification verification,
+            @Range(min = 0) int readyBackends,
+            @Doc("The status of the route on each edge.") List<OnEdge> edges) {}
 
     enum State {
         SERVING,
@@ -69,10 +109,6 @@ record RouteEndpoint(
 
         Reason(String detail) {
             this.detail = detail;
-        }
-
-        String code() {
-            return name().toLowerCase(Locale.ROOT);
         }
 
         String detail() {
@@ -103,7 +139,7 @@ record RouteEndpoint(
         List<OnEdge> shown = edges.stream()
                 .map(edge -> new OnEdge(
                         edge.id(),
-                        edge.addresses(),
+                        edge.addresses().valueStream().map(JsonNode::asText).toList(),
                         bound.contains(edge.id()) ? "bound" : failed.contains(edge.id()) ? "failed" : "pending",
                         edge.rejectedReason() != null))
                 .toList();
@@ -162,31 +198,22 @@ record RouteEndpoint(
 
     ObjectNode json(Route route) {
         RouteDefinition definition = route.definition();
-        ObjectNode out = Json.object()
-                .put("id", route.id())
-                .put("route_id", route.id())
-                .put("env_id", route.row().envId())
-                .put("kind", definition.kind());
-        if (definition.hostname() != null) {
-            out.put("hostname", definition.hostname());
-        }
-        out.put("listen_port", definition.listenPort());
-        if (definition.pathPrefix() != null) {
-            out.put("path_prefix", definition.pathPrefix());
-        }
-        if (definition.http()) {
-            out.put("url", definition.url());
-        }
-        ArrayNode list = out.putArray("addresses");
-        addresses.forEach(list::add);
-        out.put("state", state.name().toLowerCase(Locale.ROOT))
-                .put("reason_code", reason == null ? null : reason.code());
-        if (reason != null) {
-            out.put("detail", cause == null ? reason.detail() : cause);
-        }
-        route.putVerification(out);
-        ArrayNode on = out.put("ready_backends", backends).putArray("edges");
-        edges.forEach(edge -> on.add(edge.json()));
-        return out;
+        String detail = reason == null ? null : Objects.requireNonNullElse(cause, reason.detail());
+        return RecordJson.write(new Response(
+                route.id(),
+                route.id(),
+                Objects.requireNonNull(route.row().envId()),
+                definition.kind(),
+                definition.hostname(),
+                definition.listenPort(),
+                definition.pathPrefix(),
+                definition.url(),
+                addresses,
+                state,
+                reason,
+                detail,
+                route.verification(),
+                backends,
+                edges));
     }
 }

@@ -1,47 +1,272 @@
 package dev.vt.control.network.route;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.apps.desired.DesiredReleases;
+import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
+import dev.vt.control.apps.env.Protection;
+import dev.vt.control.compute.placement.Backends;
+import dev.vt.control.fleet.edge.Edge;
+import dev.vt.control.fleet.edge.Edges;
+import dev.vt.control.framework.http.Access;
+import dev.vt.control.framework.http.Call;
+import dev.vt.control.framework.http.Checks;
 import dev.vt.control.framework.http.Endpoint;
-import dev.vt.control.framework.resource.Feature;
-import dev.vt.control.framework.resource.Mutations;
-import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.http.Reply;
+import dev.vt.control.framework.http.Signature;
+import dev.vt.control.framework.resource.Change;
+import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ResourceFeature;
+import dev.vt.control.framework.resource.ServerContext;
+import dev.vt.control.iam.audit.Audit;
+import dev.vt.control.network.ipv4.Ipv4Addresses;
+import dev.vt.control.network.route.RouteDefinition.Target;
 import dev.vt.eventlog.EventSchemas;
-import dev.vt.eventlog.Projection;
+import dev.vt.eventlog.Precondition;
+import dev.vt.kernel.ErrorCode;
+import dev.vt.kernel.Problem;
+import dev.vt.kernel.ProblemException;
+import dev.vt.manifest.Hostnames;
+import dev.vt.manifest.ProcessSpec;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+import org.jspecify.annotations.Nullable;
 
-/** Registers the noun. */
-public final class RouteFeature implements Feature {
-    private final RouteHandlers handlers;
+/** Serves the route endpoints. Deploys change routes too, so the events and claims are written by {@link RouteWriter}. */
+public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
+    private static final String PATH = "/v1/orgs/{org_id}/envs/{env_id}/routes";
+    private static final String ENDPOINTS = "/v1/orgs/{org_id}/envs/{env_id}/endpoints";
+    private static final String ITEM = "/v1/orgs/{org_id}/routes/{route_id}";
+    private static final Access READ = Access.org("routes:read");
+    private static final Access WRITE = Access.org("routes:write");
+
+    private final Envs envs;
+    private final Routes routes;
+    private final DesiredReleases desired;
+    private final RouteCertificates certificates;
 
     public RouteFeature(
-            Mutations mutations,
-            StateReader state,
-            Envs envs,
-            Routes routes,
-            DesiredReleases desired,
-            RouteCertificates certificates) {
-        this.handlers = new RouteHandlers(mutations, state, envs, routes, desired, certificates);
-    }
-
-    @Override
-    public String name() {
-        return "route";
-    }
-
-    @Override
-    public List<Endpoint> endpoints() {
-        return handlers.endpoints();
+            ServerContext context, Envs envs, Routes routes, DesiredReleases desired, RouteCertificates certificates) {
+        super(context, Route.TYPE, RouteEvent.CODEC, new RouteProjection());
+        this.envs = envs;
+        this.routes = routes;
+        this.desired = desired;
+        this.certificates = certificates;
     }
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(RouteFeature.class, "route.events.json")
-                .upcast(RouteEventCodec.CREATED, 1, payload -> payload);
+        super.registerEvents(schemas);
+        schemas.upcast(RouteEvent.CREATED, 1, payload -> payload);
     }
 
     @Override
-    public List<Projection> coreProjections() {
-        return List.of(new RouteProjection());
+    public List<Endpoint> endpoints() {
+        return List.of(
+                list(
+                        "List the routes of an environment",
+                        PATH,
+                        READ,
+                        call -> all().equal("env_id", env(call).id()),
+                        "hostname",
+                        "include_deleted"),
+                create(
+                                "Route a hostname or a port to a process",
+                                PATH,
+                                WRITE,
+                                RouteRequest.Create.class,
+                                this::onCreate)
+                        .audited(),
+                Endpoint.list("endpoints.list", ENDPOINTS, READ, Set.of("hostname"), this::endpointList)
+                        .withSignature(new Signature(
+                                "List the public addresses and serving state of each route",
+                                Signature.Kind.LIST,
+                                null,
+                                RouteEndpoint.Response.class)),
+                get("Get a route", ITEM, READ),
+                update(
+                                "Change the target or the settings of a route",
+                                ITEM,
+                                WRITE,
+                                RouteRequest.Update.class,
+                                this::onUpdate)
+                        .audited(),
+                delete("Delete a route", ITEM, WRITE, this::onDelete).audited());
+    }
+
+    private Env env(Call call) {
+        return envs.require(call.org(), call.pathParameter("env_id"));
+    }
+
+    private Reply endpointList(Call call) {
+        Env env = env(call);
+        return state.read(handle -> {
+            List<Edge> edges = Edges.serving(handle);
+            String ipv4 = Ipv4Addresses.byEnv(handle).get(env.id());
+            return all().in(call.org())
+                    .equal("env_id", env.id())
+                    .filter(call, "hostname")
+                    .live()
+                    .page(call, handle, (row, context) -> {
+                        Route route = Route.of(row);
+                        return RouteEndpoint.of(
+                                        route,
+                                        edges,
+                                        Edges.of(handle, route.id()),
+                                        Backends.count(handle, route.id()),
+                                        ipv4)
+                                .withCertificate(certificate(handle, route).orElse(null))
+                                .json(route);
+                    });
+        });
+    }
+
+    private Optional<RouteCertificates.Unavailable> certificate(Handle handle, Route route) {
+        return route.definition().http()
+                ? certificates.unavailable(
+                        handle,
+                        Objects.requireNonNull(route.row().envId()),
+                        Objects.requireNonNull(route.definition().hostname()))
+                : Optional.empty();
+    }
+
+    private void onCreate(Call call, Draft draft, RouteRequest.Create body) {
+        Env env = env(call);
+        RouteDefinition route = definition(env, body);
+        String id = draft.newId(Route.TYPE.idPrefix());
+        draft.require(new Precondition.Alive(env.key()), ErrorCode.NOT_FOUND, "the environment was deleted")
+                .id("env", env.id())
+                .id("route", id)
+                .resource(id)
+                .created();
+        RouteWriter writer = new RouteWriter(routes, draft, env, null);
+        if (writer.create(id, route, facts(draft, env, route))) {
+            draft.change(new Change("create", "route", id, route.name() + " -> " + route.target(), "", false));
+            Audit.allowed(draft, call, "routes.create", id);
+        }
+        writer.finish();
+    }
+
+    private void onUpdate(Call call, Draft draft, Route route, RouteRequest.Update body) {
+        Env env = envs.require(call.org(), Objects.requireNonNull(route.row().envId()));
+        select(draft, route, env);
+        RouteDefinition current = route.definition();
+        if (current.managedBy().equals(RouteDefinition.MANIFEST)) {
+            draft.refuse(Problem.of(ErrorCode.OWNED_BY_DEPLOY, "the route comes from the manifest")
+                    .withHint("change it in vt.toml and deploy"));
+            return;
+        }
+        Checks checks = new Checks();
+        HttpRouteChecks.check(checks, current.http(), body);
+        checks.done();
+        RouteDefinition wanted = body.applyTo(current, changedTarget(env, current.target(), body.target()));
+        RouteWriter writer = new RouteWriter(routes, draft, env, null);
+        if (writer.update(route, wanted, facts(draft, env, wanted))) {
+            draft.change(Change.update("route", route.id(), wanted.name(), "updated"));
+            Audit.allowed(draft, call, "routes.update", route.id());
+        }
+        writer.finish();
+    }
+
+    private void onDelete(Call call, Draft draft, Route route) {
+        Env env = envs.find(call.org(), Objects.requireNonNull(route.row().envId()))
+                .orElseThrow(Refusals::notFound);
+        Protection.requireAdmin(call, env, "deleting a route");
+        select(draft, route, env);
+        RouteWriter writer = new RouteWriter(routes, draft, env, null);
+        if (writer.delete(route)) {
+            draft.change(Change.delete("route", route.id(), route.name()));
+            Audit.allowed(draft, call, "routes.delete", route.id());
+        }
+        writer.finish();
+    }
+
+    /** Makes an existing route the subject of the request. */
+    private static void select(Draft draft, Route route, Env env) {
+        draft.target(route.key(), route.row().resourceVersion())
+                .id("env", env.id())
+                .id("route", route.id())
+                .resource(route.id());
+    }
+
+    private RouteDefinition definition(Env env, RouteRequest.Create body) {
+        String hostname = body.hostname();
+        RouteDefinition defaults = new RouteDefinition(
+                body.normalKind(),
+                hostname == null ? null : normalized(hostname),
+                Objects.requireNonNullElse(body.listenPort(), 443),
+                target(env, body.target().processType(), body.target().port()),
+                /* proxyProtocol= */ "off",
+                /* backendExpectsProxyProtocol= */ false,
+                RouteDefinition.DEFAULT_TLVS,
+                /* ipv4= */ "off",
+                /* allowNoSni= */ false,
+                /* balance= */ "round_robin",
+                /* maxConnections= */ 0,
+                /* terminateOnDelete= */ false,
+                RouteDefinition.API,
+                HttpRouteChecks.normalPrefix(body.pathPrefix()));
+        return body.applyTo(defaults, defaults.target());
+    }
+
+    private static String normalized(String hostname) {
+        return Hostnames.normalize(hostname)
+                .orElseThrow(() -> new ProblemException(Problem.of(
+                        ErrorCode.HOSTNAME_INVALID,
+                        "hostname must be a DNS name of at least two labels, without wildcard")));
+    }
+
+    private Target changedTarget(Env env, Target current, RouteRequest.@Nullable TargetChange change) {
+        if (change == null) {
+            return current;
+        }
+        String process = Objects.requireNonNullElse(change.processType(), current.processType());
+        JsonNode port = change.port();
+        return port == null ? new Target(process, current.port()) : target(env, process, port);
+    }
+
+    /** @param port the number or the name of a port */
+    private Target target(Env env, String process, JsonNode port) {
+        if (port.isIntegralNumber() && port.canConvertToInt()) {
+            return new Target(process, port.intValue());
+        }
+        new Checks()
+                .that(port.isTextual(), "/target/port", "must be the number or the name of a port")
+                .done();
+        List<ProcessSpec.Port> declared = ports(env, process).orElse(List.of());
+        OptionalInt number = declared.stream()
+                .filter(each -> each.name().equals(port.textValue()))
+                .mapToInt(ProcessSpec.Port::internal)
+                .findFirst();
+        if (number.isEmpty() && !declared.isEmpty()) {
+            throw new ProblemException(Problem.of(
+                    ErrorCode.BACKEND_PORT_UNDECLARED, "process " + process + " declares no port of this name"));
+        }
+        // If no ports are declared, the decider reports whether the process type or the port is missing.
+        return new Target(process, number.orElse(0));
+    }
+
+    private Optional<List<ProcessSpec.Port>> ports(Env env, String process) {
+        return desired.process(env, process).map(found -> found.spec().ports());
+    }
+
+    private RouteDecider.Facts facts(Draft draft, Env env, RouteDefinition route) {
+        return routes.facts(
+                draft,
+                env,
+                route,
+                ports(env, route.target().processType())
+                        .map(declared -> declared.stream()
+                                .map(ProcessSpec.Port::internal)
+                                .collect(Collectors.toSet()))
+                        .orElse(null),
+                new HashMap<>());
     }
 }

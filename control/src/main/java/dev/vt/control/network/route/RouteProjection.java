@@ -1,19 +1,14 @@
 package dev.vt.control.network.route;
 
-import dev.vt.control.framework.resource.AggregateTable;
+import dev.vt.control.framework.resource.ResourceProjection;
 import dev.vt.control.network.route.RouteDefinition.Target;
-import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewWrites;
 import dev.vt.kernel.CanonicalJson;
 import dev.vt.kernel.Json;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
-import org.jspecify.annotations.Nullable;
 
 /**
  * {@code route.*} → the core views {@code routes}, {@code route_hostnames} and {@code route_listeners}. The last two count the
@@ -21,31 +16,7 @@ import org.jspecify.annotations.Nullable;
  * hostname also says whose it was when its last route went, and when: a batch that takes a free name requires the row by which
  * it found the name free (R2, ADR 51).
  */
-final class RouteProjection implements Projection {
-    private static final AggregateTable ROUTES = AggregateTable.of(
-                    "routes",
-                    "kind text COLLATE \"C\" NOT NULL",
-                    "hostname text COLLATE \"C\"",
-                    "listen_port integer NOT NULL",
-                    "path_prefix text COLLATE \"C\"",
-                    "process_type text COLLATE \"C\" NOT NULL",
-                    "port integer NOT NULL",
-                    "proxy_protocol text COLLATE \"C\" NOT NULL",
-                    "backend_expects_proxy_protocol boolean NOT NULL",
-                    "proxy_tlvs text COLLATE \"C\" NOT NULL",
-                    "ipv4 text COLLATE \"C\" NOT NULL",
-                    "allow_no_sni boolean NOT NULL",
-                    "balance text COLLATE \"C\" NOT NULL",
-                    "max_connections integer NOT NULL",
-                    "terminate_on_delete boolean NOT NULL",
-                    "challenge text COLLATE \"C\"",
-                    "managed_by text COLLATE \"C\" NOT NULL")
-            .indexedBy("challenge")
-            .indexedBy("env_id")
-            .indexedBy("hostname");
-
-    private static final Map<String, @Nullable Object> NO_CHALLENGE = Collections.singletonMap("challenge", null);
-
+final class RouteProjection extends ResourceProjection<RouteEvent> {
     private static final String HOSTNAMES = """
             CREATE TABLE route_hostnames (
               hostname text COLLATE "C" PRIMARY KEY,
@@ -62,19 +33,13 @@ final class RouteProjection implements Projection {
               last_event_id bigint NOT NULL
             )""";
 
-    @Override
-    public String name() {
-        return "routes";
-    }
-
-    @Override
-    public int codeVersion() {
-        return 3;
+    RouteProjection() {
+        super(Route.TYPE, RouteEvent.CODEC, 3);
     }
 
     @Override
     public List<String> ddl() {
-        List<String> out = new ArrayList<>(ROUTES.ddl());
+        List<String> out = new ArrayList<>(super.ddl());
         out.add(HOSTNAMES);
         out.add("CREATE INDEX ON route_hostnames (freed_at) WHERE freed_at IS NOT NULL");
         out.add(LISTENERS);
@@ -84,14 +49,14 @@ final class RouteProjection implements Projection {
     @Override
     public List<ViewTable> tables() {
         return List.of(
-                ROUTES.view(),
+                Route.TYPE.table().view(),
                 new ViewTable("route_hostnames", List.of("hostname")),
                 new ViewTable("route_listeners", List.of("listen_port")));
     }
 
     @Override
     public boolean handles(String eventType) {
-        return eventType.startsWith("route.") || eventType.equals(Routes.RESERVATION_LIFTED);
+        return super.handles(eventType) || eventType.equals(Routes.RESERVATION_LIFTED);
     }
 
     @Override
@@ -103,75 +68,66 @@ final class RouteProjection implements Projection {
                     .bind("hostname", event.aggregate().id())
                     .bind("event", event.eventId())
                     .add();
-            return;
+        } else {
+            super.apply(event, tx);
         }
-        switch (RouteEventCodec.parse(event.type(), event.payload())) {
+    }
+
+    @Override
+    protected void project(RouteEvent event, Row row) {
+        switch (event) {
             case RouteEvent.Created(RouteDefinition route, String challenge) -> {
-                Map<String, @Nullable Object> columns = columns(route);
-                columns.put("challenge", challenge);
-                ROUTES.insert(tx, event, columns);
-                count(tx, event, route, 1, false);
+                columns(row, route).set("challenge", challenge).insert();
+                count(row.tx(), row.event(), route, 1, false);
             }
-            case RouteEvent.Verified() -> ROUTES.update(tx, event, NO_CHALLENGE);
-            case RouteEvent.Updated updated -> ROUTES.update(tx, event, columns(updated));
+            case RouteEvent.Verified() -> row.set("challenge", null).update();
+            case RouteEvent.Updated updated -> changedColumns(row, updated).update();
             case RouteEvent.Deleted() -> {
-                Route route = tx.createQuery("SELECT * FROM routes WHERE id = :id")
-                        .bind("id", event.aggregate().id())
-                        .map((row, context) -> Route.of(row))
+                Route route = row.tx()
+                        .createQuery("SELECT * FROM routes WHERE id = :id")
+                        .bind("id", row.event().aggregate().id())
+                        .map((found, context) -> Route.of(found))
                         .one();
-                ROUTES.delete(tx, event);
-                // Who never proved a name has no claim to it afterwards.
-                count(tx, event, route.definition(), -1, route.challenge() == null);
+                row.delete();
+                // A hostname that was never verified is not reserved for the org afterwards.
+                count(row.tx(), row.event(), route.definition(), -1, route.challenge() == null);
             }
         }
     }
 
-    private static Map<String, @Nullable Object> columns(RouteDefinition route) {
-        Map<String, @Nullable Object> columns = new TreeMap<>();
-        columns.put("kind", route.kind());
-        columns.put("hostname", route.hostname());
-        columns.put("listen_port", route.listenPort());
-        columns.put("path_prefix", route.pathPrefix());
-        target(columns, route.target());
-        columns.put("proxy_protocol", route.proxyProtocol());
-        columns.put("backend_expects_proxy_protocol", route.backendExpectsProxyProtocol());
-        columns.put("proxy_tlvs", CanonicalJson.text(Json.toTree(route.proxyTlvs())));
-        columns.put("ipv4", route.ipv4());
-        columns.put("allow_no_sni", route.allowNoSni());
-        columns.put("balance", route.balance());
-        columns.put("max_connections", route.maxConnections());
-        columns.put("terminate_on_delete", route.terminateOnDelete());
-        columns.put("managed_by", route.managedBy());
-        return columns;
+    private static Row columns(Row row, RouteDefinition route) {
+        return row.set("kind", route.kind())
+                .set("hostname", route.hostname())
+                .set("listen_port", route.listenPort())
+                .set("path_prefix", route.pathPrefix())
+                .set("process_type", route.target().processType())
+                .set("port", route.target().port())
+                .set("proxy_protocol", route.proxyProtocol())
+                .set("backend_expects_proxy_protocol", route.backendExpectsProxyProtocol())
+                .set("proxy_tlvs", CanonicalJson.text(Json.toTree(route.proxyTlvs())))
+                .set("ipv4", route.ipv4())
+                .set("allow_no_sni", route.allowNoSni())
+                .set("balance", route.balance())
+                .set("max_connections", route.maxConnections())
+                .set("terminate_on_delete", route.terminateOnDelete())
+                .set("managed_by", route.managedBy());
     }
 
-    private static Map<String, @Nullable Object> columns(RouteEvent.Updated updated) {
-        Map<String, @Nullable Object> columns = new TreeMap<>();
-        if (updated.target() != null) {
-            target(columns, updated.target());
+    private static Row changedColumns(Row row, RouteEvent.Updated updated) {
+        Target target = updated.target();
+        if (target != null) {
+            row.set("process_type", target.processType()).set("port", target.port());
         }
-        putIfPresent(columns, "proxy_protocol", updated.proxyProtocol());
-        putIfPresent(columns, "backend_expects_proxy_protocol", updated.backendExpectsProxyProtocol());
         if (updated.proxyTlvs() != null) {
-            columns.put("proxy_tlvs", CanonicalJson.text(Json.toTree(updated.proxyTlvs())));
+            row.set("proxy_tlvs", CanonicalJson.text(Json.toTree(updated.proxyTlvs())));
         }
-        putIfPresent(columns, "ipv4", updated.ipv4());
-        putIfPresent(columns, "allow_no_sni", updated.allowNoSni());
-        putIfPresent(columns, "balance", updated.balance());
-        putIfPresent(columns, "max_connections", updated.maxConnections());
-        putIfPresent(columns, "terminate_on_delete", updated.terminateOnDelete());
-        return columns;
-    }
-
-    private static void target(Map<String, @Nullable Object> columns, Target target) {
-        columns.put("process_type", target.processType());
-        columns.put("port", target.port());
-    }
-
-    private static void putIfPresent(Map<String, @Nullable Object> columns, String name, @Nullable Object value) {
-        if (value != null) {
-            columns.put(name, value);
-        }
+        return row.setIfPresent("proxy_protocol", updated.proxyProtocol())
+                .setIfPresent("backend_expects_proxy_protocol", updated.backendExpectsProxyProtocol())
+                .setIfPresent("ipv4", updated.ipv4())
+                .setIfPresent("allow_no_sni", updated.allowNoSni())
+                .setIfPresent("balance", updated.balance())
+                .setIfPresent("max_connections", updated.maxConnections())
+                .setIfPresent("terminate_on_delete", updated.terminateOnDelete());
     }
 
     /** @param reserves whether the hostname, if this was its last route, stays its org's (R2) */

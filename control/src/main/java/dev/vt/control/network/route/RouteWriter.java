@@ -50,7 +50,7 @@ final class RouteWriter {
 
     /** All three: true if there is something to append. */
     boolean create(String id, RouteDefinition route, RouteDecider.Facts facts) {
-        AggregateKey key = Route.key(id);
+        AggregateKey key = Route.TYPE.key(id);
         draft.expect(key, 0);
         claims.add(() -> claim(key, route));
         return decided(key, route, 1, new RouteState.Absent(), new RouteCommand.Create(route), facts);
@@ -243,10 +243,10 @@ final class RouteWriter {
     private NewEvent encode(AggregateKey key, RouteEvent event) {
         return new NewEvent(
                 key,
-                RouteEventCodec.type(event),
-                RouteEventCodec.version(event),
+                RouteEvent.CODEC.type(event),
+                event.version(),
                 env.owner(),
-                RouteEventCodec.payload(event),
+                RouteEvent.CODEC.payload(event),
                 correlationId,
                 null);
     }

@@ -2,13 +2,11 @@ package dev.vt.control.network.route;
 
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.cluster.config.ClusterConfig;
-import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.ResourceQueries;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
-import dev.vt.eventlog.NewEvent;
-import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,8 +23,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
-/** What other nouns may know of routes, and how a deploy changes those it manages. Thread-safe. */
-public final class Routes {
+/** Looks up routes for other packages, and applies the route changes of a deploy. Thread-safe. */
+public final class Routes extends ResourceQueries<Route> {
     /** How many living routes share something, and the row that says so. */
     record Count(int routes, long lastEventId) {
         static final Count NONE = new Count(0, 0);
@@ -65,23 +63,13 @@ public final class Routes {
     /** {@code hostname.reservation_lifted}; the aggregate's id is the hostname. */
     public static final String RESERVATION_LIFTED = "hostname.reservation_lifted";
 
-    private final StateReader state;
     private final Supplier<ClusterConfig.Edge> config;
     private final Ipv4Addresses ipv4;
 
     public Routes(StateReader state, Supplier<ClusterConfig.Edge> config, Ipv4Addresses ipv4) {
-        this.state = state;
+        super(state, Route.TYPE);
         this.config = config;
         this.ipv4 = ipv4;
-    }
-
-    /** Also one that was deleted. */
-    Optional<Route> find(OrgScope org, String id) {
-        return state.read(handle -> handle.createQuery("SELECT * FROM routes WHERE org_id = :org AND id = :id")
-                .bind("org", org.orgId())
-                .bind("id", id)
-                .map((row, context) -> Route.of(row))
-                .findOne());
     }
 
     /** The living routes of an environment, by id. */
@@ -145,7 +133,8 @@ public final class Routes {
         for (RouteAction action : actions) {
             switch (action) {
                 case RouteAction.Create(RouteDefinition definition) ->
-                    writer.create(draft.newId("rt"), definition, declaring(draft, env, definition, drawn));
+                    writer.create(
+                            draft.newId(Route.TYPE.idPrefix()), definition, declaring(draft, env, definition, drawn));
                 case RouteAction.Update(Route route, RouteDefinition wanted) ->
                     writer.update(route, wanted, declaring(draft, env, wanted, drawn));
                 case RouteAction.Delete(Route route) -> writer.delete(route);
@@ -282,11 +271,7 @@ public final class Routes {
         draft.expect(route.key(), route.row().resourceVersion())
                 .decided(
                         RouteDecider.decide(route.state(), new RouteCommand.Verify(), none),
-                        event -> new NewEvent(
-                                route.key(),
-                                RouteEventCodec.type(event),
-                                owner(route.row()),
-                                RouteEventCodec.payload(event)));
+                        event -> RouteEvent.CODEC.encode(route.key(), route.owner(), event));
     }
 
     private Route route(String routeId) {
@@ -304,10 +289,6 @@ public final class Routes {
             writer.delete(route);
             writer.finish();
         }
-    }
-
-    private static Owner owner(AggregateRow row) {
-        return new Owner(row.orgId(), row.projectId(), row.appId(), row.envId());
     }
 
     Count tlsListener(int port) {

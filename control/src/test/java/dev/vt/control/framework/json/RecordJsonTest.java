@@ -106,7 +106,7 @@ class RecordJsonTest {
 
     @Test
     void derivesTheSchemaFromTypesAndAnnotations() {
-        SchemaGenerator generator = new SchemaGenerator();
+        SchemaGenerator generator = SchemaGenerator.forEvents();
         assertThat(generator.object(Mixed.class)).hasToString(Json.parse("""
                 {"type": "object", "additionalProperties": false, "properties": {
                   "status": {"enum": ["in_use", "free"]},

@@ -93,7 +93,7 @@ class EventCodecsTest {
 
     private static ObjectNode regenerate(EventCodec<?> codec, ObjectNode committed) {
         ObjectNode document = committed.deepCopy();
-        SchemaGenerator generator = new SchemaGenerator();
+        SchemaGenerator generator = SchemaGenerator.forEvents();
         for (Class<?> record : codec.types().values()) {
             if (!record.getAnnotation(EventType.class).handWrittenSchema()) {
                 document.set(key(record), generator.object(record));

@@ -3,19 +3,14 @@ package dev.vt.control.network.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.network.policy.NetworkPolicy.Opening;
-import dev.vt.control.testing.EventGoldens;
 import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class NetworkPolicyHandlersTest {
-    private static final String ENV = "env_01k9ejze95es8r65rzyjka7901";
-    private static final String OTHER = "env_01k9ejze95es8r65rzyjka7902";
 
     @RegisterExtension
     final TestServer server = TestServer.still();
@@ -34,19 +29,6 @@ class NetworkPolicyHandlersTest {
                 .json()
                 .path("items")
                 .size();
-    }
-
-    @Test
-    void eventsAreGoldenAndRoundTrip() {
-        Map.of(
-                        "created", new NetworkPolicyEvent.Created(new Opening(ENV, OTHER, 5432)),
-                        "deleted", new NetworkPolicyEvent.Deleted())
-                .forEach((name, event) -> {
-                    EventGoldens.check(
-                            NetworkPolicyFeature.class, "network_policy", name, event.type(), event.payload());
-                    assertThat(NetworkPolicyEvent.parse(event.type(), event.payload()))
-                            .isEqualTo(event);
-                });
     }
 
     @Test

@@ -42,8 +42,8 @@ class RouteDeciderTest {
 
     @Test
     void everyTransitionIsDecidedOnce() {
-        RouteState live = RouteDecider.evolve(ABSENT, new RouteEvent.Created(TLS, null));
-        RouteState gone = RouteDecider.evolve(live, new RouteEvent.Deleted());
+        RouteState live = new RouteState.Live(TLS);
+        RouteState gone = new RouteState.Gone();
 
         assertThat(RouteDecider.decide(ABSENT, new Create(TLS), FACTS))
                 .isEqualTo(Decision.accept(new RouteEvent.Created(TLS, null)));
@@ -58,7 +58,7 @@ class RouteDeciderTest {
     }
 
     @Test
-    void anUpdateCarriesWhatChangedAndGivesWhatWasWanted() {
+    void anUpdateCarriesWhatChanged() {
         RouteDefinition wanted = with(new Target("api", 9000), "off", true, "also");
         RouteState live = new RouteState.Live(TLS);
 
@@ -67,7 +67,6 @@ class RouteDeciderTest {
         RouteEvent.Updated event =
                 new RouteEvent.Updated(new Target("api", 9000), "off", null, null, null, null, null, null, null);
         assertThat(decision).isEqualTo(Decision.accept(event));
-        assertThat(RouteDecider.evolve(live, event)).isEqualTo(new RouteState.Live(wanted));
     }
 
     @Test
@@ -77,18 +76,11 @@ class RouteDeciderTest {
 
         assertThat(RouteDecider.decide(ABSENT, new Create(TLS), unproven))
                 .isEqualTo(Decision.accept(new RouteEvent.Created(TLS, "vtc_1")));
-        assertThat(RouteDecider.evolve(ABSENT, new RouteEvent.Created(TLS, "vtc_1")))
-                .isEqualTo(pending);
         assertThat(refused(RouteDecider.decide(pending, new Create(TLS), unproven)))
                 .isEqualTo(ErrorCode.INVALID_STATE);
         assertThat(RouteDecider.decide(pending, new Update(TLS), unproven)).isEqualTo(Decision.unchanged());
-        assertThat(RouteDecider.evolve(
-                        pending,
-                        new RouteEvent.Updated(new Target("api", 1), null, null, null, null, null, null, null, null)))
-                .isInstanceOf(RouteState.Pending.class);
         assertThat(RouteDecider.decide(pending, new Verify(), FACTS))
                 .isEqualTo(Decision.accept(new RouteEvent.Verified()));
-        assertThat(RouteDecider.evolve(pending, new RouteEvent.Verified())).isEqualTo(new RouteState.Live(TLS));
         assertThat(RouteDecider.decide(pending, new Delete(), FACTS))
                 .isEqualTo(Decision.accept(new RouteEvent.Deleted()));
         assertThat(RouteDecider.decide(new RouteState.Live(TLS), new Verify(), FACTS))

@@ -13,6 +13,7 @@ import dev.vt.control.network.route.RouteEndpoint.State;
 import dev.vt.kernel.Json;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -76,8 +77,8 @@ class RouteEndpointTest {
                         null,
                         2,
                         List.of(
-                                new OnEdge("edge_1", Json.array().add("2001:db8::1"), "bound", false),
-                                new OnEdge("edge_2", Json.array().add("2001:db8::2"), "failed", false))));
+                                new OnEdge("edge_1", List.of("2001:db8::1"), "bound", false),
+                                new OnEdge("edge_2", List.of("2001:db8::2"), "failed", false))));
     }
 
     /** Of why it refused its table nothing is told: that may name a route of somebody else. */
@@ -127,7 +128,8 @@ class RouteEndpointTest {
         assertThat(caused.keySet()).containsExactlyInAnyOrder(Reason.values());
         caused.forEach((reason, endpoint) -> {
             ObjectNode json = endpoint.json(route("off", "vtc_1"));
-            assertThat(json.path("reason_code").asText()).isEqualTo(reason.code());
+            assertThat(json.path("reason_code").asText())
+                    .isEqualTo(reason.name().toLowerCase(Locale.ROOT));
             assertThat(json.path("detail").asText()).isNotEmpty();
         });
         assertThat(of(List.of(on("edge_gone", "bound")), 2).reason()).isEqualTo(Reason.EDGE_NOT_APPLIED);

@@ -80,9 +80,9 @@ class RouteEventCodecTest {
     @Test
     void eventsAreGoldenAndRoundTrip() {
         EVENTS.forEach((name, event) -> {
-            var payload = RouteEventCodec.payload(event);
-            EventGoldens.check(RouteFeature.class, "route", name, RouteEventCodec.type(event), payload);
-            assertThat(RouteEventCodec.parse(RouteEventCodec.type(event), Json.parse(Json.bytes(payload))))
+            var payload = RouteEvent.CODEC.payload(event);
+            EventGoldens.check(RouteFeature.class, "route", name, RouteEvent.CODEC.type(event), payload);
+            assertThat(RouteEvent.CODEC.parse(RouteEvent.CODEC.type(event), Json.parse(Json.bytes(payload))))
                     .isEqualTo(event);
         });
     }

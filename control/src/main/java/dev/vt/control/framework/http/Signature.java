@@ -1,0 +1,28 @@
+package dev.vt.control.framework.http;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request and response of an endpoint, from which its OpenAPI operation is generated.
+ *
+ * @param request the body; null if the endpoint has none
+ * @param response the record that the response contains, in the way that {@code kind} describes
+ */
+public record Signature(
+        String summary, Kind kind, @Nullable Class<? extends Record> request, Class<? extends Record> response) {
+    /** The standard forms of an operation. */
+    public enum Kind {
+        /** Returns the record. */
+        GET,
+        /** Returns a page of records. */
+        LIST,
+        /** Returns the record and a receipt, with status 201 if it was created. */
+        CREATE,
+        /** Returns the record and a receipt. */
+        UPDATE,
+        /** Like {@link #UPDATE}, but the body is a JSON Merge Patch of the request record. */
+        MERGE_PATCH,
+        /** Returns only a receipt. */
+        DELETE
+    }
+}

@@ -1,0 +1,117 @@
+package dev.vt.control.framework.openapi;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.http.Signature;
+import dev.vt.control.framework.json.Schema;
+import dev.vt.control.framework.json.SchemaGenerator;
+import dev.vt.control.framework.resource.ResourceFeature;
+import dev.vt.control.framework.resource.ResourceType;
+import dev.vt.control.framework.resource.Scope;
+import dev.vt.kernel.Json;
+import java.util.Locale;
+
+/**
+ * Generates the OpenAPI fragment of a resource from the {@link Signature} of each endpoint. A test writes the result to {@code api/openapi} and
+ * checks it; the server only loads that file.
+ */
+public final class FragmentGenerator {
+    private final ResourceType<?> type;
+    private final SchemaGenerator schemas = SchemaGenerator.forApi();
+    private final ObjectNode responses = Json.object();
+
+    private FragmentGenerator(ResourceType<?> type) {
+        this.type = type;
+    }
+
+    /** @throws IllegalArgumentException if an endpoint has no signature */
+    public static ObjectNode generate(ResourceFeature<?, ?> feature) {
+        FragmentGenerator generator = new FragmentGenerator(feature.type());
+        ObjectNode fragment = Json.object();
+        for (Endpoint endpoint : feature.endpoints()) {
+            fragment.withObjectProperty("paths")
+                    .withObjectProperty(endpoint.path().text())
+                    .set(endpoint.method().name().toLowerCase(Locale.ROOT), generator.operation(endpoint));
+        }
+        ObjectNode components = fragment.putObject("components");
+        components.set("responses", generator.responses);
+        components.set("schemas", generator.schemas.definitions());
+        return fragment;
+    }
+
+    private ObjectNode operation(Endpoint endpoint) {
+        Signature signature = endpoint.signature();
+        if (signature == null) {
+            throw new IllegalArgumentException(endpoint.operation() + " has no signature; see Endpoint.withSignature");
+        }
+        ObjectNode operation =
+                Json.object().put("operationId", endpoint.operation()).put("summary", signature.summary());
+        Class<?> request = signature.request();
+        if (request != null) {
+            boolean patch = signature.kind() == Signature.Kind.MERGE_PATCH;
+            ObjectNode body = operation.putObject("requestBody").put("required", true);
+            body.set("content", content(patch ? schemas.mergePatch(request) : schemas.object(request)));
+        }
+        Class<?> record = signature.response();
+        ObjectNode success = switch (signature.kind()) {
+            case GET -> response("The resource", component(record));
+            case LIST -> response("One page of results", page(record));
+            case CREATE, UPDATE, MERGE_PATCH -> mutation(record);
+            case DELETE -> response("The receipt of the deletion", schemas.reference("NoResource"));
+        };
+        ObjectNode statuses = operation.putObject("responses").set("200", success);
+        if (signature.kind() == Signature.Kind.CREATE) {
+            statuses.set("201", success);
+        }
+        return operation;
+    }
+
+    private ObjectNode page(Class<?> record) {
+        ObjectNode items = Json.object().put("type", "array").set("items", component(record));
+        return pair("items", items, "next_cursor", schemas.reference("NextCursor"));
+    }
+
+    private ObjectNode mutation(Class<?> record) {
+        String name = name(record) + "Mutation";
+        ObjectNode schema =
+                pair("resource", SchemaGenerator.orNull(component(record)), "receipt", schemas.reference("Receipt"));
+        responses.set(name, response("The resource and the receipt", schema));
+        return Json.object().put("$ref", "#/components/responses/" + name);
+    }
+
+    private ObjectNode component(Class<?> record) {
+        ObjectNode schema = schemas.object(record);
+        if (record == type.response()) {
+            // A resource has the ids of its scope and of the levels above, and no others.
+            for (Scope level : Scope.values()) {
+                if (level.compareTo(type.scope()) <= 0) {
+                    schema.withArrayProperty("required").add(level.idField());
+                } else {
+                    schema.withObjectProperty("properties").remove(level.idField());
+                }
+            }
+        }
+        return schemas.define(name(record), schema);
+    }
+
+    private static String name(Class<?> record) {
+        Schema.Ref ref = record.getAnnotation(Schema.Ref.class);
+        return ref == null ? record.getSimpleName() : ref.value();
+    }
+
+    /** Returns the schema of an object with two required fields. */
+    private static ObjectNode pair(String first, ObjectNode firstSchema, String second, ObjectNode secondSchema) {
+        ObjectNode schema = Json.object().put("type", "object");
+        schema.putObject("properties").<ObjectNode>set(first, firstSchema).set(second, secondSchema);
+        schema.putArray("required").add(first).add(second);
+        return schema;
+    }
+
+    private static ObjectNode response(String description, ObjectNode schema) {
+        return Json.object().put("description", description).set("content", content(schema));
+    }
+
+    private static ObjectNode content(ObjectNode schema) {
+        return Json.object().set("application/json", Json.object().set("schema", schema));
+    }
+}

@@ -1,0 +1,50 @@
+package dev.vt.control.framework.resource;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.json.RecordJson;
+import dev.vt.eventlog.AggregateKey;
+import dev.vt.eventlog.Owner;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/**
+ * Describes a type of resource: its names, its place in the tenant hierarchy, and its view.
+ *
+ * @param name the aggregate type: singular, snake case. The path parameter is {@code <name>_id}
+ * @param idPrefix the prefix of new ids, without the underscore
+ * @param scope the level that a resource belongs to, and in which its name is unique
+ * @param table the view; its name is also the prefix of the operation ids
+ * @param response the class of {@link Resource#response()}
+ */
+public record ResourceType<R extends Resource>(
+        String name,
+        String idPrefix,
+        Scope scope,
+        AggregateTable table,
+        RowReader<R> reader,
+        Class<? extends Record> response) {
+    /** Reads the current row of a result set. */
+    @FunctionalInterface
+    public interface RowReader<R> {
+        R read(ResultSet row) throws SQLException;
+    }
+
+    public AggregateKey key(String id) {
+        return new AggregateKey(name, id);
+    }
+
+    /** Returns the JSON of a resource. Projects, apps and environments are their own owners; that id is not repeated. */
+    public ObjectNode json(R resource) {
+        return RecordJson.write(resource.response()).without(name + "_id");
+    }
+
+    /** Returns the owner of a new resource. */
+    Owner owner(Owner parent, String id) {
+        return switch (name) {
+            case "project" -> new Owner(parent.orgId(), id, null, null);
+            case "app" -> new Owner(parent.orgId(), parent.projectId(), id, null);
+            case "env" -> new Owner(parent.orgId(), parent.projectId(), parent.appId(), id);
+            default -> parent;
+        };
+    }
+}
