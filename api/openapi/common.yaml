@@ -1,11 +1,11 @@
-# What every fragment may refer to. The server adds to each operation what follows from its registration: path and
-# query parameters a fragment does not describe itself, Idempotency-Key, If-Match, security, and the problem response.
+# Components that every fragment can refer to. The server completes each operation from its endpoint: it adds the path and
+# query parameters that the fragment does not describe, Idempotency-Key, If-Match, security, and the problem response.
 components:
   securitySchemes:
     bearer:
       type: http
       scheme: bearer
-      description: "An opaque token: vt_pat_ or vt_at_ and 43 characters."
+      description: "An opaque token: vt_pat_ or vt_at_ followed by 43 characters."
     session:
       type: apiKey
       in: cookie
@@ -20,7 +20,7 @@ components:
       format: date-time
     Problem:
       type: object
-      description: RFC 9457 problem; code is the contract.
+      description: An error in RFC 9457 format. Clients should act on code, which is stable.
       required: [type, title, status, detail, instance, code, request_id, retryable, details]
       properties:
         type: { type: string, pattern: "^urn:vt:error:[a-z0-9_]+$" }
@@ -46,17 +46,17 @@ components:
         destructive: { type: boolean }
     Receipt:
       type: object
-      description: What a mutation did.
+      description: The record of what a mutation changed.
       required: [operation, status, request_id, event_id, at, ids, changes, wait]
       properties:
         operation: { type: string }
         status: { enum: [applied, unchanged, replayed] }
         request_id: { type: string }
-        event_id: { type: [integer, "null"], description: "The last event, null if unchanged." }
+        event_id: { type: [integer, "null"], description: "The id of the last event appended; null if nothing changed." }
         at: { $ref: "#/components/schemas/Time" }
         ids:
           type: object
-          description: By kind, parents first.
+          description: The ids of the affected resources by type, parents first.
           additionalProperties: { type: string }
         changes:
           type: array
@@ -71,7 +71,7 @@ components:
       type: [string, "null"]
     NoResource:
       type: object
-      description: The answer to a deletion.
+      description: The response to a deletion.
       required: [resource, receipt]
       properties:
         resource: { type: "null" }

@@ -16,7 +16,7 @@ public final class Envs extends ResourceQueries<Env> {
         super(state, Env.TYPE);
     }
 
-    /** As {@link Protection#requireAdmin}, for each environment of an app. */
+    /** Applies {@link Protection#requireAdmin} to each environment of an app. */
     public void requireAdminOfApp(Call call, String appId, String what) {
         state.read(handle -> handle.createQuery(
                                 "SELECT * FROM envs WHERE org_id = :org AND app_id = :app AND protected AND deleted_at IS NULL")
@@ -27,14 +27,14 @@ public final class Envs extends ResourceQueries<Env> {
                 .forEach(env -> Protection.requireAdmin(call, env, what));
     }
 
-    /** Those whose lines keep the values of secrets; deleted ones included. */
+    /** Returns the ids of the environments with log redaction turned off, including deleted ones. */
     public List<String> unredacted() {
         return state.read(handle -> handle.createQuery("SELECT id FROM envs WHERE NOT log_redaction ORDER BY id")
                 .mapTo(String.class)
                 .list());
     }
 
-    /** How long nodes keep lines of environments that want another time than most; deleted ones included. */
+    /** Returns the log retention in days of each environment that does not use the default, including deleted ones. */
     public Map<String, Integer> logDays() {
         Map<String, Integer> out = new TreeMap<>();
         state.read(handle -> handle.createQuery("SELECT id, log_days FROM envs WHERE log_days <> :usual ORDER BY id")
@@ -44,7 +44,7 @@ public final class Envs extends ResourceQueries<Env> {
         return out;
     }
 
-    /** Returns those of the given environments that are deleted. */
+    /** Returns the ids among {@code ids} that belong to deleted environments. */
     public static List<String> deletedAmong(Handle handle, Collection<String> ids) {
         return handle.createQuery("SELECT id FROM envs WHERE id = ANY(:ids) AND deleted_at IS NOT NULL")
                 .bindArray("ids", String.class, ids)

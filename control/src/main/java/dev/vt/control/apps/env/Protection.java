@@ -7,14 +7,16 @@ import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.util.Objects;
 
-/** What a protected environment asks for beyond the scope (api.md §7): the role of an admin. */
+/**
+ * Enforces the rule that sensitive changes to a protected environment require the admin role in addition to the scope.
+ */
 public final class Protection {
     private Protection() {}
 
     /**
-     * @param what completes "… needs an admin"
-     * @throws ProblemException {@code protected_env} if the environment is protected and the caller neither an admin of the
-     *     org nor a principal whose resource is this environment
+     * @param what the action, which completes the message "… needs an admin"
+     * @throws ProblemException {@code protected_env} if the environment is protected and the caller is neither an admin
+     *     of the org nor a service principal bound to this environment
      */
     public static void requireAdmin(Call call, Env env, String what) {
         if (env.guarded() && !mayChange(call.caller(), call.org().orgId(), env.id())) {
@@ -23,7 +25,7 @@ public final class Protection {
         }
     }
 
-    /** Whether the caller may do in a protected environment what others may not. */
+    /** Returns whether the caller may make sensitive changes to a protected environment. */
     public static boolean mayChange(Caller caller, String orgId, String envId) {
         return caller.administers(orgId)
                 || (caller.actor().type().equals("service_principal") && Objects.equals(caller.tokenResource(), envId));

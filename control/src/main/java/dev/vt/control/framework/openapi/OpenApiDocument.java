@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** Merges fragments and endpoints. */
+/** Builds the OpenAPI document from the fragments and the registered endpoints. */
 public final class OpenApiDocument {
     private static final String RESOURCES = "/dev/vt/api/openapi/";
     private static final String COMMON = "common";
@@ -31,8 +31,8 @@ public final class OpenApiDocument {
     private OpenApiDocument() {}
 
     /**
-     * @param fragments names without {@code .yaml}; {@code common} is always there
-     * @throws IllegalArgumentException naming everything that does not fit
+     * @param fragments file names without {@code .yaml}; {@code common} is always included
+     * @throws IllegalArgumentException listing every mismatch between the fragments and the endpoints
      */
     public static ObjectNode of(Set<String> fragments, List<Endpoint> endpoints, String version) {
         OpenApiDocument merged = new OpenApiDocument();
@@ -41,7 +41,9 @@ public final class OpenApiDocument {
                 .putObject("info")
                 .put("title", "vt")
                 .put("version", version)
-                .put("description", "Control plane API; ground rules and error codes are in the specification.");
+                .put(
+                        "description",
+                        "The API of the vt control plane. The specification describes its conventions and error codes.");
         merged.document.putObject("paths");
         merged.document.putObject("components");
         Set<String> names = new TreeSet<>(fragments);
@@ -50,7 +52,7 @@ public final class OpenApiDocument {
         endpoints.forEach(merged::complete);
         merged.findOrphans(endpoints);
         if (!merged.errors.isEmpty()) {
-            throw new IllegalArgumentException("OpenAPI fragments do not fit the endpoints: " + merged.errors);
+            throw new IllegalArgumentException("OpenAPI fragments do not match the endpoints: " + merged.errors);
         }
         return merged.document;
     }
@@ -59,7 +61,7 @@ public final class OpenApiDocument {
         JsonNode fragment = load(name);
         fragment.properties().forEach(section -> {
             if (!SECTIONS.contains(section.getKey())) {
-                errors.add(name + ".yaml has a section " + section.getKey());
+                errors.add(name + ".yaml has an unknown section " + section.getKey());
             }
         });
         mergeNew((ObjectNode) document.get("paths"), fragment.path("paths"), name);
@@ -95,7 +97,7 @@ public final class OpenApiDocument {
         }
     }
 
-    /** Adds to an endpoint's operation what follows from its registration. */
+    /** Adds the parameters, security and problem response that follow from the endpoint's definition. */
     private void complete(Endpoint endpoint) {
         JsonNode found = operation(endpoint);
         if (!(found instanceof ObjectNode operation)) {
@@ -111,7 +113,7 @@ public final class OpenApiDocument {
         ObjectNode problem = operation
                 .withObjectProperty("responses")
                 .putObject("default")
-                .put("description", "A problem; its code is the contract");
+                .put("description", "An error. Clients should act on its code, which is stable.");
         problem.putObject("content")
                 .putObject("application/problem+json")
                 .putObject("schema")

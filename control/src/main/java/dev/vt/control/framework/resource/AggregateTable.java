@@ -13,11 +13,11 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of one aggregate's core view: the columns that every view has (state.md §7) and the noun's own. A noun's
- * projection uses it to write rows; S14 is kept by comparing {@code last_event_id}.
+ * The table of a core view with one row per aggregate. It has the columns of {@link AggregateRow} and its own. Writes
+ * compare {@code last_event_id}, so applying an event twice changes nothing.
  *
  * @param name plural, snake case
- * @param columns the noun's own as SQL, for example {@code name text COLLATE "C" NOT NULL}
+ * @param columns the SQL definitions of its own columns, for example {@code name text COLLATE "C" NOT NULL}
  */
 public record AggregateTable(String name, List<String> columns, List<String> indexes) {
     private static final int MAX_TEXTS = 1000;
@@ -67,12 +67,12 @@ public record AggregateTable(String name, List<String> columns, List<String> ind
         return new Projection.ViewTable(name, List.of("id"));
     }
 
-    /** The row of a created aggregate; replaying the same event changes nothing. */
+    /** Inserts the row of the event's aggregate. */
     public void insert(Handle tx, StoredEvent event, Map<String, ? extends @Nullable Object> values) {
         insert(tx, event, event.aggregate().id(), values);
     }
 
-    /** The row of a part that an aggregate got: it has an id of its own, and its owner's version. */
+    /** Inserts the row of a part of an aggregate. The part has its own id and the aggregate's version. */
     public void insert(Handle tx, StoredEvent event, String id, Map<String, ? extends @Nullable Object> values) {
         Map<String, @Nullable Object> own = new TreeMap<>(values);
         List<@Nullable Object> arguments = new ArrayList<>(9 + own.size());
@@ -89,12 +89,12 @@ public record AggregateTable(String name, List<String> columns, List<String> ind
         ViewWrites.of(tx).add(text(true, own), arguments.toArray());
     }
 
-    /** Sets these columns of the aggregate's row, and its version and times. */
+    /** Sets these columns of the aggregate's row, and advances its version and update time. */
     public void update(Handle tx, StoredEvent event, Map<String, ? extends @Nullable Object> values) {
         update(tx, event, event.aggregate().id(), values);
     }
 
-    /** As {@link #update(Handle, StoredEvent, Map)}, of a part. */
+    /** Like {@link #update(Handle, StoredEvent, Map)}, for a part of an aggregate. */
     public void update(Handle tx, StoredEvent event, String id, Map<String, ? extends @Nullable Object> values) {
         Map<String, @Nullable Object> own = new TreeMap<>(values);
         List<@Nullable Object> arguments = new ArrayList<>(5 + own.size());
@@ -107,7 +107,9 @@ public record AggregateTable(String name, List<String> columns, List<String> ind
         ViewWrites.of(tx).add(text(false, own), arguments.toArray());
     }
 
-    /** Marks the row deleted; it stays, so that a deleted thing is told from one that never was. */
+    /**
+     * Marks the row as deleted. The row remains, so that a deleted resource can be distinguished from an unknown one.
+     */
     public void delete(Handle tx, StoredEvent event) {
         update(tx, event, Map.of("deleted_at", event.occurredAt()));
     }

@@ -3,12 +3,12 @@ package dev.vt.control.framework.resource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of a receipt or plan (A6).
+ * One line of a receipt or plan.
  *
  * @param op {@code create}, {@code update}, {@code delete} or {@code same}
- * @param kind of the resource, for example {@code app}
- * @param id of the resource, or null if it has none yet
- * @param summary a few words for people; never a value of a variable or a secret
+ * @param kind the resource type, for example {@code app}
+ * @param id the resource's id, or null if it has none yet
+ * @param summary a short description for users; never the value of a variable or secret
  */
 public record Change(String op, String kind, @Nullable String id, String name, String summary, boolean destructive) {
     public static Change create(String kind, String id, String name) {

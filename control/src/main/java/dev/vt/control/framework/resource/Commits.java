@@ -18,18 +18,18 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Appends drafts: unknown outcomes are asked again, rejections become problems. Thread-safe. */
+/** Appends drafts to the log. Retries if the outcome is unknown, and converts rejections to problems. Thread-safe. */
 final class Commits {
-    /** S9: a lost race is read and decided again this often. */
+    /** How often an attempt that lost a race is repeated. */
     static final int MAX_RETRIES = 3;
 
     private static final Duration UNKNOWN_LIMIT = Duration.ofSeconds(10);
 
-    /** What became of one attempt. */
+    /** The result of one attempt. */
     sealed interface Outcome {
         record Committed(long first, long last) implements Outcome {}
 
-        /** Read again and decide again. */
+        /** A concurrent write changed what the attempt read. The attempt should be repeated. */
         record LostRace(String kind) implements Outcome {}
 
         record Refused(Problem problem) implements Outcome {}
@@ -65,25 +65,31 @@ final class Commits {
             case AppendResult.Applied(long first, long last) -> new Outcome.Committed(first, last);
             case AppendResult.Rejected rejected -> rejected(draft, rejected);
             case AppendResult.Unknown(String reason) ->
-                new Outcome.Refused(Problem.of(ErrorCode.COMMIT_UNKNOWN, "no answer about the commit: " + reason)
-                        .withHint("retry with the same Idempotency-Key to learn the outcome"));
+                new Outcome.Refused(
+                        Problem.of(ErrorCode.COMMIT_UNKNOWN, "the outcome of the commit is unknown: " + reason)
+                                .withHint("retry with the same Idempotency-Key to learn the outcome"));
         };
     }
 
-    /** The last event of a committed batch: appending its id again answers as the first time (S7). */
+    /**
+     * Returns the id of the last event of a committed batch. Appending a batch id again returns the original result.
+     */
     long lastEventOf(String batchId, Actor actor, String requestId) {
         Batch again = new Batch(batchId, clock.instant(), actor, requestId, null, List.of(), List.of(), List.of());
         return switch (append(again)) {
             case AppendResult.Applied(long first, long last) -> last;
             case AppendResult.Rejected rejected ->
-                throw new IllegalStateException("a committed batch is rejected: " + batchId);
+                throw new IllegalStateException("the log rejected a batch that is already committed: " + batchId);
             case AppendResult.Unknown(String reason) ->
                 throw new ProblemException(
-                        Problem.of(ErrorCode.COMMIT_UNKNOWN, "no answer about the commit: " + reason));
+                        Problem.of(ErrorCode.COMMIT_UNKNOWN, "the outcome of the commit is unknown: " + reason));
         };
     }
 
-    /** S7: the same batch again tells what became of it; at most 10 s in all (A11), less if the clock is set meanwhile. */
+    /**
+     * Appends the batch, and repeats it while the outcome is unknown, which is safe because the log deduplicates batch
+     * ids. Gives up after 10 s, or earlier if the clock jumps.
+     */
     private AppendResult append(Batch batch) {
         Instant began = clock.instant();
         AppendResult result = log.append(batch);
@@ -115,12 +121,12 @@ final class Commits {
         Map<String, Object> facts = new LinkedHashMap<>(rejected.facts());
         return switch (rejected.kind()) {
             case "seq", "row", "side" -> new Outcome.LostRace(rejected.kind());
-            case "alive" -> refused(ErrorCode.NOT_FOUND, "it was deleted meanwhile", facts);
-            case "no_children" -> refused(ErrorCode.HAS_CHILDREN, "something below it still exists", facts);
+            case "alive" -> refused(ErrorCode.NOT_FOUND, "the resource was deleted by a concurrent request", facts);
+            case "no_children" -> refused(ErrorCode.HAS_CHILDREN, "the resource still contains other resources", facts);
             case "claim" -> refused(ErrorCode.NAME_TAKEN, "the name is taken", facts);
             case "quota" -> refused(ErrorCode.QUOTA_EXCEEDED, "the quota would be exceeded", facts);
-            case "capacity" -> refused(ErrorCode.NODE_NOT_ELIGIBLE, "the node has no room left", facts);
-            case "fence" -> refused(ErrorCode.NO_LEADER, "this server does not lead any more", facts);
+            case "capacity" -> refused(ErrorCode.NODE_NOT_ELIGIBLE, "the node has no free capacity", facts);
+            case "fence" -> refused(ErrorCode.NO_LEADER, "this server is no longer the leader", facts);
             default -> throw new IllegalStateException("unknown rejection " + rejected.kind());
         };
     }
@@ -130,6 +136,8 @@ final class Commits {
     }
 
     static Problem concurrentUpdate() {
-        return Problem.of(ErrorCode.CONCURRENT_UPDATE, "somebody else changed it at the same time, several times");
+        return Problem.of(
+                ErrorCode.CONCURRENT_UPDATE,
+                "concurrent requests changed the resource during every attempt to apply this one");
     }
 }

@@ -19,13 +19,16 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one attempt of a command wants to append. Fresh for every attempt; used by one thread.
+ * The events, preconditions and receipt that one attempt of a mutation builds. Every attempt gets a new draft, which
+ * one thread uses.
  *
- * <p>It also hands out everything that a decider may not fetch itself: the time and new ids.
+ * <p>It also supplies the current time and new ids, which a decider must not obtain itself.
  */
 public final class Draft {
     /**
-     * @param otherwise what a failed precondition means to the caller; null for the default of its kind
+     * A precondition and the handling of its failure.
+     *
+     * @param otherwise the error to report; null for the default of the precondition's kind
      * @param race whether a failure repeats the attempt instead
      */
     record Required(Precondition precondition, @Nullable Problem otherwise, boolean race) {}
@@ -59,7 +62,7 @@ public final class Draft {
         return actor;
     }
 
-    /** The time of this attempt, whole microseconds. */
+    /** Returns the time of this attempt, truncated to microseconds. */
     public Instant now() {
         return now;
     }
@@ -68,7 +71,10 @@ public final class Draft {
         return ids.next(prefix);
     }
 
-    /** The aggregate the request is about, as read: its head must still be this, and {@code If-Match} must name it. */
+    /**
+     * Sets the aggregate that the request is about. It must still have this version when the batch is applied, and an
+     * {@code If-Match} header must name that version.
+     */
     public Draft target(AggregateKey aggregate, int version) {
         target = aggregate;
         targetVersion = version;
@@ -81,24 +87,30 @@ public final class Draft {
         return this;
     }
 
-    /** Another aggregate that was read: its head must still be this; if not, the attempt is repeated (S9). */
+    /** Requires that another aggregate still has the version that was read. Otherwise the attempt is repeated. */
     public Draft expect(AggregateKey aggregate, int version) {
         return require(new Precondition.Seq(aggregate, version));
     }
 
-    /** A failure answers the default of the kind: {@code seq} and {@code row} repeat the attempt. */
+    /**
+     * Adds a precondition with the default error of its kind. A failed {@code seq} or {@code row} precondition repeats
+     * the attempt.
+     */
     public Draft require(Precondition precondition) {
         required.add(new Required(precondition, null, false));
         return this;
     }
 
-    /** A failure answers this problem. */
+    /** Adds a precondition whose failure is reported as the given problem. */
     public Draft require(Precondition precondition, Problem otherwise) {
         required.add(new Required(precondition, otherwise, false));
         return this;
     }
 
-    /** Decided before all others: what follows from a request that was answered already is no refusal. */
+    /**
+     * Adds a precondition that is evaluated first, so that a duplicate request is replayed and not refused because of
+     * its own effects.
+     */
     void requireFirst(Precondition precondition) {
         required.addFirst(new Required(precondition, null, false));
     }
@@ -107,7 +119,9 @@ public final class Draft {
         return require(precondition, Problem.of(otherwise, detail));
     }
 
-    /** A failure, whatever its kind, repeats the attempt: for claims on what was free when it was read (S9). */
+    /**
+     * Adds a precondition whose failure repeats the attempt. Use it to claim something that was free when it was read.
+     */
     public Draft race(Precondition precondition) {
         required.add(new Required(precondition, null, true));
         return this;
@@ -118,7 +132,7 @@ public final class Draft {
         return this;
     }
 
-    /** Appends what the decider accepted, or refuses; true if there is something to append. */
+    /** Appends the events that a decider accepted, or records its refusal. Returns whether there were events. */
     public <E> boolean decided(Decision<E> decision, Function<E, NewEvent> encode) {
         return switch (decision) {
             case Decision.Refused<E>(Problem problem) -> {
@@ -137,7 +151,7 @@ public final class Draft {
         return this;
     }
 
-    /** Nothing of this draft is appended; the first refusal counts. */
+    /** Refuses the mutation, so that nothing is appended. Only the first refusal is reported. */
     public Draft refuse(Problem problem) {
         if (refusal == null) {
             refusal = problem;
@@ -160,25 +174,25 @@ public final class Draft {
         return this;
     }
 
-    /** An id for the receipt, parents first. */
+    /** Adds an id to the receipt. Add parents first. */
     public Draft id(String kind, String id) {
         resultIds.put(kind, id);
         return this;
     }
 
-    /** The resource to show in the answer; without it the answer's resource is null. */
+    /** Sets the resource that the response shows. Without it, the response's resource is null. */
     public Draft resource(String id) {
         resourceId = id;
         return this;
     }
 
-    /** Answers 201 if something was appended. */
+    /** Responds with 201 if events were appended. */
     public Draft created() {
         status = 201;
         return this;
     }
 
-    /** Answers 202 and names what to wait for. */
+    /** Responds with 202 and names the operation that the client can wait for. */
     public Draft started(String kind, String id) {
         status = 202;
         waitKind = kind;
@@ -186,14 +200,14 @@ public final class Draft {
         return this;
     }
 
-    /** Names what to wait for, without changing the status. */
+    /** Names the operation that the client can wait for, without changing the status. */
     public Draft waitFor(String kind, String id) {
         waitKind = kind;
         waitId = id;
         return this;
     }
 
-    /** A token shown once: in this answer only, never stored, null in a replay (A8). */
+    /** Sets a one-time secret. It appears only in this response, is never stored, and is null in a replay. */
     public Draft secret(String value) {
         oneTimeSecret = value;
         return this;
@@ -232,7 +246,10 @@ public final class Draft {
         return targetVersion;
     }
 
-    /** What the resource in the answer becomes by this draft, if it is the one that the request is about. */
+    /**
+     * Returns the version that the response's resource has after this draft, or null if that resource is not the
+     * target.
+     */
     @Nullable
     Integer writtenVersion() {
         AggregateKey about = target;

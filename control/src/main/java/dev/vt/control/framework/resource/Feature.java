@@ -9,32 +9,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** One noun of the control plane: what it adds to the server. Everything but the name is optional. */
+/**
+ * What one resource type or service adds to the server. Everything but the name is optional. See also
+ * {@link ResourceFeature}.
+ */
 public interface Feature {
-    /** Singular, snake case: names the OpenAPI fragment {@code api/openapi/<name>.yaml} and the event schemas. */
+    /** Returns the name, singular and in snake case, of the OpenAPI fragment {@code api/openapi/<name>.yaml}. */
     String name();
 
     default List<Endpoint> endpoints() {
         return List.of();
     }
 
-    /** Written in the transaction of each batch; in the order features are registered (S14). */
+    /**
+     * Returns the views that are written in the transaction of each batch, in the order in which features are
+     * registered.
+     */
     default List<Projection> coreProjections() {
         return List.of();
     }
 
-    /** Follow the log by checkpoint; may read any core view. */
+    /** Returns the views that follow the log asynchronously from a checkpoint. They may read any core view. */
     default List<Projection> derivedProjections() {
         return List.of();
     }
 
-    /**
-     * Adds the closed schemas of the events this feature writes (S2); by convention
-     * {@code schemas.resource(AppFeature.class, "app.events.json")}, a resource beside the class.
-     */
+    /** Registers the schemas of the events that this feature writes, usually with {@link EventCodec#register}. */
     default void registerEvents(EventSchemas.Builder schemas) {}
 
-    /** What the master key has sealed, so that it is wrapped anew when the key changes. */
+    /** Returns the records that are encrypted with the master key, so that a key rotation can rewrap them. */
     default List<SealedRecords> sealedRecords() {
         return List.of();
     }
@@ -43,17 +46,17 @@ public interface Feature {
         return List.of();
     }
 
-    /** OpenAPI fragments, without {@code .yaml}; none for a feature without endpoints. */
+    /** Returns the names of the OpenAPI fragments, without {@code .yaml}. */
     default List<String> openApiFragments() {
         return endpoints().isEmpty() ? List.of() : List.of(name());
     }
 
-    /** Other protocols on the HTTP port, by path prefix; they authenticate themselves. */
+    /** Returns the other protocols served on the HTTP port, by path prefix. They do their own authentication. */
     default Map<String, HttpService> httpServices() {
         return Map.of();
     }
 
-    /** WebSocket listeners by path pattern; they authenticate by their first frame (A16). */
+    /** Returns WebSocket listeners by path pattern. They authenticate the client by its first frame. */
     default Map<String, Supplier<WsListener>> webSockets() {
         return Map.of();
     }

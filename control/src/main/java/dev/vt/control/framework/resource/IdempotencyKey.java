@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * @param record key of the side record: hash of scope, actor, operation and the client's key (A8)
+ * The identity of a request for deduplication.
+ *
+ * @param record the key of the side record: a hash of the scope, the actor, the operation and the client's key
  */
 record IdempotencyKey(String record) {
     static Optional<IdempotencyKey> of(Call call, Actor actor) {
@@ -27,7 +29,7 @@ record IdempotencyKey(String record) {
                         .getBytes(StandardCharsets.UTF_8))));
     }
 
-    /** Same method, path and body, whatever its white space and order of members. */
+    /** Hashes the method, path and body. White space and the order of fields in the body do not matter. */
     static String requestHash(Call call) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes((call.endpoint().method() + " " + call.path() + "\n").getBytes(StandardCharsets.UTF_8));
@@ -40,7 +42,7 @@ record IdempotencyKey(String record) {
         try {
             return CanonicalJson.bytes(call.bodyObject());
         } catch (IllegalArgumentException e) {
-            // A fraction: no request has one, so the body is refused later; until then it is only itself.
+            // The body contains a fraction. No request allows one, so it is refused later; hash the raw bytes.
             return body;
         }
     }

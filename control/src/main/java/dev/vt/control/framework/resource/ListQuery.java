@@ -18,9 +18,9 @@ import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A page of a view in the order of its ids (A12, A13). Built and run by one thread.
+ * Builds the query for one page of a view, ordered by id. Used by one thread.
  *
- * <pre>{@code ListQuery.of("apps").in(call.org()).filter(call, "name").live(call).page(call, handle, AppQueries::json)}</pre>
+ * <pre>{@code ListQuery.of("apps").in(call.org()).filter(call, "name").live(call).page(call, handle, mapper)}</pre>
  */
 public final class ListQuery {
     private final String select;
@@ -31,12 +31,15 @@ public final class ListQuery {
         this.select = select;
     }
 
-    /** @param from a view, or a join whose columns are unambiguous, with a column {@code id} */
+    /** @param from a view, or a join with unambiguous column names; it must have a column {@code id} */
     public static ListQuery of(String from) {
         return new ListQuery("SELECT * FROM " + from);
     }
 
-    /** For views of aggregates: a caller bound to less than the org sees what is in it, and the way down to it. */
+    /**
+     * Restricts a view of aggregates to the org. A token bound to a project, app or environment sees only that
+     * resource, its contents and its ancestors.
+     */
     public ListQuery in(OrgScope org) {
         equal("org_id", org.orgId());
         TokenBinding binding = org.binding();
@@ -66,7 +69,7 @@ public final class ListQuery {
         return this;
     }
 
-    /** One of these values; none at all matches nothing. */
+    /** Matches any of these values. An empty set matches nothing. */
     public ListQuery in(String column, Set<String> values) {
         List<String> marks = new ArrayList<>();
         for (String value : values) {
@@ -78,7 +81,9 @@ public final class ListQuery {
         return this;
     }
 
-    /** The query parameter of the same name as a text column; repeated means any of them. */
+    /**
+     * Filters a text column by the query parameter of the same name. A repeated parameter matches any of its values.
+     */
     public ListQuery filter(Call call, String name) {
         return filter(call, name, name);
     }
@@ -91,24 +96,24 @@ public final class ListQuery {
         return this;
     }
 
-    /** A value of a parameter that {@code from} itself uses. */
+    /** Binds a parameter that the {@code from} clause uses. */
     public ListQuery bind(String name, Object value) {
         bindings.put(name, value);
         return this;
     }
 
-    /** Without deleted rows. */
+    /** Excludes deleted rows. */
     public ListQuery live() {
         where.append(" AND deleted_at IS NULL");
         return this;
     }
 
-    /** Without deleted rows unless {@code include_deleted=true}. */
+    /** Excludes deleted rows unless the request has {@code include_deleted=true}. */
     public ListQuery live(Call call) {
         return call.flag("include_deleted") ? this : live();
     }
 
-    /** Runs it; the item's {@code id} is the cursor's key. */
+    /** Runs the query. The cursor is the {@code id} of the last item. */
     public Reply page(Call call, Handle handle, RowMapper<ObjectNode> mapper) {
         PageRequest page = call.page();
         String after = page.after();

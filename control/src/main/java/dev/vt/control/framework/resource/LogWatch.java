@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has something in memory renewed from the views whenever events of a kind have been applied here. One virtual thread of ours
- * follows the log and calls; a failure is tried again until it passes.
+ * Refreshes in-memory state from the views whenever this server has applied a matching event. Its own virtual thread
+ * follows the log, and retries a failed refresh until it succeeds.
  */
 public final class LogWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(LogWatch.class);
@@ -22,12 +22,12 @@ public final class LogWatch implements AutoCloseable {
     private final EventFilter filter;
     private final Runnable refresh;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private final EndableWait waits = new EndableWait();
+    private final CancellableWait waits = new CancellableWait();
     private final Thread thread;
-    /** Used by our thread only, once it runs. */
+    /** Once the thread has started, only that thread uses this. */
     private long cursor;
 
-    /** @param refresh reads the views; called by {@link #start} and then by our thread */
+    /** @param refresh reads the views; called by {@link #start} and then by the watch's thread */
     public LogWatch(String name, EventReader events, EventFilter filter, Runnable refresh) {
         this.name = name;
         this.events = events;
@@ -36,9 +36,9 @@ public final class LogWatch implements AutoCloseable {
         this.thread = Thread.ofVirtual().name(name).unstarted(this::follow);
     }
 
-    /** Renews, then follows; once, after the store is open. */
+    /** Refreshes, then follows the log. Call it once, after the store is open. */
     public void start() {
-        // Before the views are read: what comes in between is seen again, not missed.
+        // Read the head before the views, so that an event in between is seen twice and not missed.
         cursor = events.head();
         refresh.run();
         thread.start();
@@ -58,7 +58,7 @@ public final class LogWatch implements AutoCloseable {
                 return;
             } catch (RuntimeException e) {
                 if (closing.getCount() > 0) {
-                    log.warn("cannot follow the log, trying again watch={}", name, e);
+                    log.warn("cannot follow the log, retrying watch={}", name, e);
                     pause();
                 }
             }
@@ -73,11 +73,11 @@ public final class LogWatch implements AutoCloseable {
         }
     }
 
-    /** Lets a refresh end. */
+    /** Stops the thread. A refresh in progress gets up to ten seconds to finish. */
     @Override
     public void close() {
         closing.countDown();
-        waits.end();
+        waits.cancel();
         try {
             thread.join(Duration.ofSeconds(10));
         } catch (InterruptedException e) {

@@ -20,11 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the mutations of the HTTP API: attempt, append, answer with resource and receipt (A5, A6, A8 to A11). Thread-safe;
- * runs on the caller's thread.
+ * Runs the mutations of the HTTP API: builds a draft, appends it, and responds with the resource and a receipt. Handles
+ * idempotency keys, {@code If-Match} and retries. Thread-safe; runs on the caller's thread.
  *
- * <p>The idempotency record is in the batch of its events, with the precondition that it is absent: of two servers that get
- * the same request one commits and the other replays.
+ * <p>The idempotency record is written in the same batch as the events, on the condition that it does not exist. If two
+ * servers receive the same request, one commits it and the other replays the response.
  */
 public final class Mutations {
     private static final String IDEMPOTENCY = "idempotency";
@@ -32,37 +32,36 @@ public final class Mutations {
     private final Commits commits;
     private final StateReader state;
     private final Leadership leadership;
-    private final Supplier<Duration> remembered;
+    private final Supplier<Duration> idempotencyRetention;
 
-    /**
-     * @param remembered how long an answer is kept for its idempotency key
-     */
+    /** @param idempotencyRetention how long the response to an idempotency key is retained */
     public Mutations(
             EventLog log,
             StateReader state,
             Leadership leadership,
-            Supplier<Duration> remembered,
+            Supplier<Duration> idempotencyRetention,
             Clock clock,
             IdSource ids) {
         this.commits = new Commits(log, clock, ids);
         this.state = state;
         this.leadership = leadership;
-        this.remembered = remembered;
+        this.idempotencyRetention = remembered;
     }
 
     /**
-     * @param attempt fills the draft; may run up to four times, each time with facts read anew
-     * @param reader shows the draft's resource once it is committed
-     * @throws ProblemException what the attempt or the log refused
+     * @param attempt fills the draft; runs up to four times and must read its facts again each time
+     * @param reader reads the draft's resource after the commit
+     * @throws ProblemException if the attempt or the log refuses the mutation
      */
     public Reply run(Call call, Consumer<Draft> attempt, ResourceReader reader) {
         return run(call, call.caller().actor(), attempt, reader);
     }
 
-    /** For public endpoints, where the actor comes out of the request itself (bootstrap). */
+    /** Runs a mutation of a public endpoint, such as bootstrap, where the actor follows from the request itself. */
     public Reply run(Call call, Actor actor, Consumer<Draft> attempt, ResourceReader reader) {
         if (leadership.epoch().isEmpty()) {
-            throw new ProblemException(Problem.of(ErrorCode.NO_LEADER, "this server does not lead; ask the leader"));
+            throw new ProblemException(
+                    Problem.of(ErrorCode.NO_LEADER, "this server is not the leader; send the request to the leader"));
         }
         Optional<IdempotencyKey> key = IdempotencyKey.of(call, actor);
         String requestHash = key.isPresent() ? IdempotencyKey.requestHash(call) : "";
@@ -75,8 +74,9 @@ public final class Mutations {
             attempt.accept(draft);
             checkRefused(draft, call);
             checkAudited(draft, call);
-            Answer answer = Answer.of(draft, requestHash, call.endpoint().operation(), call.requestId());
-            Optional<Reply> reply = append(draft, answer, call, key, reader);
+            MutationResult result =
+                    MutationResult.of(draft, requestHash, call.endpoint().operation(), call.requestId());
+            Optional<Reply> reply = append(draft, result, call, key, reader);
             if (reply.isPresent()) {
                 return reply.get();
             }
@@ -86,7 +86,7 @@ public final class Mutations {
 
     private Optional<Reply> replay(IdempotencyKey key, Actor actor, String requestHash, ResourceReader reader) {
         return state.side(IDEMPOTENCY, key.record()).map(record -> {
-            Answer first = Answer.parse(record.content());
+            MutationResult first = MutationResult.parse(record.content());
             if (!first.requestHash().equals(requestHash)) {
                 throw new ProblemException(
                         Problem.of(ErrorCode.IDEMPOTENCY_KEY_REUSE, "this Idempotency-Key was used for another request")
@@ -97,7 +97,9 @@ public final class Mutations {
         });
     }
 
-    /** What is sensitive and not recorded in its own batch is a defect, and does not happen (api.md §7). */
+    /**
+     * An audited operation must write its audit record in the same batch. Anything else is a bug, and is not committed.
+     */
     private static void checkAudited(Draft draft, Call call) {
         Safeguards rule = call.endpoint().safeguards();
         boolean recorded = draft.events().stream()
@@ -115,7 +117,7 @@ public final class Mutations {
         }
         OptionalInt wanted = call.ifMatch();
         Integer version = draft.targetVersion();
-        // A9: a target state that already holds is answered even with a stale If-Match.
+        // A request that changes nothing succeeds even with a stale If-Match.
         boolean stale = wanted.isPresent() && version != null && wanted.getAsInt() != version;
         if (stale && !draft.events().isEmpty()) {
             throw new ProblemException(
@@ -124,22 +126,22 @@ public final class Mutations {
         }
     }
 
-    /** Empty: the race was lost, try again. */
+    /** Returns empty if the attempt lost a race and should be repeated. */
     private Optional<Reply> append(
-            Draft draft, Answer answer, Call call, Optional<IdempotencyKey> key, ResourceReader reader) {
-        String status = answer.changed() ? "applied" : "unchanged";
+            Draft draft, MutationResult result, Call call, Optional<IdempotencyKey> key, ResourceReader reader) {
+        String status = result.changed() ? "applied" : "unchanged";
         if (draft.appendsNothing() && key.isEmpty()) {
-            return Optional.of(answer.reply(status, null, null, reader));
+            return Optional.of(result.reply(status, null, null, reader));
         }
         key.ifPresent(k -> {
             draft.requireFirst(new Precondition.Side(IDEMPOTENCY, k.record(), 0));
             draft.side(new SideOperation.Put(
-                    IDEMPOTENCY, k.record(), answer.bytes(), draft.now().plus(remembered.get())));
+                    IDEMPOTENCY, k.record(), result.bytes(), draft.now().plus(idempotencyRetention.get())));
         });
         return switch (commits.commit(
                 draft, call.requestId(), call.idempotencyKey().orElse(null))) {
             case Commits.Outcome.Committed(long first, long last) ->
-                Optional.of(answer.reply(status, answer.changed() ? last : null, draft.oneTimeSecret(), reader));
+                Optional.of(result.reply(status, result.changed() ? last : null, draft.oneTimeSecret(), reader));
             case Commits.Outcome.LostRace(String kind) -> Optional.empty();
             case Commits.Outcome.Refused(Problem problem) -> throw new ProblemException(problem);
         };

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a run saw and did.
+ * The result of one reconciler run.
  *
- * @param examined things looked at
- * @param changed things changed
- * @param problems what could not be done, one line each; no secrets
+ * @param examined the number of items examined
+ * @param changed the number of items changed
+ * @param problems one line for each action that failed; no secrets
  */
 public record ReconcileReport(int examined, int changed, List<String> problems) {
     public static final ReconcileReport NOTHING = new ReconcileReport(0, 0, List.of());
@@ -21,7 +21,7 @@ public record ReconcileReport(int examined, int changed, List<String> problems) 
         return new ReconcileReport(examined, changed, List.of());
     }
 
-    /** What became of each thing that was to change. */
+    /** Summarizes the outcomes of the attempted changes. */
     public static ReconcileReport of(int seen, List<SystemMutations.Outcome> outcomes) {
         List<String> problems = new ArrayList<>();
         int changed = 0;

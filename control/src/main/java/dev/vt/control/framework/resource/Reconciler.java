@@ -3,14 +3,17 @@ package dev.vt.control.framework.resource;
 import java.time.Duration;
 
 /**
- * Brings the actual state nearer to the desired one. Takes no input, reads the views, is idempotent, and does not retry
- * inside: the period is the retry. Runs on the leader only, on its own virtual thread, never twice at once.
+ * Moves the actual state towards the desired state. A reconciler takes no input, reads the views, and is idempotent. It
+ * does not retry; the next period is the retry. It runs only on the leader, on its own virtual thread, and never
+ * concurrently with itself.
  */
 public interface Reconciler {
-    /** Kebab case, for logs. */
+    /** Returns the name for logs, in kebab case. */
     String name();
 
-    /** From the end of one run to the start of the next, if nothing wakes it earlier. */
+    /**
+     * Returns the time from the end of one run to the start of the next, unless an event wakes the reconciler earlier.
+     */
     Duration period();
 
     /** Whether an event of this type should wake it. */

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs reconcilers: one virtual thread each, plus one that tails the log and wakes those whose events came. Wake-ups while
- * one runs are joined into one. Start and close from one thread.
+ * Runs each reconciler on its own virtual thread. Another thread follows the log and wakes the reconcilers that are
+ * interested in an event. Wake-ups during a run are coalesced. Start and close it from one thread.
  */
 public final class ReconcilerRunner implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ReconcilerRunner.class);
@@ -41,7 +41,7 @@ public final class ReconcilerRunner implements AutoCloseable {
     private final List<Slot> slots;
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
-    private final EndableWait tailWaits = new EndableWait();
+    private final CancellableWait tailWaits = new CancellableWait();
     private volatile boolean stopping;
 
     public ReconcilerRunner(
@@ -61,12 +61,15 @@ public final class ReconcilerRunner implements AutoCloseable {
         threads.add(Thread.ofVirtual().name("reconcile-tail").start(this::tail));
     }
 
-    /** Lets what runs end, at most ten seconds in all. No reconciler is interrupted: that would break database connections. */
+    /**
+     * Waits up to ten seconds in total for running reconcilers. They are not interrupted, because that would break
+     * database connections.
+     */
     @Override
     public void close() {
         stopping = true;
         stopped.countDown();
-        tailWaits.end();
+        tailWaits.cancel();
         slots.forEach(Slot::wake);
         long deadline = System.nanoTime() + STOP_LIMIT.toNanos();
         for (Thread thread : threads) {
@@ -115,7 +118,7 @@ public final class ReconcilerRunner implements AutoCloseable {
             if (stopping) {
                 log.debug("reconciler stopped name={}", reconciler.name(), e);
             } else {
-                log.error("reconciler failed; it runs again after its period name={}", reconciler.name(), e);
+                log.error("reconciler failed, retrying after its period name={}", reconciler.name(), e);
             }
         } finally {
             observer.ran(reconciler.name(), failed, Duration.ofNanos(System.nanoTime() - start));
@@ -136,7 +139,7 @@ public final class ReconcilerRunner implements AutoCloseable {
                 if (stopping) {
                     return;
                 }
-                log.error("cannot tail the log for reconcilers; they run by their period cursor={}", cursor, e);
+                log.error("cannot follow the log; reconcilers run only periodically cursor={}", cursor, e);
                 pause();
             }
         }
@@ -146,7 +149,7 @@ public final class ReconcilerRunner implements AutoCloseable {
         long last = cursor;
         for (StoredEvent event : state.events(cursor, 1000)) {
             last = event.eventId();
-            // A new leader looks at everything at once; its reconcilers slept while it did not lead.
+            // Reconcilers do not run on a follower, so a new leader runs all of them immediately.
             boolean newLeader = event.type().equals("cluster.leader_changed");
             for (Slot slot : slots) {
                 if (newLeader || slot.reconciler.wakesOn(event.type())) {

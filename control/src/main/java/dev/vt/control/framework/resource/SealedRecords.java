@@ -5,16 +5,17 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Side records of one noun that the master key has sealed: JSON with {@code master_key_id} and what is wrapped.
+ * Describes the side records of a feature that are encrypted with the master key. Each is JSON with
+ * {@code master_key_id} and a wrapped value.
  *
- * @param kind of the side records
- * @param prefix what their keys begin with; empty for all of the kind
- * @param member that holds what is wrapped, in base64
- * @param context what is authenticated with it, by key and record; empty if the record belongs to nothing any more
+ * @param kind the kind of the side records
+ * @param prefix the prefix of their keys; empty for all records of the kind
+ * @param member the field that holds the wrapped value, in base64
+ * @param context returns the authenticated data for a key and record; empty if the record is orphaned
  */
 public record SealedRecords(
         String kind, String prefix, String member, BiFunction<String, JsonNode, Optional<byte[]>> context) {
-    /** One record by its name. */
+    /** Describes a single record by its key. */
     public static SealedRecords one(String kind, String key, String member, byte[] context) {
         return new SealedRecords(
                 kind, key, member, (found, record) -> found.equals(key) ? Optional.of(context) : Optional.empty());

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jdbi.v3.core.Handle;
 
-/** What handlers and reconcilers read of the local server. Thread-safe. */
+/** Read access to this server's state, for handlers and reconcilers. Thread-safe. */
 public interface StateReader extends ReadBarrier {
     /** Runs queries over the live views in one read-only transaction. */
     <T> T read(Function<Handle, T> query);
 
-    /** A side record that has not expired. */
+    /** Returns a side record unless it has expired. */
     Optional<SideRecord> side(String kind, String key);
 
-    /** At most {@code limit} events after {@code afterEventId}, in order. */
+    /** Returns at most {@code limit} events after {@code afterEventId}, in order. */
     List<StoredEvent> events(long afterEventId, int limit);
 }

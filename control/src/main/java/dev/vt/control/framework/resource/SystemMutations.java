@@ -10,14 +10,21 @@ import java.time.Clock;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Appends for reconcilers, agents and edges: no request, no receipt, the same retries. Thread-safe. */
+/**
+ * Runs mutations for reconcilers, agents and edges. They have no HTTP request and no receipt, and are retried like
+ * those of {@link Mutations}. Thread-safe.
+ */
 public final class SystemMutations {
-    /** What became of it. */
+    /** The result of a mutation. */
     public sealed interface Outcome {
-        /** @param eventId the last event */
+        /**
+         * The batch was committed.
+         *
+         * @param eventId the id of its last event
+         */
         record Applied(long eventId) implements Outcome {}
 
-        /** The draft was empty: what was wanted already holds. */
+        /** The draft was empty, because the desired state already holds. */
         record Unchanged() implements Outcome {}
 
         record Refused(Problem problem) implements Outcome {}
@@ -33,19 +40,22 @@ public final class SystemMutations {
         this.ids = ids;
     }
 
-    /** As {@code system/<component>}, fenced by the leader's epoch; refused with {@code no_leader} elsewhere. */
+    /**
+     * Runs as the actor {@code system/<component>}, fenced by the leader's epoch. A follower refuses with
+     * {@code no_leader}.
+     */
     public Outcome asSystem(String component, Consumer<Draft> attempt) {
         return run(Actor.system(component), attempt);
     }
 
-    /** As another actor, for example the node that reported; {@code system} actors are fenced. */
+    /** Runs as the given actor, for example the node that sent a report. Only {@code system} actors are fenced. */
     public Outcome run(Actor actor, Consumer<Draft> attempt) {
         for (int tries = 0; tries <= Commits.MAX_RETRIES; tries++) {
             Draft draft = commits.draft(actor);
             if (actor.type().equals("system")) {
                 OptionalLong epoch = leadership.epoch();
                 if (epoch.isEmpty()) {
-                    return new Outcome.Refused(Problem.of(ErrorCode.NO_LEADER, "this server does not lead"));
+                    return new Outcome.Refused(Problem.of(ErrorCode.NO_LEADER, "this server is not the leader"));
                 }
                 draft.require(new Precondition.Fence(epoch.getAsLong()));
             }

@@ -1,19 +1,30 @@
 /**
- * How a noun plugs into the control plane, and the two ways it changes state.
+ * The resource kit: how a resource type plugs into the server, and how it changes state.
  *
  * <pre>
- * Feature ── endpoints ───► http          Mutations:        Call → facts → decide → Draft → append → receipt
+ * Feature ── endpoints ───► http          Mutations:        Call → Draft → append → receipt
  *         ── projections ─► event log     SystemMutations:  reconciler or agent report → Draft → append
- *         ── reconcilers ─► runner        Reconciler:       no input, reads views, plans, acts, reports
+ *         ── reconcilers ─► runner        Reconciler:       reads views, plans, acts, reports
  * </pre>
  *
- * <p>A noun's handler describes one attempt as a function of a fresh {@link dev.vt.control.framework.resource.Draft}: read facts, ask the
- * pure decider, put events and preconditions into the draft. {@link dev.vt.control.framework.resource.Mutations} owns everything else:
- * idempotency (A8), {@code If-Match} (A10), retry of lost races (S9), unknown outcomes (A11), receipts (A6). The same attempt
- * may run several times, so it must not act on anything but its draft.
+ * <p>A typical resource has four parts ({@code docs/guides/add-a-resource.md} shows them all):
  *
- * <p>Features register in {@code ControlPlane} only and meet each other through facades and events, never through each other's
- * tables.
+ * <pre>
+ * Resource, ResourceType   the record that the API returns, its names and its table
+ * EventCodec, EventType    its events, as records
+ * ResourceProjection       maps events to columns
+ * ResourceFeature, Edit    list, get, create, update and delete
+ * </pre>
+ *
+ * <p>A handler describes one attempt by filling a new {@code Draft} with events and preconditions. {@code Mutations}
+ * does the
+ * rest: idempotency, {@code If-Match}, retries after a lost race or an unknown outcome, and the receipt. An attempt may
+ * run
+ * several times, so it must change nothing but its draft.
+ *
+ * <p>Each feature is registered by the wiring class of its domain. Features use each other's facades and events, never
+ * each
+ * other's tables.
  */
 @NullMarked
 package dev.vt.control.framework.resource;

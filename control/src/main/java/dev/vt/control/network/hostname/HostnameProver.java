@@ -126,7 +126,7 @@ final class HostnameProver implements Reconciler {
     private int givenUp(Route route, List<String> problems) {
         OrgScope org = new OrgScope(Objects.requireNonNull(route.row().orgId()));
         Env env = envs.find(org, Objects.requireNonNull(route.row().envId())).orElseThrow();
-        return appended(route, problems, draft -> routes.giveUp(draft, env, route.id()));
+        return appended(route, problems, draft -> routes.deleteUnverified(draft, env, route.id()));
     }
 
     private int verified(Route route, List<String> problems) {

@@ -21,15 +21,15 @@ final class HttpRouteChecks {
                 .that(
                         isOff(body.proxyProtocol()),
                         "/proxy_protocol",
-                        "is not for http routes, which pass the client's address in X-Forwarded-For")
+                        "does not apply to http routes, which pass the client's address in X-Forwarded-For")
                 .that(
                         isOff(body.ipv4()),
                         "/ipv4",
-                        "is not for http routes, which are always served on the edges' shared IPv4 addresses")
-                .that(!Boolean.TRUE.equals(body.allowNoSni()), "/allow_no_sni", "is not for http routes");
+                        "does not apply to http routes, which are always served on the edges' shared IPv4 addresses")
+                .that(!Boolean.TRUE.equals(body.allowNoSni()), "/allow_no_sni", "does not apply to http routes");
     }
 
-    /** Without a trailing slash; null for the prefix that matches every path. */
+    /** Removes a trailing slash. Returns null for the prefix that matches every path. */
     static @Nullable String normalPrefix(@Nullable String prefix) {
         if (prefix == null || prefix.equals("/")) {
             return null;

@@ -17,15 +17,15 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A route as the view shows it.
+ * A route as it is stored in the view.
  *
- * @param challenge what is awaited in the DNS before it is served (R2); null when nothing is
+ * @param challenge the value that must appear in the DNS before the route is served; null if none is awaited
  */
 public record Route(
         AggregateRow row,
         RouteDefinition definition,
         @Nullable String challenge) implements Resource {
-    /** Before the name whose TXT record holds the challenge. */
+    /** The prefix that turns a hostname into the name of its challenge TXT record. */
     public static final String CHALLENGE_LABEL = "_vt-challenge.";
 
     static final ResourceType<Route> TYPE = new ResourceType<>(

@@ -1,13 +1,17 @@
 package dev.vt.control.network.route;
 
-/** What may be asked of a route; hostnames are already in the form of R1. */
+/** A requested change of a route. Hostnames are already normalized. */
 sealed interface RouteCommand {
     record Create(RouteDefinition definition) implements RouteCommand {}
 
-    /** @param wanted the definition as it shall be; kind, hostname, port and manager are those it has */
+    /**
+     * Changes a route.
+     *
+     * @param wanted the new definition, with the same kind, hostname, port and manager
+     */
     record Update(RouteDefinition wanted) implements RouteCommand {}
 
-    /** The challenge is in the DNS. */
+    /** Records that the challenge was found in the DNS. */
     record Verify() implements RouteCommand {}
 
     record Delete() implements RouteCommand {}

@@ -10,16 +10,21 @@ import dev.vt.kernel.Problem;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Pure: state, command and facts in, events or a refusal out. */
+/**
+ * Decides a route command: returns the events to append, or a refusal. A pure function of the state, the command and
+ * the facts.
+ */
 final class RouteDecider {
     /**
-     * @param declaredPorts port numbers the target declares; null if the environment has no such process type
-     * @param ipv4Enabled whether the environment has the add-on
-     * @param hostnameTaken whether another environment was seen to hold the hostname, or it is reserved for another org (R2);
-     *     claim and precondition decide, this only says it before anything else is found wrong
-     * @param deniedPorts those of the operator (R5)
-     * @param httpPort where edges accept plain HTTP
-     * @param challenge what must be in the DNS before the hostname is served; null: nothing
+     * The inputs of a decision that are not part of the route's state.
+     *
+     * @param declaredPorts the ports that the target declares; null if the environment has no such process type
+     * @param ipv4Enabled whether the environment has the IPv4 add-on
+     * @param hostnameTaken whether the views show that another environment has the hostname, or that it is reserved for
+     *     another org. The claim in the batch is authoritative; this only reports the conflict ahead of other problems
+     * @param deniedPorts the ports that the operator denies
+     * @param httpPort the port on which edges accept plain HTTP
+     * @param challenge the value that must appear in the DNS before the hostname is served; null if none
      */
     record Facts(
             @Nullable Set<Integer> declaredPorts,
@@ -48,8 +53,9 @@ final class RouteDecider {
                         problem == null
                                 ? Decision.accept(new RouteEvent.Created(definition, facts.challenge()))
                                 : Decision.refuse(problem);
-                    case RouteState.Pending pending -> Decision.refuse(ErrorCode.INVALID_STATE, "the route exists");
-                    case RouteState.Live live -> Decision.refuse(ErrorCode.INVALID_STATE, "the route exists");
+                    case RouteState.Pending pending ->
+                        Decision.refuse(ErrorCode.INVALID_STATE, "the route already exists");
+                    case RouteState.Live live -> Decision.refuse(ErrorCode.INVALID_STATE, "the route already exists");
                     case RouteState.Gone() -> Decision.refuse(Refusals.deletedProblem());
                 };
             }
@@ -96,7 +102,7 @@ final class RouteDecider {
                         changed(old.terminateOnDelete(), wanted.terminateOnDelete())));
     }
 
-    /** R3 to R5, as far as one route alone can break them. */
+    /** Checks the rules that concern this route alone. Conflicts between routes are detected by claims. */
     private static @Nullable Problem problem(RouteDefinition route, Facts facts) {
         if (facts.hostnameTaken() && route.hostname() != null) {
             return hostnameTaken(route.hostname());
@@ -122,8 +128,8 @@ final class RouteDecider {
         if (route.proxyProtocol().equals("v2") && !route.backendExpectsProxyProtocol()) {
             return Problem.of(
                     ErrorCode.PROXY_ACK_REQUIRED,
-                    "proxy_protocol v2 needs backend_expects_proxy_protocol: true; otherwise the process would take the"
-                            + " header for data");
+                    "proxy_protocol v2 needs backend_expects_proxy_protocol: true; otherwise the process would read the"
+                            + " header as data");
         }
         if (route.ipv4().equals("required") && !facts.ipv4Enabled()) {
             return Problem.of(ErrorCode.IPV4_NOT_ENABLED, "the environment has no IPv4 address")
@@ -132,7 +138,7 @@ final class RouteDecider {
         return null;
     }
 
-    /** Without naming the owner (R2). */
+    /** The message must not reveal who has the hostname. */
     static Problem hostnameTaken(String hostname) {
         return Problem.of(ErrorCode.HOSTNAME_TAKEN, "hostname " + hostname + " is already in use")
                 .withHint("choose another name, or delete the route that holds it");

@@ -12,20 +12,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything a route is.
+ * The settings of a route.
  *
  * @param kind {@code tls_passthrough}, {@code tcp_raw} or {@code http}
- * @param hostname in the form of R1; null only for {@code tcp_raw}
- * @param listenPort port of the edge
- * @param target where it leads
+ * @param hostname normalized; null only for {@code tcp_raw}
+ * @param listenPort the port on the edge
+ * @param target where connections are forwarded
  * @param proxyProtocol {@code off} or {@code v2}
- * @param proxyTlvs of {@code authority, unique_id, route_id, crc32c}
+ * @param proxyTlvs the TLVs to send in the PROXY protocol header
  * @param ipv4 {@code off}, {@code also} or {@code required}
  * @param balance {@code round_robin} or {@code least_connections}
- * @param maxConnections open ones of the route on one edge; 0: as the cluster is configured, which no route exceeds (F5)
- * @param terminateOnDelete whether deleting the route ends its open connections (C5)
+ * @param maxConnections the limit of open connections on each edge; 0 selects the cluster's limit, which no route can
+ *     exceed
+ * @param terminateOnDelete whether deleting the route closes its open connections
  * @param managedBy {@code manifest} or {@code api}
- * @param pathPrefix only of an {@code http} route, without a trailing slash; null: every path
+ * @param pathPrefix only for an {@code http} route, without a trailing slash; null matches every path
  */
 public record RouteDefinition(
         @OneOf({TLS, RAW, HTTP}) String kind,
@@ -109,12 +110,15 @@ public record RouteDefinition(
         return kind.equals(HTTP);
     }
 
-    /** {@code https://host[:port][/prefix]} of an HTTP route; null for other kinds. */
+    /** Returns {@code https://host[:port][/prefix]} for an HTTP route, and null for other kinds. */
     public @Nullable String url() {
         return http() ? "https://" + hostname + (listenPort == 443 ? "" : ":" + listenPort) + path() : null;
     }
 
-    /** What the edge tells routes apart by: {@code shop.example.com:443}, {@code shop.example.com:443/api}, or {@code *:9000} for a raw port. */
+    /**
+     * Returns the address that identifies the route on an edge: {@code shop.example.com:443},
+     * {@code shop.example.com:443/api}, or {@code *:9000} for a raw port.
+     */
     public String name() {
         return (raw() || hostname == null ? "*" : hostname) + ":" + listenPort + path();
     }

@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a route looks like from outside: where clients reach it, and why not (ingress.md R6). Computed when it is read.
+ * The serving state of a route: where clients can reach it, or why they cannot. Computed on each read.
  *
- * @param addresses of the edges that have the route
- * @param reason null when it serves as it was asked to
- * @param backends ready instances behind it
- * @param edges what each edge made of it: one that serves hides another that does not (C7)
+ * @param addresses the addresses of the edges that serve the route
+ * @param reason null if the route is served as configured
+ * @param backends the number of ready instances behind the route
+ * @param edges the status on each edge, because the overall state is serving as soon as one edge serves
  * @param cause replaces the general explanation of the reason
  */
 record RouteEndpoint(
@@ -40,9 +40,8 @@ record RouteEndpoint(
     }
 
     /**
-     * @param status {@code bound}, {@code failed}, or {@code pending} while the edge has said nothing
-     * @param outdated whether the edge refused its newest table and goes on with an older one; why is for operators only, because
-     *     it may name what others have
+     * The status of a route on one edge. The reason why an edge is outdated is shown only to operators, because it may
+     * name another org's route.
      */
     @Ref("EndpointEdge")
     record OnEdge(
@@ -93,13 +92,12 @@ record RouteEndpoint(
         FAILED
     }
 
-    /** What is between a route and its clients; the first that applies is the one that is shown. */
+    /** Why a route is not served as configured. The first reason that applies is shown. */
     enum Reason {
-        PENDING_VERIFICATION("the hostname is not proven yet; make the TXT record that verification names"),
+        PENDING_VERIFICATION("the hostname is not verified yet; create the TXT record shown under verification"),
         EDGE_NOT_APPLIED(
                 "no edge has applied the route: none is connected, or none is new enough for this kind; see vt edges list"),
-        BIND_FAILED(
-                "no edge could listen on the port: another program has it, or the edge may not; see the edge's log"),
+        BIND_FAILED("no edge could listen on the port: it is in use, or the edge lacks permission; see the edge's log"),
         NO_READY_BACKEND("no instance of the target is ready; see vt instances list"),
         CERTIFICATE_PENDING("the certificate has not been issued yet; see vt certs"),
         CERTIFICATE_FAILED("the hostname has no valid certificate; see vt certs"),
@@ -122,7 +120,7 @@ record RouteEndpoint(
     }
 
     /**
-     * @param edges those that are to have routes; others that once reported do not count
+     * @param edges the edges that should serve routes; reports from other edges are ignored
      * @param ipv4 the environment's address; null if it has none
      */
     static RouteEndpoint of(
@@ -184,7 +182,7 @@ record RouteEndpoint(
         return new RouteEndpoint(List.of(), State.FAILED, Reason.BIND_FAILED, backends, edges, cause);
     }
 
-    /** An HTTP route that would otherwise serve does not until its hostname has a certificate. */
+    /** Applies the rule that an HTTP route is not served until its hostname has a certificate. */
     RouteEndpoint withCertificate(RouteCertificates.@Nullable Unavailable certificate) {
         if (certificate == null || state != State.SERVING) {
             return this;

@@ -159,7 +159,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
         select(draft, route, env);
         RouteDefinition current = route.definition();
         if (current.managedBy().equals(RouteDefinition.MANIFEST)) {
-            draft.refuse(Problem.of(ErrorCode.OWNED_BY_DEPLOY, "the route comes from the manifest")
+            draft.refuse(Problem.of(ErrorCode.OWNED_BY_DEPLOY, "the route is managed by the manifest")
                     .withHint("change it in vt.toml and deploy"));
             return;
         }
@@ -247,7 +247,7 @@ public final class RouteFeature extends ResourceFeature<Route, RouteEvent> {
                 .findFirst();
         if (number.isEmpty() && !declared.isEmpty()) {
             throw new ProblemException(Problem.of(
-                    ErrorCode.BACKEND_PORT_UNDECLARED, "process " + process + " declares no port of this name"));
+                    ErrorCode.BACKEND_PORT_UNDECLARED, "process " + process + " declares no port with this name"));
         }
         // If no ports are declared, the decider reports whether the process type or the port is missing.
         return new Target(process, number.orElse(0));

@@ -7,14 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Pure: the routes a manifest asks for against those it made before. */
+/** Plans the changes that turn the routes of earlier deploys into those of a manifest. A pure function. */
 public final class RoutePlanner {
     private RoutePlanner() {}
 
     /**
-     * @param managed the living routes of the environment that deploys made
-     * @param wanted of the manifest
-     * @return deletions first, so that what they free can be taken in the same batch; each kind by name
+     * @param managed the live routes that deploys created in the environment
+     * @param wanted the routes of the manifest
+     * @return deletions, updates and creations, each sorted by name. Deletions come first so that the same batch can
+     *     claim what they release
      */
     public static List<RouteAction> plan(List<Route> managed, List<RouteSpec> wanted) {
         Map<String, Route> old = new LinkedHashMap<>();
@@ -29,7 +30,7 @@ public final class RoutePlanner {
                     if (existing == null) {
                         creations.add(new RouteAction.Create(definition));
                     } else {
-                        RouteDefinition kept = keeping(existing.definition(), definition);
+                        RouteDefinition kept = withApiSettings(existing.definition(), definition);
                         if (!kept.equals(existing.definition())) {
                             changes.add(new RouteAction.Update(existing, kept));
                         }
@@ -44,13 +45,15 @@ public final class RoutePlanner {
         return all;
     }
 
-    /** What cannot change in a route: another one is another route. */
+    /** Returns the immutable part of a route. A change to it replaces the route. */
     private static String identity(RouteDefinition route) {
         return route.kind() + " " + route.hostname() + " " + route.name();
     }
 
-    /** A manifest says nothing of TLVs, balance, limits and deletion: what somebody set there stays. */
-    private static RouteDefinition keeping(RouteDefinition old, RouteDefinition wanted) {
+    /**
+     * Keeps the settings that a manifest cannot express: TLVs, balancing, the connection limit and terminate_on_delete.
+     */
+    private static RouteDefinition withApiSettings(RouteDefinition old, RouteDefinition wanted) {
         return new RouteDefinition(
                 wanted.kind(),
                 wanted.hostname(),

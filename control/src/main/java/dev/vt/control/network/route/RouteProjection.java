@@ -11,10 +11,11 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * {@code route.*} → the core views {@code routes}, {@code route_hostnames} and {@code route_listeners}. The last two count the
- * living routes of a hostname and of a TLS port; a batch that gives such a claim up requires the row it counted by. That of a
- * hostname also says whose it was when its last route went, and when: a batch that takes a free name requires the row by which
- * it found the name free (R2, ADR 51).
+ * Maintains the core views {@code routes}, {@code route_hostnames} and {@code route_listeners}.
+ *
+ * <p>The last two count the live routes of each hostname and each TLS port. A batch that releases such a shared claim
+ * requires that the row with the count is unchanged. A hostname's row also records which org had its last route and
+ * when that route was deleted. A batch that claims a free hostname requires that this row is unchanged (ADR 51).
  */
 final class RouteProjection extends ResourceProjection<RouteEvent> {
     private static final String HOSTNAMES = """
@@ -130,7 +131,7 @@ final class RouteProjection extends ResourceProjection<RouteEvent> {
                 .setIfPresent("terminate_on_delete", updated.terminateOnDelete());
     }
 
-    /** @param reserves whether the hostname, if this was its last route, stays its org's (R2) */
+    /** @param reserves whether the hostname stays reserved for its org if this was its last route */
     private static void count(Handle tx, StoredEvent event, RouteDefinition route, int delta, boolean reserves) {
         if (route.hostname() != null) {
             ViewWrites.of(tx)

@@ -1,10 +1,10 @@
 package dev.vt.control.network.route;
 
-/** What a route is, by its events. */
+/** The lifecycle state of a route. */
 sealed interface RouteState {
     record Absent() implements RouteState {}
 
-    /** Not served until the challenge is in the DNS (R2). */
+    /** The route is not served until the challenge is in the DNS. */
     record Pending(RouteDefinition definition, String challenge) implements RouteState {}
 
     record Live(RouteDefinition definition) implements RouteState {}

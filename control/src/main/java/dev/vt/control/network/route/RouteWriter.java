@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes route events of one environment into one draft, and at the end the claims that follow from all of them together: what
- * one deletion frees another creation of the same batch may take. One thread.
+ * Writes the route events of one environment into a draft. {@link #finish} then adds the claims for all of them
+ * together, so that a creation can claim what a deletion in the same batch releases. Used by one thread.
  */
 final class RouteWriter {
     /** Owns the ports that TLS routes share, so that a raw route cannot take one. */
@@ -48,7 +48,7 @@ final class RouteWriter {
         this.correlationId = correlationId;
     }
 
-    /** All three: true if there is something to append. */
+    /** Returns whether an event was appended, as do {@link #update} and {@link #delete}. */
     boolean create(String id, RouteDefinition route, RouteDecider.Facts facts) {
         AggregateKey key = Route.TYPE.key(id);
         draft.expect(key, 0);
@@ -93,14 +93,14 @@ final class RouteWriter {
 
     /** Adds the claims; nothing may be written afterwards. */
     void finish() {
-        quota();
-        hostnames.forEach((hostname, delta) -> counted(
+        requireQuota();
+        hostnames.forEach((hostname, delta) -> releaseIfUnused(
                 "route_hostnames",
                 hostname,
                 routes.hostname(hostname).count(),
                 delta,
                 key -> new Precondition.Release("hostname", key, env.key())));
-        tlsPorts.forEach((port, delta) -> counted(
+        tlsPorts.forEach((port, delta) -> releaseIfUnused(
                 "route_listeners",
                 Integer.toString(port),
                 routes.tlsListener(port),
@@ -113,22 +113,23 @@ final class RouteWriter {
         claims.forEach(Runnable::run);
         hostnames.forEach((hostname, delta) -> {
             if (delta > 0) {
-                stillFree(hostname);
+                requireUnreserved(hostname);
             }
         });
     }
 
     /**
-     * A name that is free when it is taken, and is so because nobody has it reserved (R2): its row is as it was judged. Also one
-     * that another org held when it was read: it may be given up, and be reserved, before the claim is decided.
+     * Requires that a hostname has not become reserved for another org since its row was read. This also covers a
+     * hostname that another org still used at that time, because its last route may be deleted before the claim is
+     * evaluated.
      */
-    private void stillFree(String hostname) {
+    private void requireUnreserved(String hostname) {
         Routes.Name read = routes.hostname(hostname);
         if (read.count().routes() > 0 && read.orgId().equals(env.owner().orgId())) {
-            // Held by the org; if it is freed meanwhile, it is kept for the org.
+            // This org uses the hostname. If it is released meanwhile, it is reserved for this org.
             return;
         }
-        // The row that is required must be the one that was judged; facts may be of an older one.
+        // Check the same row that the precondition names; the facts may come from an older one.
         if (routes.isReserved(read, draft, env)) {
             draft.refuse(RouteDecider.hostnameTaken(hostname));
         }
@@ -139,16 +140,16 @@ final class RouteWriter {
     /** Frees a hostname and port for passthrough when the last HTTP route on them is deleted. */
     private void releaseIfLast(RouteDefinition route) {
         String hostname = Objects.requireNonNull(route.hostname());
-        // Read before the routes: a route that is added in between then makes this attempt repeat.
+        // Read this before the routes, so that a route added in between repeats the attempt.
         long counted = routes.hostname(hostname).count().lastEventId();
         draft.require(new Precondition.Row("route_hostnames", hostname, counted));
-        if (remainingBeside(route).noneMatch(RouteDefinition::http)) {
+        if (remainingOnAddress(route).noneMatch(RouteDefinition::http)) {
             draft.require(new Precondition.Release("route", address(route), HTTP_LISTENER));
         }
     }
 
-    /** Existing routes on the same hostname and port that this draft does not delete. */
-    private Stream<RouteDefinition> remainingBeside(RouteDefinition route) {
+    /** Returns the existing routes on the same hostname and port that this draft does not delete. */
+    private Stream<RouteDefinition> remainingOnAddress(RouteDefinition route) {
         return routes.of(env.id()).stream()
                 .filter(other ->
                         deletedRoutes.stream().noneMatch(deleted -> deleted.id().equals(other.id())))
@@ -160,8 +161,8 @@ final class RouteWriter {
         return "v6/" + route.listenPort() + "/" + route.hostname();
     }
 
-    /** Another route of a hostname that the org has is no new hostname. */
-    private void quota() {
+    /** Another route on a hostname that the org already uses does not count as a new hostname. */
+    private void requireQuota() {
         long fresh = hostnames.entrySet().stream()
                 .filter(hostname -> hostname.getValue() > 0
                         && routes.hostname(hostname.getKey()).count().routes() == 0)
@@ -176,8 +177,11 @@ final class RouteWriter {
         }
     }
 
-    /** Gives a shared claim up with its last route. Additions need no row: a claim that is held stays so while they race. */
-    private void counted(
+    /**
+     * Releases a shared claim when its last route is deleted. Additions need no row precondition, because concurrent
+     * additions keep the claim held.
+     */
+    private void releaseIfUnused(
             String view, String key, Routes.Count count, int delta, Function<String, Precondition> release) {
         if (delta < 0) {
             draft.require(new Precondition.Row(view, key, count.lastEventId()));
@@ -210,7 +214,8 @@ final class RouteWriter {
 
     /** A passthrough route has its hostname and port to itself; HTTP routes share them and each own a path prefix. */
     private void claimAddress(AggregateKey key, RouteDefinition route) {
-        Problem duplicate = Problem.of(ErrorCode.HOSTNAME_TAKEN, "the environment has a route for " + route.name());
+        Problem duplicate =
+                Problem.of(ErrorCode.HOSTNAME_TAKEN, "the environment already has a route for " + route.name());
         Problem mixed = Problem.of(
                         ErrorCode.ROUTE_KIND_CONFLICT,
                         route.hostname() + ":" + route.listenPort()
@@ -221,8 +226,8 @@ final class RouteWriter {
             draft.require(new Precondition.Claim("route", address(route), HTTP_LISTENER), mixed)
                     .require(new Precondition.Claim("route", address(route) + prefix, key), duplicate);
         } else {
-            boolean besideHttp = remainingBeside(route).anyMatch(RouteDefinition::http);
-            draft.require(new Precondition.Claim("route", address(route), key), besideHttp ? mixed : duplicate);
+            boolean hasHttp = remainingOnAddress(route).anyMatch(RouteDefinition::http);
+            draft.require(new Precondition.Claim("route", address(route), key), hasHttp ? mixed : duplicate);
         }
     }
 

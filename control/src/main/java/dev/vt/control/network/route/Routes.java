@@ -25,16 +25,17 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks up routes for other packages, and applies the route changes of a deploy. Thread-safe. */
 public final class Routes extends ResourceQueries<Route> {
-    /** How many living routes share something, and the row that says so. */
+    /** The number of live routes that share a hostname or port, and the version of the row that stores it. */
     record Count(int routes, long lastEventId) {
         static final Count NONE = new Count(0, 0);
     }
 
     /**
-     * A hostname that some route has or had.
+     * The record of a hostname that a route uses or once used.
      *
-     * @param orgId whose the newest of them is
-     * @param freedAt when its last route went; null while it has one, and after an operator lifted the reservation
+     * @param orgId the org of its newest route
+     * @param freedAt when its last route was deleted; null while it has a route, and after an operator lifted the
+     *     reservation
      */
     record Name(String orgId, @Nullable Instant freedAt, Count count) {
         static final Name NEVER = new Name("", null, Count.NONE);
@@ -46,17 +47,17 @@ public final class Routes extends ResourceQueries<Route> {
                     new Count(row.getInt("routes"), row.getLong("last_event_id")));
         }
 
-        /** Whether it is kept for an org that is not this one (R2). */
+        /** Returns whether the hostname is reserved for an org other than the given one. */
         boolean reservedAgainst(String org, Instant now, Duration kept) {
             return freedAt != null && !orgId.equals(org) && now.isBefore(freedAt.plus(kept));
         }
     }
 
     /**
-     * A free hostname that only its last org may take.
+     * A hostname without routes that only its previous org may use.
      *
-     * @param until from then on anybody may
-     * @param lastEventId of the row that says so
+     * @param until when the reservation expires
+     * @param lastEventId the version of the hostname's row
      */
     public record Reservation(String hostname, String orgId, Instant freedAt, Instant until, long lastEventId) {}
 
@@ -72,7 +73,7 @@ public final class Routes extends ResourceQueries<Route> {
         this.ipv4 = ipv4;
     }
 
-    /** The living routes of an environment, by id. */
+    /** Returns the live routes of an environment, ordered by id. */
     public List<Route> of(String envId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT * FROM routes WHERE env_id = :env AND deleted_at IS NULL ORDER BY id")
@@ -96,7 +97,7 @@ public final class Routes extends ResourceQueries<Route> {
                 .list();
     }
 
-    /** The HTTP routes that edges serve, by id; within the caller's read. */
+    /** Returns the HTTP routes that edges serve, ordered by id. Runs in the caller's transaction. */
     public static List<Route> http(Handle handle) {
         return handle.createQuery(
                         "SELECT * FROM routes WHERE kind = 'http' AND deleted_at IS NULL AND challenge IS NULL ORDER BY id")
@@ -104,7 +105,7 @@ public final class Routes extends ResourceQueries<Route> {
                 .list();
     }
 
-    /** The HTTP routes of one hostname that edges serve, by id; within the caller's read. */
+    /** Returns the HTTP routes of one hostname that edges serve, ordered by id. Runs in the caller's transaction. */
     public static List<Route> http(Handle handle, String envId, String hostname) {
         return handle.createQuery("""
                         SELECT * FROM routes WHERE hostname = :hostname AND env_id = :env
@@ -115,7 +116,7 @@ public final class Routes extends ResourceQueries<Route> {
                 .list();
     }
 
-    /** The routes of an environment that deploys manage. */
+    /** Returns the routes of an environment that deploys manage. */
     public List<Route> managed(String envId) {
         return of(envId).stream()
                 .filter(route -> route.definition().managedBy().equals(RouteDefinition.MANIFEST))
@@ -123,41 +124,44 @@ public final class Routes extends ResourceQueries<Route> {
     }
 
     /**
-     * Puts what a plan decided into a draft: events and claims.
+     * Adds the events and claims of a plan to a draft.
      *
-     * @param correlationId the deploy
+     * @param correlationId the id of the deploy
      */
     public void apply(Draft draft, Env env, List<RouteAction> actions, String correlationId) {
         RouteWriter writer = new RouteWriter(this, draft, env, correlationId);
-        Map<String, String> drawn = new HashMap<>();
+        Map<String, String> challenges = new HashMap<>();
         for (RouteAction action : actions) {
             switch (action) {
                 case RouteAction.Create(RouteDefinition definition) ->
                     writer.create(
-                            draft.newId(Route.TYPE.idPrefix()), definition, declaring(draft, env, definition, drawn));
+                            draft.newId(Route.TYPE.idPrefix()),
+                            definition,
+                            manifestFacts(draft, env, definition, challenges));
                 case RouteAction.Update(Route route, RouteDefinition wanted) ->
-                    writer.update(route, wanted, declaring(draft, env, wanted, drawn));
+                    writer.update(route, wanted, manifestFacts(draft, env, wanted, challenges));
                 case RouteAction.Delete(Route route) -> writer.delete(route);
             }
         }
         writer.finish();
     }
 
-    /** The validator has seen to it that a manifest's routes lead to ports it declares. */
-    private RouteDecider.Facts declaring(Draft draft, Env env, RouteDefinition route, Map<String, String> drawn) {
-        return facts(draft, env, route, Set.of(route.target().port()), drawn);
+    /** Manifest validation has already checked that the route's target port is declared. */
+    private RouteDecider.Facts manifestFacts(
+            Draft draft, Env env, RouteDefinition route, Map<String, String> challenges) {
+        return facts(draft, env, route, Set.of(route.target().port()), challenges);
     }
 
     /**
-     * @param declaredPorts of the target; null if the environment has no such process type
-     * @param drawn challenges of this draft by hostname, which this may add to
+     * @param declaredPorts the ports of the target; null if the environment has no such process type
+     * @param challenges the challenges generated for this draft by hostname; this method may add to it
      */
     RouteDecider.Facts facts(
             Draft draft,
             Env env,
             RouteDefinition route,
             @Nullable Set<Integer> declaredPorts,
-            Map<String, String> drawn) {
+            Map<String, String> challenges) {
         ClusterConfig.Edge edge = config.get();
         String hostname = route.hostname();
         Optional<Precondition> held = ipv4.held(env.id());
@@ -169,13 +173,15 @@ public final class Routes extends ResourceQueries<Route> {
                     declaredPorts, held.isPresent(), false, Set.copyOf(edge.deniedPorts()), edge.httpPort(), null);
         }
         boolean taken = heldElsewhere(hostname, env.id()) || isReserved(hostname(hostname), draft, env);
-        String challenge = edge.hostnameProof().equals("txt") ? challenge(draft, env, hostname, drawn) : null;
+        String challenge = edge.hostnameProof().equals("txt") ? challenge(draft, env, hostname, challenges) : null;
         return new RouteDecider.Facts(
                 declaredPorts, held.isPresent(), taken, Set.copyOf(edge.deniedPorts()), edge.httpPort(), challenge);
     }
 
-    /** One record serves all routes of a name; none is asked for what the environment has proven already. */
-    private @Nullable String challenge(Draft draft, Env env, String hostname, Map<String, String> drawn) {
+    /**
+     * All routes of a hostname share one challenge. A hostname that the environment has already verified needs none.
+     */
+    private @Nullable String challenge(Draft draft, Env env, String hostname, Map<String, String> challenges) {
         List<Route> same = of(env.id()).stream()
                 .filter(route -> hostname.equals(route.definition().hostname()))
                 .toList();
@@ -185,16 +191,16 @@ public final class Routes extends ResourceQueries<Route> {
         return same.stream()
                 .map(Route::challenge)
                 .findFirst()
-                .orElseGet(() -> drawn.computeIfAbsent(hostname, name -> draft.newId("vtc")));
+                .orElseGet(() -> challenges.computeIfAbsent(hostname, name -> draft.newId("vtc")));
     }
 
-    /** Whether the name is kept for another org at the time of the draft. */
+    /** Returns whether the hostname is reserved for another org at the time of the draft. */
     boolean isReserved(Name name, Draft draft, Env env) {
         String org = Objects.requireNonNull(env.owner().orgId());
         return name.reservedAgainst(org, draft.now(), config.get().hostnameReservation());
     }
 
-    /** Whether a living route of another environment has the hostname, as far as the views know. */
+    /** Returns whether the views show a live route with this hostname in another environment. */
     private boolean heldElsewhere(String hostname, String envId) {
         return state.read(handle -> handle.createQuery("""
                         SELECT EXISTS (SELECT 1 FROM routes
@@ -213,17 +219,16 @@ public final class Routes extends ResourceQueries<Route> {
                 .orElse(Name.NEVER));
     }
 
-    /** The reservation of a hostname, if there is one now. */
+    /** Returns the active reservation of a hostname. */
     public Optional<Reservation> reservation(String hostname, Instant now) {
         Name name = hostname(hostname);
         return reservation(hostname, name).filter(reservation -> now.isBefore(reservation.until()));
     }
 
     /**
-     * Reservations that hold now, by hostname.
+     * Returns at most {@code limit} active reservations, ordered by hostname.
      *
-     * @param after only those beyond this hostname
-     * @param limit at most so many
+     * @param after the last hostname of the previous page
      */
     public List<Reservation> reservations(Instant now, boolean descending, @Nullable String after, int limit) {
         String sql = "SELECT * FROM route_hostnames WHERE freed_at > :since"
@@ -254,7 +259,7 @@ public final class Routes extends ResourceQueries<Route> {
                         name.count().lastEventId()));
     }
 
-    /** Routes that await their challenge, oldest first; at most {@code limit}. */
+    /** Returns at most {@code limit} routes that await verification, oldest first. */
     public List<Route> pending(int limit) {
         return state.read(handle -> handle.createQuery("""
                         SELECT * FROM routes WHERE challenge IS NOT NULL AND deleted_at IS NULL
@@ -264,7 +269,9 @@ public final class Routes extends ResourceQueries<Route> {
                 .list());
     }
 
-    /** The challenge of a route was found in the DNS; nothing happens to one that went or was found before. */
+    /**
+     * Records that a route's challenge was found in the DNS. Does nothing if the route is deleted or already verified.
+     */
     public void verify(Draft draft, String routeId) {
         Route route = route(routeId);
         RouteDecider.Facts none = new RouteDecider.Facts(null, false);
@@ -281,8 +288,11 @@ public final class Routes extends ResourceQueries<Route> {
                 .one());
     }
 
-    /** Deletes a route whose hostname nobody proved, so that its owner can have it; nothing happens to any other. */
-    public void giveUp(Draft draft, Env env, String routeId) {
+    /**
+     * Deletes a route whose hostname was never verified, so that the hostname's owner can use it. Does nothing to any
+     * other route.
+     */
+    public void deleteUnverified(Draft draft, Env env, String routeId) {
         Route route = route(routeId);
         if (route.challenge() != null && !route.row().deleted()) {
             RouteWriter writer = new RouteWriter(this, draft, env, null);

@@ -1,24 +1,32 @@
 /**
- * A route: what an edge accepts (a hostname by SNI, HTTP requests for a hostname and path prefix, or a whole port) and where it leads in an environment (ingress.md §1).
+ * Routes. A route maps what an edge accepts (a hostname by SNI, HTTP requests for a hostname and path prefix, or a
+ * whole
+ * port) to a process type in an environment.
  *
  * <pre>
  * Absent ──Create──► Live ──Delete──► Gone
- *    └──Create, unproven──► Pending ──Verify──► Live
- *                              └──Delete──► Gone        Update leaves Live and Pending what they are
+ *    └──Create, unverified──► Pending ──Verify──► Live
+ *                                └──Delete──► Gone        Update does not change the state
  * </pre>
  *
- * <p>Made by hand ({@code managed_by=api}) or by the deploy of a manifest ({@code manifest}), which makes its own equal to the
- * list and never touches the others (manifest.md M2).
+ * <p>A route is created through the API ({@code managed_by=api}) or by a deploy ({@code manifest}). A deploy makes the
+ * manifest routes equal to the list in the manifest and never touches the others. A pending route is in no edge's
+ * table.
  *
- * <p>A pending route is in no edge's table (R2).
+ * <p>Claims in the log enforce these invariants:
  *
- * <p>Invariants, each held by a claim of the log: a hostname belongs to one environment (R2); one passthrough route per hostname and port, or one
- * HTTP route per path prefix there; a
- * raw port has one route and no other kind beside it (R3). A hostname or a port is free again when its last route goes, the
- * hostname only for its org at first ({@code control.hostname}, ADR 51); the counts that say so are rows of this package's
- * views, compared when the batch is applied.
+ * <ul>
+ * <li>A hostname belongs to one environment.
+ * <li>A hostname and port have either one passthrough route, or one HTTP route per path prefix.
+ * <li>A raw port has one route and no routes of another kind.
+ * </ul>
  *
- * <p>A route does not know whether anything answers behind it: that is the endpoint's business.
+ * <p>Deleting the last route of a hostname or port releases it. The hostname is at first reserved for its org
+ * ({@code network.hostname}, ADR 51). The route counts are rows of this package's views, which are compared when the
+ * batch
+ * is applied.
+ *
+ * <p>A route does not record whether a backend responds; {@code RouteEndpoint} reports that.
  */
 @NullMarked
 package dev.vt.control.network.route;

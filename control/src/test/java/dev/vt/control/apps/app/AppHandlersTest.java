@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The pattern for the handler tests of a small noun. */
+/** Tests the app endpoints. */
 class AppHandlersTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
@@ -82,7 +82,7 @@ class AppHandlersTest {
     }
 
     @Test
-    void whatAlreadyHoldsIsUnchangedEvenWithAStaleIfMatchA9() {
+    void whatAlreadyHoldsIsUnchangedEvenWithAStaleIfMatch() {
         String id = create("shop");
         client.patch(apps + "/" + id, Json.object().put("description", "one"));
 
@@ -123,7 +123,7 @@ class AppHandlersTest {
     }
 
     @Test
-    void unknownFieldsNameTheNearestKnownOneA4() {
+    void unknownFieldsNameTheNearestKnownOne() {
         TestReply reply = client.post(apps, body("shop").put("descripton", "x"));
 
         assertThat(reply.status()).isEqualTo(400);
@@ -141,7 +141,7 @@ class AppHandlersTest {
     }
 
     @Test
-    void aProjectOfAnotherOrgIsNotFoundA3() {
+    void aProjectOfAnotherOrgIsNotFound() {
         String other =
                 client.post("/v1/orgs", Json.object().put("name", "other")).id();
 
@@ -154,7 +154,7 @@ class AppHandlersTest {
     }
 
     @Test
-    void pagesComeInOrderAndEachAppOnceA12() {
+    void pagesComeInOrderAndEachAppOnce() {
         List<String> made = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             made.add(create("app" + i));
@@ -177,7 +177,7 @@ class AppHandlersTest {
     }
 
     @Test
-    void aCursorIsBoundToItsListA12() {
+    void aCursorIsBoundToItsList() {
         create("one");
         create("two");
         String cursor = client.get(apps + "?limit=1").json().path("next_cursor").asText();
@@ -189,7 +189,7 @@ class AppHandlersTest {
     }
 
     @Test
-    void filtersAreAnyOfRepeatedValuesA13() {
+    void filtersAreAnyOfRepeatedValues() {
         create("one");
         create("two");
         create("three");

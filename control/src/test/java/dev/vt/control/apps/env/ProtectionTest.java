@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What weakens a protected environment needs an admin; everyday work does not. */
+/** Changes that weaken a protected environment require an admin; routine work does not. */
 class ProtectionTest {
     private static final List<String> SCOPES =
             List.of("apps:write", "envs:write", "deploys:write", "routes:write", "volumes:write");
@@ -97,7 +97,7 @@ class ProtectionTest {
                     json("{'release_id': '" + shop.released("two", manifest + "backup_enabled = false\n") + "'}");
             needsAdmin(client -> client.post(shop.env() + "/deploys", unsafe));
 
-            // It belongs to the org, and is protected only through its attachment.
+            // The volume belongs to the org, and is protected only through its attachment.
             String id = succeeds(
                             developer.post(shop.org() + "/volumes", json("{'name': 'rows', 'size_bytes': 1073741824}")))
                     .id();

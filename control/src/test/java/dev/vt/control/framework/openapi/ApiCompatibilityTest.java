@@ -17,8 +17,8 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * A24: within v1 operations, fields and values are added, and none is taken away; no request needs more than it did. What was released is in
- * {@code api.lock}, written with {@code -Dvt.golden.write=true} at a release.
+ * Checks that v1 only grows: no operation, field or value is removed, and no request gains a required field.
+ * {@code api.lock} describes the released API, and is written with {@code -Dvt.golden.write=true} at a release.
  */
 class ApiCompatibilityTest {
     private static final Path LOCK = Path.of("src/test/resources/api.lock");
@@ -81,7 +81,7 @@ class ApiCompatibilityTest {
     }
 
     @Test
-    void nothingIsTakenAwayWithinV1_A24() throws IOException {
+    void nothingIsTakenAwayWithin() throws IOException {
         Set<String> now = lines();
         if (Boolean.getBoolean("vt.golden.write")) {
             Files.write(LOCK, now);
@@ -89,12 +89,12 @@ class ApiCompatibilityTest {
         Set<String> before = new TreeSet<>(Files.readAllLines(LOCK));
         Set<String> gone = new TreeSet<>(before);
         gone.removeAll(now);
-        // That a request needs less is no loss.
+        // A request field may become optional.
         gone.removeIf(line -> line.contains(NEEDS));
-        assertThat(gone).as("it stays, or comes in v2").isEmpty();
+        assertThat(gone).as("released parts of the API that were removed").isEmpty();
         Set<String> more = new TreeSet<>(now);
         more.removeAll(before);
         more.removeIf(line -> !line.contains(NEEDS) || !before.contains(line.substring(0, line.indexOf(" <"))));
-        assertThat(more).as("what old clients do not send").isEmpty();
+        assertThat(more).as("new required fields that old clients do not send").isEmpty();
     }
 }

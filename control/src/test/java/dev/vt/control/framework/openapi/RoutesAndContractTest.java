@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Routes and contract are the same set, both ways; what every answer must fit is held by {@code testing.Contract}. */
+/**
+ * Checks that the endpoints and the OpenAPI operations are the same set. {@code testing.Contract} validates the
+ * responses.
+ */
 class RoutesAndContractTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
@@ -55,7 +58,6 @@ class RoutesAndContractTest {
         }
     }
 
-    /** An answer without a declared success, or without the problem, would not be a contract. */
     @Test
     void everyOperationDeclaresASuccessAndTheProblem() {
         server.control()

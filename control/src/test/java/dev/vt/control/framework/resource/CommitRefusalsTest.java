@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the log says no to, in the words of the API. */
+/** Tests how rejections by the log are converted to API errors. */
 class CommitRefusalsTest {
     private final TestClock clock = new TestClock();
 
@@ -26,7 +26,7 @@ class CommitRefusalsTest {
         return codeOf(answer, epoch, Duration.ofSeconds(3));
     }
 
-    /** @param passes on the clock while the log answers */
+    /** @param passes how far the clock advances while the log responds */
     private String codeOf(AppendResult answer, OptionalLong epoch, Duration passes) {
         SystemMutations mutations = new SystemMutations(
                 batch -> {
@@ -66,12 +66,12 @@ class CommitRefusalsTest {
     }
 
     @Test
-    void anOutcomeThatStaysUnknownSaysSo_A11() {
+    void anOutcomeThatStaysUnknownSaysSo() {
         assertThat(codeOf(new AppendResult.Unknown("no answer"), OptionalLong.of(1)))
                 .isEqualTo("commit_unknown");
     }
 
-    /** Found by clock jumps: asking went on for as long as the clock had been set back. */
+    /** If the clock is set back, the retries must not continue for the length of the jump. */
     @Test
     void aClockThatIsSetBackDoesNotMakeItAskForLonger() {
         assertThat(codeOf(new AppendResult.Unknown("no answer"), OptionalLong.of(1), Duration.ofHours(-1)))

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks every {@link EventCodec} of the module against its schema file and its golden events.
  *
  * <p>{@code -Dvt.golden.write=true} updates the schema files. It leaves alone what no record describes: {@code $levels}, earlier versions of an
- * event, and hand-written schemas.
+ * event, and hand-written schemas. It also writes a golden file for an event that has none, but never changes one.
  */
 class EventCodecsTest {
     private static final boolean WRITE = Boolean.getBoolean("vt.golden.write");
@@ -79,6 +79,12 @@ class EventCodecsTest {
     @MethodSource("codecs")
     <E> void goldenEventsAreWrittenBackUnchanged(EventCodec<E> codec) throws IOException {
         for (Map.Entry<String, Class<? extends E>> type : codec.types().entrySet()) {
+            if (WRITE && goldens(key(type.getValue())).isEmpty()) {
+                Path directory = Files.createDirectories(GOLDENS.resolve(codec.name()));
+                Files.writeString(
+                        directory.resolve(key(type.getValue()) + ".json"),
+                        Samples.of(type.getValue()).toPrettyString() + "\n");
+            }
             List<Path> goldens = goldens(key(type.getValue()));
             assertThat(goldens).as("golden files of %s", type.getKey()).isNotEmpty();
             for (Path file : goldens) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A8, A9, A11 and S9 over the wire. */
+/** Tests idempotency keys, unchanged results, unknown outcomes and retries over HTTP. */
 class IdempotencyTest {
     @RegisterExtension
     static final TestServer server = TestServer.still();
@@ -40,7 +40,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void theSameRequestAgainIsReplayedA8() {
+    void theSameRequestAgainIsReplayed() {
         TestReply first = client.key("key-00000001").post(projects, named("web"));
         TestReply again = client.key("key-00000001").post(projects, named("web"));
 
@@ -52,7 +52,9 @@ class IdempotencyTest {
         assertThat(count()).isEqualTo(1);
     }
 
-    /** By the time of an answer others may have written: its ETag does not let anybody overwrite them unseen (A10). */
+    /**
+     * Another client may write before the response is sent. The response's ETag must not allow overwriting that write.
+     */
     @Test
     void theEtagIsOfWhatTheRequestWrote() {
         String project = projects + "/" + client.post(projects, named("web")).id();
@@ -80,7 +82,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void anotherBodyOrPathWithTheSameKeyIsReuseA8() {
+    void anotherBodyOrPathWithTheSameKeyIsReuse() {
         TestReply first = client.key("key-00000001").post(projects, named("web"));
 
         TestReply other = client.key("key-00000001").post(projects, named("other"));
@@ -120,7 +122,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void aServerThatDiedAfterTheCommitStillKnowsTheOutcomeA11() {
+    void aServerThatDiedAfterTheCommitStillKnowsTheOutcome() {
         TestReply first = client.key("key-00000001").post(projects, named("web"));
 
         server.restart();
@@ -131,7 +133,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void oneTimeSecretsAreNotReplayedA8() {
+    void oneTimeSecretsAreNotReplayed() {
         ObjectNode body = Json.object().put("name", "ci");
         body.putArray("scopes").add("apps:read");
 
@@ -155,7 +157,7 @@ class IdempotencyTest {
     }
 
     @Test
-    void racingUpdatesAreRetriedUntilTheyFitS9() throws Exception {
+    void racingUpdatesAreRetriedUntilTheyFit() throws Exception {
         String item = projects + "/" + client.post(projects, named("web")).id();
 
         List<TestReply> replies =

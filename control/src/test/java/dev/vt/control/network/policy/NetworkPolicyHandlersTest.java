@@ -32,7 +32,7 @@ class NetworkPolicyHandlersTest {
     }
 
     @Test
-    void aPortIsOpenedOnceSeenFromBothSidesAndClosed_P8() {
+    void aPortIsOpenedOnceSeenFromBothSidesAndClosed() {
         Shop db = Shop.on(server);
         Shop web = db.another("web");
 

@@ -1,4 +1,4 @@
-/** Tests. */
+/** Tests of network policies. */
 @NullMarked
 package dev.vt.control.network.policy;
 

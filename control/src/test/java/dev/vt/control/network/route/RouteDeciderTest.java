@@ -70,7 +70,7 @@ class RouteDeciderTest {
     }
 
     @Test
-    void aHostnameThatNeedsAProofIsPendingUntilItIsFoundR2() {
+    void aHostnameThatNeedsAProofIsPendingUntilItIsFound() {
         RouteDecider.Facts unproven = new RouteDecider.Facts(Set.of(8443), false, false, Set.of(), 80, "vtc_1");
         RouteState pending = new RouteState.Pending(TLS, "vtc_1");
 

@@ -81,9 +81,9 @@ class RouteEndpointTest {
                                 new OnEdge("edge_2", List.of("2001:db8::2"), "failed", false))));
     }
 
-    /** Of why it refused its table nothing is told: that may name a route of somebody else. */
+    /** The reason for the rejection is not shown, because it may name another org's route. */
     @Test
-    void anEdgeThatHasSaidNothingOrRefusedItsTableIsShownC7() {
+    void anEdgeThatHasSaidNothingOrRefusedItsTableIsShown() {
         Edge refusing = new Edge(
                 EDGES.getFirst().row(),
                 "edge_1",
@@ -107,7 +107,7 @@ class RouteEndpointTest {
     }
 
     @Test
-    void eachReasonIsCausedAndExplainedR6() {
+    void eachReasonIsCausedAndExplained() {
         List<RouteOnEdge> bound = List.of(on("edge_1", "bound"));
         Map<Reason, RouteEndpoint> caused = Map.of(
                 Reason.PENDING_VERIFICATION,
@@ -136,7 +136,7 @@ class RouteEndpointTest {
     }
 
     @Test
-    void theRecordThatProvesAHostnameIsShownR2() {
+    void theRecordThatProvesAHostnameIsShown() {
         Route pending = route("off", "vtc_1");
 
         assertThat(RouteEndpoint.of(pending, EDGES, List.of(), 0, null)

@@ -65,7 +65,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void aHostnameBelongsToOneEnvironmentUntilItsLastRouteGoesR2() {
+    void aHostnameBelongsToOneEnvironmentUntilItsLastRouteGoes() {
         TestReply first = create(tls("a.example.com"));
         TestReply second = create(tls("a.example.com").put("listen_port", 8443));
         Shop other = shop.another("other");
@@ -98,7 +98,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void aRawPortHasOneRouteAndNoOtherKindR3() {
+    void aRawPortHasOneRouteAndNoOtherKind() {
         TestReply raw = create(raw(9000));
 
         assertThat(raw.status()).as(raw.toString()).isEqualTo(201);
@@ -113,7 +113,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void whatTheTargetDoesNotDeclareIsRefusedR4() {
+    void whatTheTargetDoesNotDeclareIsRefused() {
         ObjectNode number = tls("a.example.com");
         number.withObject("/target").put("port", 1);
         ObjectNode name = tls("a.example.com");
@@ -129,7 +129,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void portsAndAddressesThatAreNotOfferedAreRefusedR5() {
+    void portsAndAddressesThatAreNotOfferedAreRefused() {
         assertThat(create(raw(25)).code()).isEqualTo("port_denied");
         assertThat(create(raw(443)).code()).isEqualTo("port_denied");
         assertThat(create(raw(80)).code()).isEqualTo("port_denied");
@@ -142,7 +142,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void theOperatorDeniesPortsR5() {
+    void theOperatorDeniesPorts() {
         ObjectNode document = Json.object();
         document.putObject("document")
                 .putObject("edge")
@@ -163,7 +163,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void aManifestThatRequiresIpv4IsRefusedWithoutTheAddOnR5() {
+    void aManifestThatRequiresIpv4IsRefusedWithoutTheAddOn() {
         TestReply deploy = shop.deploy(shop.released(
                 "two",
                 Shop.MANIFEST.replace(
@@ -173,7 +173,7 @@ class RouteHandlersTest {
     }
 
     @Test
-    void limitsAndDeletionAreSettingsOfARoute_F5_C5() {
+    void limitsAndDeletionAreSettingsOfARoute() {
         TestReply route = create(tls("a.example.com").put("max_connections", 5).put("terminate_on_delete", true));
 
         assertThat(route.resource().path("max_connections").asInt()).isEqualTo(5);
@@ -245,9 +245,11 @@ class RouteHandlersTest {
         assertThat(endpoint.path("detail").asText()).contains("vt edges list");
     }
 
-    /** Each caused by what an edge reports; the other reasons are in RouteEndpointTest and HostnameProverTest. */
+    /**
+     * Covers the reasons that come from an edge's report. RouteEndpointTest and HostnameProverTest cover the others.
+     */
     @Test
-    void anEndpointFollowsWhatEdgesReportR6() {
+    void anEndpointFollowsWhatEdgesReport() {
         try (TestMember edge = TestMember.enrolled(server, "edge", "edge-1")) {
             TestStream<FromEdge, ToEdge> stream = edge.follow();
             String route = Json.read(stream.next().getTableJson().toByteArray(), EdgeTable.class)
@@ -261,7 +263,7 @@ class RouteHandlersTest {
         }
     }
 
-    /** The state of the endpoint once it has the reason. */
+    /** Waits until the endpoint has the reason, and returns its state. */
     private String endpointAfter(TestStream<FromEdge, ToEdge> stream, String route, String status, String reason) {
         stream.send(FromEdge.newBuilder()
                 .setRouteStatus(RouteStatus.newBuilder()

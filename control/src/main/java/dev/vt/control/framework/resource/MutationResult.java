@@ -11,17 +11,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the answer to a mutation is made of, and what its idempotency record remembers (A6, A8). Never holds a secret.
+ * The outcome of a mutation, from which its response is built. It is also the content of the idempotency record, so it
+ * never contains a secret.
  *
- * @param requestHash SHA-256 of method, path and canonical body
- * @param batchId to find the event id of a replay
+ * @param requestHash SHA-256 of the method, path and canonical body
+ * @param batchId used to find the event id when the request is replayed
  * @param changed whether events were appended
- * @param at RFC 3339
- * @param version of the resource after this request, if the request was about it; by the time of the answer it may have a newer one
- * @param secretShown whether the first answer held a one-time secret
+ * @param at the time in RFC 3339 format
+ * @param version the version of the target resource after this request; the resource may be newer by the time of the
+ *     response
+ * @param secretShown whether the first response contained a one-time secret
  */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
-record Answer(
+record MutationResult(
         String requestHash,
         String batchId,
         boolean changed,
@@ -36,13 +38,13 @@ record Answer(
         @Nullable String resourceId,
         @Nullable Integer version,
         boolean secretShown) {
-    Answer {
+    MutationResult {
         changes = List.copyOf(changes);
     }
 
-    static Answer of(Draft draft, String requestHash, String operation, String requestId) {
+    static MutationResult of(Draft draft, String requestHash, String operation, String requestId) {
         boolean changed = !draft.events().isEmpty();
-        return new Answer(
+        return new MutationResult(
                 requestHash,
                 draft.batchId(),
                 changed,
@@ -59,8 +61,8 @@ record Answer(
                 draft.oneTimeSecret() != null);
     }
 
-    static Answer parse(byte[] content) {
-        return Json.read(content, Answer.class);
+    static MutationResult parse(byte[] content) {
+        return Json.read(content, MutationResult.class);
     }
 
     byte[] bytes() {
@@ -69,7 +71,7 @@ record Answer(
 
     /**
      * @param receiptStatus {@code applied}, {@code unchanged} or {@code replayed}
-     * @param secret the one-time secret, in the first answer only
+     * @param secret the one-time secret; only the first response has it
      */
     Reply reply(String receiptStatus, @Nullable Long eventId, @Nullable String secret, ResourceReader reader) {
         ObjectNode body = Json.object();
@@ -84,7 +86,7 @@ record Answer(
             document = document.withHeader("Vt-Event-Id", eventId.toString());
         }
         if (resource.isPresent() && resource.get().has("resource_version")) {
-            // Whoever keeps only this must not overwrite what another wrote since.
+            // Use the version that this request wrote, so that a client with this ETag cannot overwrite a later write.
             long seen = resource.get().get("resource_version").asLong();
             document = document.withHeader("ETag", Reply.etag(version == null ? seen : version));
         }

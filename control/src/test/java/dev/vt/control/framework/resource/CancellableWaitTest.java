@@ -8,8 +8,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-class EndableWaitTest {
-    private final EndableWait wait = new EndableWait();
+class CancellableWaitTest {
+    private final CancellableWait wait = new CancellableWait();
 
     @Test
     void endsAWaitThatIsOn() throws InterruptedException {
@@ -28,7 +28,7 @@ class EndableWaitTest {
         });
         waits.await();
 
-        wait.end();
+        wait.cancel();
 
         assertThat(waiter.join(Duration.ofSeconds(10))).isTrue();
         assertThat(endedEarly).isTrue();
@@ -37,20 +37,20 @@ class EndableWaitTest {
     @Test
     void interruptsNothingButTheWait() throws InterruptedException {
         assertThat(wait.<Integer>await(() -> {
-                    // Comes when the wait has its result already.
-                    wait.end();
+                    // The cancellation arrives after the wait has its result.
+                    wait.cancel();
                     return 7;
                 }))
                 .isEqualTo(7);
 
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
-        wait.end();
+        wait.cancel();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
 
     @Test
     void noWaitBeginsAfterTheEnd() {
-        wait.end();
+        wait.cancel();
 
         assertThatThrownBy(() -> wait.await(() -> 7)).isInstanceOf(InterruptedException.class);
     }
