@@ -45,7 +45,7 @@ public final class Mutations {
         this.commits = new Commits(log, clock, ids);
         this.state = state;
         this.leadership = leadership;
-        this.idempotencyRetention = remembered;
+        this.idempotencyRetention = idempotencyRetention;
     }
 
     /**

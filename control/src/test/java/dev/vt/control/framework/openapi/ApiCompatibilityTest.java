@@ -81,7 +81,7 @@ class ApiCompatibilityTest {
     }
 
     @Test
-    void nothingIsTakenAwayWithin() throws IOException {
+    void nothingIsRemovedWithinV1() throws IOException {
         Set<String> now = lines();
         if (Boolean.getBoolean("vt.golden.write")) {
             Files.write(LOCK, now);

@@ -71,6 +71,16 @@ class PermissionsMatrixTest {
             "exec:write", "sites:login", "projects:write", "ipv4:write", "audit:read", "sites:admin", "orgs:admin");
     private static final Set<String> OWNER_ONLY = Set.of("orgs.delete");
 
+    /** The resource types that are created from their golden event, with the prefixes of their ids. */
+    private static final Map<String, String> ID_PREFIXES = Map.ofEntries(
+            Map.entry("task", "task"),
+            Map.entry("volume", "vol"),
+            Map.entry("attachment", "att"),
+            Map.entry("snapshot", "snap"),
+            Map.entry("backup", "bak"),
+            Map.entry("restore", "rst"),
+            Map.entry("volume_move", "mov"));
+
     private static final String ALLOWED = "allowed";
     private static final String UNAUTHENTICATED = "unauthorized";
     private static final String INVISIBLE = "not_found";
@@ -363,22 +373,7 @@ class PermissionsMatrixTest {
                 Json.object().put("host", "registry.example.com"));
         out.put("registry_login_id", login);
         append(owner, "instance", instance, "instance.allocated", allocated(out.get("release_id")));
-        for (Map.Entry<String, String> each : Map.of(
-                        "task",
-                        "task",
-                        "volume",
-                        "vol",
-                        "attachment",
-                        "att",
-                        "snapshot",
-                        "snap",
-                        "backup",
-                        "bak",
-                        "restore",
-                        "rst",
-                        "volume_move",
-                        "mov")
-                .entrySet()) {
+        for (Map.Entry<String, String> each : ID_PREFIXES.entrySet()) {
             String id = each.getValue() + "_" + "1".repeat(26);
             append(owner, each.getKey(), id, each.getKey() + ".created", created(each.getKey()));
             out.put(each.getKey() + "_id", id);
