@@ -1,6 +1,6 @@
 package dev.vt.control.apps.scale;
 
-import dev.vt.control.framework.json.Schema.Id;
+import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.OneOf;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Ref;
@@ -46,7 +46,8 @@ sealed interface ScaleEvent {
     @EventType("env.restart_requested")
     record RestartRequested(
             @Size(min = 1) List<@Ref("process_type") @ShortName String> processTypes,
-            @Id("restart") String restartId) implements ScaleEvent {
+            @Schema.Id("restart") String restartId)
+            implements ScaleEvent {
         public RestartRequested {
             processTypes = List.copyOf(processTypes);
         }

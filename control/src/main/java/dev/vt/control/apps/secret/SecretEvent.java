@@ -1,7 +1,7 @@
 package dev.vt.control.apps.secret;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.vt.control.framework.json.Schema.Id;
+import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.OneOf;
 import dev.vt.control.framework.json.Schema.Range;
 import dev.vt.control.framework.json.Schema.Ref;
@@ -28,7 +28,7 @@ sealed interface SecretEvent {
      */
     @EventType(VERSION_SET)
     record VersionSet(
-            @Ref("version_id") @Id("sv") String versionId,
+            @Ref("version_id") @Schema.Id("sv") String versionId,
             @Range(min = 1) int number,
 
             @OneOf({"set", "unset", "import", "confirm_none"})
@@ -45,7 +45,7 @@ sealed interface SecretEvent {
     }
 
     @EventType("secret_bundle.material_shredded")
-    record MaterialShredded(@Size(min = 1) List<@Ref("version_id") @Id("sv") String> versionIds)
+    record MaterialShredded(@Size(min = 1) List<@Ref("version_id") @Schema.Id("sv") String> versionIds)
             implements SecretEvent {
         public MaterialShredded {
             versionIds = List.copyOf(versionIds);

@@ -1,6 +1,6 @@
 package dev.vt.control.deploy.rollout;
 
-import dev.vt.control.framework.json.Schema.Id;
+import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.OneOf;
 import dev.vt.control.framework.json.Schema.Ref;
 import dev.vt.control.framework.json.Schema.ShortName;
@@ -29,11 +29,11 @@ sealed interface DeployEvent {
     @EventType("deploy.created")
     record Created(
             @OneOf({"deploy", "rollback"}) String kind,
-            @Ref("release_id") @Id("rel") String releaseId,
+            @Ref("release_id") @Schema.Id("rel") String releaseId,
             @Size(min = 1) List<@Ref("process_type") @ShortName String> processTypes,
             @OneOf({"rolling", "replace", "mixed"}) String strategy,
             @Text(pattern = "^sha256:[0-9a-f]{64}$") String planHash,
-            SortedMap<@ShortName String, @Ref("release_id") @Id("rel") String> previous,
+            SortedMap<@ShortName String, @Ref("release_id") @Schema.Id("rel") String> previous,
             @Nullable DeployGate gate)
             implements DeployEvent {
         public Created {
