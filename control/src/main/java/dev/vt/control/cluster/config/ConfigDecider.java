@@ -43,8 +43,4 @@ final class ConfigDecider {
                 .withDetails(Map.of(
                         "errors", violations.stream().map(Violation::details).toList()));
     }
-
-    static ConfigState evolve(ConfigEvent event) {
-        return new ConfigState(event.revision(), event.document());
-    }
 }

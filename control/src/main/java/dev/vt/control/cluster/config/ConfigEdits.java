@@ -5,7 +5,6 @@ import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,8 +36,7 @@ public final class ConfigEdits {
             draft.expect(key, Math.toIntExact(state.revision()));
             draft.decided(
                     ConfigDecider.decide(state, new ConfigCommand.Set(document, edit.comment())),
-                    event -> new NewEvent(
-                            key, ConfigEventCodec.type(event), Owner.NONE, ConfigEventCodec.payload(event)));
+                    event -> ConfigEvent.CODEC.encode(key, Owner.NONE, event));
         });
     }
 }

@@ -1,11 +1,18 @@
 package dev.vt.control.cluster.config;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The events of the configuration. Each contains the complete document. */
+/** The events of the configuration. Each contains the complete document, whose schema is hand-written. */
 sealed interface ConfigEvent {
+    EventCodec<ConfigEvent> CODEC = EventCodec.of(ConfigEvent.class, "config");
+
+    /** The common prefix of the event types. */
+    String PREFIX = "config.";
+
     long revision();
 
     ObjectNode document();
@@ -15,11 +22,7 @@ sealed interface ConfigEvent {
     @Nullable
     String comment();
 
-    /** Returns the revision that a rollback restored, or null. */
-    default @Nullable Long toRevision() {
-        return null;
-    }
-
+    @EventType(value = "config.set", handWrittenSchema = true)
     record Set(
             long revision,
             ObjectNode document,
@@ -30,13 +33,14 @@ sealed interface ConfigEvent {
         }
     }
 
+    /** @param toRevision the revision whose content was restored */
+    @EventType(value = "config.rolled_back", handWrittenSchema = true)
     record RolledBack(
             long revision,
             ObjectNode document,
             List<String> changedKeys,
             @Nullable String comment,
-            @Nullable Long toRevision)
-            implements ConfigEvent {
+            long toRevision) implements ConfigEvent {
         public RolledBack {
             changedKeys = List.copyOf(changedKeys);
         }

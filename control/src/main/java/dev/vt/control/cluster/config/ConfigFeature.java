@@ -46,7 +46,7 @@ public final class ConfigFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(ConfigFeature.class, "config.events.json");
+        ConfigEvent.CODEC.register(schemas);
     }
 
     @Override

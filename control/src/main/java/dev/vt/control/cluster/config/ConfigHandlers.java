@@ -18,7 +18,6 @@ import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
@@ -173,8 +172,7 @@ final class ConfigHandlers {
                 .id("config", clusterId)
                 .resource(clusterId);
         boolean changed = draft.decided(
-                ConfigDecider.decide(state, command),
-                event -> new NewEvent(key, ConfigEventCodec.type(event), Owner.NONE, ConfigEventCodec.payload(event)));
+                ConfigDecider.decide(state, command), event -> ConfigEvent.CODEC.encode(key, Owner.NONE, event));
         if (changed) {
             String summary = switch (command) {
                 case ConfigCommand.Set set -> "revision " + (state.revision() + 1);

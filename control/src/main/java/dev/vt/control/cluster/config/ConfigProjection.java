@@ -50,12 +50,13 @@ final class ConfigProjection implements Projection {
 
     @Override
     public boolean handles(String eventType) {
-        return eventType.startsWith(ConfigEventCodec.PREFIX);
+        return eventType.startsWith(ConfigEvent.PREFIX);
     }
 
     @Override
     public void apply(StoredEvent stored, Handle tx) {
-        ConfigEvent event = ConfigEventCodec.parse(stored.type(), stored.payload());
+        ConfigEvent event = ConfigEvent.CODEC.parse(stored);
+        Long toRevision = event instanceof ConfigEvent.RolledBack back ? Long.valueOf(back.toRevision()) : null;
         OffsetDateTime at = stored.occurredAt().atOffset(ZoneOffset.UTC);
         ViewWrites.of(tx)
                 .update("""
@@ -69,7 +70,7 @@ final class ConfigProjection implements Projection {
                 .bind("document", CanonicalJson.text(event.document()))
                 .bind("changed", Json.toTree(event.changedKeys()).toString())
                 .bind("comment", event.comment())
-                .bind("to", event.toRevision())
+                .bind("to", toRevision)
                 .bind("author_type", stored.actor().type())
                 .bind("author", stored.actor().id())
                 .bind("version", stored.aggregateSeq())

@@ -33,7 +33,7 @@ public final class ConfigWatch implements Supplier<ClusterConfig>, AutoCloseable
 
     public ConfigWatch(StateReader state, EventReader events) {
         this.revisions = new ConfigRevisions(state);
-        this.watch = new LogWatch("config-watch", events, EventFilter.type(ConfigEventCodec.PREFIX), this::refresh);
+        this.watch = new LogWatch("config-watch", events, EventFilter.type(ConfigEvent.PREFIX), this::refresh);
     }
 
     /** Loads the current configuration and starts following changes. Call it once, after the store is open. */

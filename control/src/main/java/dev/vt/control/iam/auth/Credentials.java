@@ -27,6 +27,9 @@ public final class Credentials {
     /** The kind of side record. */
     public static final String KIND = "credential";
 
+    /** The syntax of an expiry time (RFC 3339, UTC), for event schemas. */
+    public static final String EXPIRY_PATTERN = "^\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}:\\d{2}(\\.\\d{1,9})?Z$";
+
     public static final String TOKEN = "token";
     public static final String ACCESS = "access";
     public static final String SESSION = "session";

@@ -5,6 +5,9 @@ import java.util.TreeSet;
 
 /** The permission scopes, grouped by the roles that have them. Add a new scope to its group here. */
 public final class Scopes {
+    /** The syntax of a scope, for event schemas. */
+    public static final String PATTERN = "^[a-z0-9-]+:[a-z-]+$";
+
     /** The scopes of read-only members. */
     static final Set<String> READ = Set.of(
             "orgs:read",

@@ -72,12 +72,4 @@ final class MemberDecider {
     private static Decision<MemberEvent> lastOwner() {
         return Decision.refuse(ErrorCode.LAST_OWNER, "an org must have at least one owner");
     }
-
-    static MemberState evolve(MemberEvent event) {
-        return switch (event) {
-            case MemberEvent.Added added -> new MemberState.Present(added.role());
-            case MemberEvent.RoleUpdated updated -> new MemberState.Present(updated.newRole());
-            case MemberEvent.Removed() -> new MemberState.Gone();
-        };
-    }
 }

@@ -30,7 +30,7 @@ public final class MemberFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(MemberFeature.class, "member.events.json");
+        MemberEvent.CODEC.register(schemas);
     }
 
     @Override

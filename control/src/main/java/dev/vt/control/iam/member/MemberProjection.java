@@ -46,7 +46,7 @@ final class MemberProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (MemberEventCodec.parse(event.type(), event.payload())) {
+        switch (MemberEvent.CODEC.parse(event)) {
             case MemberEvent.Added(var userId, var email, var role) -> {
                 Map<String, @Nullable Object> values = new TreeMap<>();
                 values.put("user_id", userId);

@@ -62,7 +62,6 @@ public final class Members {
     }
 
     static NewEvent encode(String orgId, String id, MemberEvent event) {
-        return new NewEvent(
-                Member.key(id), MemberEventCodec.type(event), Owner.org(orgId), MemberEventCodec.payload(event));
+        return MemberEvent.CODEC.encode(Member.key(id), Owner.org(orgId), event);
     }
 }

@@ -45,18 +45,4 @@ final class OrgDecider {
     private static <T> @Nullable T changed(T old, @Nullable T wanted) {
         return Objects.equals(old, wanted) ? null : wanted;
     }
-
-    static OrgState evolve(OrgState state, OrgEvent event) {
-        return switch (event) {
-            case OrgEvent.Created(String name) -> new OrgState.Live(name, "", false);
-            case OrgEvent.Updated(var name, var billingEmail, var developersMayExec) ->
-                state instanceof OrgState.Live live
-                        ? new OrgState.Live(
-                                Objects.requireNonNullElse(name, live.name()),
-                                Objects.requireNonNullElse(billingEmail, live.billingEmail()),
-                                Objects.requireNonNullElse(developersMayExec, live.developersMayExec()))
-                        : state;
-            case OrgEvent.Deleted() -> new OrgState.Gone();
-        };
-    }
 }

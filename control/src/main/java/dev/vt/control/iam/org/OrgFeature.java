@@ -29,7 +29,7 @@ public final class OrgFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(OrgFeature.class, "org.events.json");
+        OrgEvent.CODEC.register(schemas);
     }
 
     @Override

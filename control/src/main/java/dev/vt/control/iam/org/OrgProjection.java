@@ -43,7 +43,7 @@ final class OrgProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (OrgEventCodec.parse(event.type(), event.payload())) {
+        switch (OrgEvent.CODEC.parse(event)) {
             case OrgEvent.Created(String name) ->
                 TABLE.insert(tx, event, Map.of("name", name, "billing_email", "", "developers_may_exec", false));
             case OrgEvent.Updated(var name, var billingEmail, var developersMayExec) -> {

@@ -90,7 +90,7 @@ public final class Orgs {
     }
 
     static NewEvent encode(AggregateKey org, OrgEvent event) {
-        return new NewEvent(org, OrgEventCodec.type(event), Owner.org(org.id()), OrgEventCodec.payload(event));
+        return OrgEvent.CODEC.encode(org, Owner.org(org.id()), event);
     }
 
     /** Returns the names of these orgs by id, including deleted ones. */

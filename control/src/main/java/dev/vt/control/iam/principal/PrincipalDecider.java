@@ -92,15 +92,4 @@ final class PrincipalDecider {
         }
         return facts.resourceVisible() ? null : Refusals.notFound().problem();
     }
-
-    static PrincipalState evolve(PrincipalState state, PrincipalEvent event) {
-        return switch (event) {
-            case PrincipalEvent.Created created ->
-                new PrincipalState.Live(Set.copyOf(created.scopes()), created.resource());
-            case PrincipalEvent.ScopesUpdated updated ->
-                new PrincipalState.Live(Set.copyOf(updated.scopes()), updated.resource());
-            case PrincipalEvent.SecretRotated rotated -> state;
-            case PrincipalEvent.Deleted() -> new PrincipalState.Gone();
-        };
-    }
 }

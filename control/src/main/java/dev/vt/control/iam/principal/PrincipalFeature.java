@@ -50,7 +50,7 @@ public final class PrincipalFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(PrincipalFeature.class, "service_principal.events.json");
+        PrincipalEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -47,7 +47,7 @@ final class PrincipalProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (PrincipalEventCodec.parse(event.type(), event.payload())) {
+        switch (PrincipalEvent.CODEC.parse(event)) {
             case PrincipalEvent.Created(var name, var clientId, var scopes, var resource) -> {
                 Map<String, @Nullable Object> values = new TreeMap<>();
                 values.put("name", name);

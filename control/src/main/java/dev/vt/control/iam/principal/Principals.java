@@ -111,11 +111,7 @@ public final class Principals {
     }
 
     static NewEvent encode(String orgId, String id, PrincipalEvent event) {
-        return new NewEvent(
-                Principal.key(id),
-                PrincipalEventCodec.type(event),
-                Owner.org(orgId),
-                PrincipalEventCodec.payload(event));
+        return PrincipalEvent.CODEC.encode(Principal.key(id), Owner.org(orgId), event);
     }
 
     private static String record(String clientId) {

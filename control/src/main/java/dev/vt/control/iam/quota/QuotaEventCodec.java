@@ -6,7 +6,10 @@ import dev.vt.kernel.Json;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Payload of {@code quota.set}; every form ever written has a golden file. */
+/**
+ * Converts {@link QuotaEvent} to its payload and back. It is hand-written because the released schema lets {@code tier} be absent, meaning
+ * {@code unlimited}, and the record codec has no defaults for enums.
+ */
 final class QuotaEventCodec {
     private QuotaEventCodec() {}
 

@@ -94,11 +94,4 @@ final class TokenDecider {
         return facts.visibleOrgs().contains(owner.get().orgId())
                 && (own == null || own.place(owner.get()) == TokenBinding.Place.INSIDE);
     }
-
-    static TokenState evolve(TokenEvent event) {
-        return switch (event) {
-            case TokenEvent.Created created -> new TokenState.Live();
-            case TokenEvent.Revoked revoked -> new TokenState.Revoked();
-        };
-    }
 }

@@ -30,7 +30,7 @@ public final class TokenFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(TokenFeature.class, "token.events.json");
+        TokenEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -49,7 +49,7 @@ final class TokenProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (TokenEventCodec.parse(event.type(), event.payload())) {
+        switch (TokenEvent.CODEC.parse(event)) {
             case TokenEvent.Created created -> {
                 Map<String, @Nullable Object> values = new TreeMap<>();
                 values.put("user_id", event.actor().id());

@@ -121,6 +121,6 @@ public final class Tokens {
     }
 
     static NewEvent encode(String id, TokenEvent event) {
-        return new NewEvent(Token.key(id), TokenEventCodec.type(event), Owner.NONE, TokenEventCodec.payload(event));
+        return TokenEvent.CODEC.encode(Token.key(id), Owner.NONE, event);
     }
 }

@@ -5,7 +5,6 @@ import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Decides user commands: at least one enabled operator must remain. Pure. */
@@ -58,7 +57,7 @@ final class UserDecider {
                         ? Decision.unchanged()
                         : Decision.accept(new UserEvent.OperatorSet(operator));
             case UserCommand.Disable disable -> Decision.unchanged();
-            case UserCommand.Enable() -> Decision.accept(new UserEvent.Enabled());
+            case UserCommand.Enable() -> Decision.accept(new UserEvent.Enabled(null));
             case UserCommand.Recover(String credentialId) -> recover(profile, true, credentialId);
         };
     }
@@ -66,7 +65,7 @@ final class UserDecider {
     private static Decision<UserEvent> recover(UserState.Profile profile, boolean disabled, String credentialId) {
         List<UserEvent> events = new ArrayList<>();
         if (disabled) {
-            events.add(new UserEvent.Enabled());
+            events.add(new UserEvent.Enabled(null));
         }
         if (!profile.operator()) {
             events.add(new UserEvent.OperatorSet(true));
@@ -89,42 +88,5 @@ final class UserDecider {
 
     private static Decision<UserEvent> lastOperator() {
         return Decision.refuse(ErrorCode.LAST_OPERATOR, "the cluster must have at least one enabled operator");
-    }
-
-    static UserState evolve(UserState state, UserEvent event) {
-        return switch (event) {
-            case UserEvent.Created created ->
-                new UserState.Active(new UserState.Profile(
-                        created.email(), Objects.requireNonNullElse(created.displayName(), ""), created.operator()));
-            case UserEvent.Updated(var email, var displayName) -> {
-                UserState.Profile old = profile(state);
-                yield with(
-                        state,
-                        new UserState.Profile(
-                                Objects.requireNonNullElse(email, old.email()),
-                                Objects.requireNonNullElse(displayName, old.displayName()),
-                                old.operator()));
-            }
-            case UserEvent.OperatorSet(boolean operator) -> {
-                UserState.Profile old = profile(state);
-                yield with(state, new UserState.Profile(old.email(), old.displayName(), operator));
-            }
-            case UserEvent.Disabled disabled -> new UserState.Disabled(profile(state));
-            case UserEvent.Enabled() -> new UserState.Active(profile(state));
-            case UserEvent.Invited invited -> state;
-            case UserEvent.CredentialChanged changed -> state;
-        };
-    }
-
-    private static UserState.Profile profile(UserState state) {
-        return switch (state) {
-            case UserState.Absent() -> throw new IllegalStateException("no user");
-            case UserState.Active(UserState.Profile profile) -> profile;
-            case UserState.Disabled(UserState.Profile profile) -> profile;
-        };
-    }
-
-    private static UserState with(UserState state, UserState.Profile profile) {
-        return state instanceof UserState.Disabled ? new UserState.Disabled(profile) : new UserState.Active(profile);
     }
 }

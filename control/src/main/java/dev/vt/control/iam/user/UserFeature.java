@@ -30,7 +30,7 @@ public final class UserFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(UserFeature.class, "user.events.json");
+        UserEvent.CODEC.register(schemas);
     }
 
     @Override

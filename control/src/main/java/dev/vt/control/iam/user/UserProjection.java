@@ -46,7 +46,7 @@ final class UserProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (UserEventCodec.parse(event.type(), event.payload())) {
+        switch (UserEvent.CODEC.parse(event)) {
             case UserEvent.Created(var email, var displayName, var operator, var via) ->
                 TABLE.insert(
                         tx,
@@ -72,7 +72,7 @@ final class UserProjection implements Projection {
             }
             case UserEvent.OperatorSet(boolean operator) -> TABLE.update(tx, event, Map.of("operator", operator));
             case UserEvent.Disabled disabled -> TABLE.update(tx, event, Map.of("disabled", true));
-            case UserEvent.Enabled() -> TABLE.update(tx, event, Map.of("disabled", false));
+            case UserEvent.Enabled enabled -> TABLE.update(tx, event, Map.of("disabled", false));
             case UserEvent.Invited invited -> TABLE.update(tx, event, Map.of());
             case UserEvent.CredentialChanged changed -> TABLE.update(tx, event, Map.of());
         }

@@ -85,6 +85,6 @@ public final class Users {
     }
 
     static NewEvent encode(String userId, UserEvent event) {
-        return new NewEvent(User.key(userId), UserEventCodec.type(event), Owner.NONE, UserEventCodec.payload(event));
+        return UserEvent.CODEC.encode(User.key(userId), Owner.NONE, event);
     }
 }

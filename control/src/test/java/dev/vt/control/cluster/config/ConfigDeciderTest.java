@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class ConfigDeciderTest {
     private static ConfigState after(String document) {
-        return ConfigDecider.evolve(accepted(ConfigState.initial(), set(document)));
+        ConfigEvent event = accepted(ConfigState.initial(), set(document));
+        return new ConfigState(event.revision(), event.document());
     }
 
     private static ConfigCommand set(String document) {
@@ -60,7 +61,7 @@ class ConfigDeciderTest {
 
         assertThat(back).isInstanceOf(ConfigEvent.RolledBack.class);
         assertThat(back.revision()).isEqualTo(2);
-        assertThat(back.toRevision()).isEqualTo(1);
+        assertThat(((ConfigEvent.RolledBack) back).toRevision()).isEqualTo(1);
         Decision<ConfigEvent> gone = ConfigDecider.decide(
                 state, new ConfigCommand.RollBack(1, ConfigDocuments.parse("{\"raft\": {\"gone\": 1}}"), null));
         assertThat(gone)

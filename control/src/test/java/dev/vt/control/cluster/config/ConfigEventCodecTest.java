@@ -28,17 +28,17 @@ class ConfigEventCodecTest {
         check(back, "");
         golden.checkComplete();
 
-        assertThat(ConfigEventCodec.parse(ConfigEventCodec.SET, golden.read("config.set@1")))
+        assertThat(ConfigEvent.CODEC.parse("config.set", golden.read("config.set@1")))
                 .isEqualTo(set);
-        assertThat(ConfigEventCodec.parse(ConfigEventCodec.SET, golden.read("config.set@1-bare")))
+        assertThat(ConfigEvent.CODEC.parse("config.set", golden.read("config.set@1-bare")))
                 .isEqualTo(bare);
-        assertThat(ConfigEventCodec.parse(ConfigEventCodec.ROLLED_BACK, golden.read("config.rolled_back@1")))
+        assertThat(ConfigEvent.CODEC.parse("config.rolled_back", golden.read("config.rolled_back@1")))
                 .isEqualTo(back);
     }
 
     /** Compares the parsed form, in which a small long becomes an int. */
     private void check(ConfigEvent event, String variant) {
-        byte[] written = Json.bytes(ConfigEventCodec.payload(event));
-        golden.check(ConfigEventCodec.type(event), variant, (ObjectNode) Json.parse(written));
+        byte[] written = Json.bytes(ConfigEvent.CODEC.payload(event));
+        golden.check(ConfigEvent.CODEC.type(event), variant, (ObjectNode) Json.parse(written));
     }
 }

@@ -60,15 +60,6 @@ class MemberDeciderTest {
     }
 
     @Test
-    void replayGivesTheState() {
-        assertThat(MemberDecider.evolve(new MemberEvent.Added(null, "a@example.com", Role.ADMIN)))
-                .isEqualTo(new MemberState.Present(Role.ADMIN));
-        assertThat(MemberDecider.evolve(new MemberEvent.RoleUpdated(Role.ADMIN, Role.READONLY)))
-                .isEqualTo(new MemberState.Present(Role.READONLY));
-        assertThat(MemberDecider.evolve(new MemberEvent.Removed())).isEqualTo(new MemberState.Gone());
-    }
-
-    @Test
     void eventsKeepTheirForm() {
         GoldenEvents goldens = new GoldenEvents(MemberFeature.class, "member");
         Stream.of(
@@ -76,9 +67,9 @@ class MemberDeciderTest {
                         new MemberEvent.RoleUpdated(Role.ADMIN, Role.READONLY),
                         new MemberEvent.Removed())
                 .forEach(event -> {
-                    String type = MemberEventCodec.type(event);
-                    goldens.check(type, "", MemberEventCodec.payload(event));
-                    assertThat(MemberEventCodec.parse(type, goldens.read(type + "@1")))
+                    String type = MemberEvent.CODEC.type(event);
+                    goldens.check(type, "", MemberEvent.CODEC.payload(event));
+                    assertThat(MemberEvent.CODEC.parse(type, goldens.read(type + "@1")))
                             .isEqualTo(event);
                 });
         goldens.checkComplete();

@@ -50,9 +50,9 @@ class OrgDeciderTest {
                         new OrgEvent.Updated("other", "pay@example.com", null),
                         new OrgEvent.Deleted())
                 .forEach(event -> {
-                    String type = OrgEventCodec.type(event);
-                    goldens.check(type, "", OrgEventCodec.payload(event));
-                    assertThat(OrgEventCodec.parse(type, goldens.read(type + "@1")))
+                    String type = OrgEvent.CODEC.type(event);
+                    goldens.check(type, "", OrgEvent.CODEC.payload(event));
+                    assertThat(OrgEvent.CODEC.parse(type, goldens.read(type + "@1")))
                             .isEqualTo(event);
                 });
         goldens.checkComplete();

@@ -84,11 +84,10 @@ class PrincipalDeciderTest {
                                 "2026-01-02T00:00:00Z"),
                         new PrincipalEvent.Deleted())
                 .forEach(event -> {
-                    String type = PrincipalEventCodec.type(event);
-                    goldens.check(type, "", PrincipalEventCodec.payload(event));
-                    assertThat(PrincipalEventCodec.parse(type, goldens.read(type + "@1")))
+                    String type = PrincipalEvent.CODEC.type(event);
+                    goldens.check(type, "", PrincipalEvent.CODEC.payload(event));
+                    assertThat(PrincipalEvent.CODEC.parse(type, goldens.read(type + "@1")))
                             .isEqualTo(event);
-                    assertThat(PrincipalDecider.evolve(LIVE, event)).isNotInstanceOf(PrincipalState.Absent.class);
                 });
         goldens.checkComplete();
     }

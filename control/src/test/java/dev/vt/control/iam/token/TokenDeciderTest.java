@@ -91,9 +91,9 @@ class TokenDeciderTest {
         for (TokenEvent event : List.of(
                 new TokenEvent.Created("personal", "ci", List.of("apps:write", "apps:read"), "org_a", NOW),
                 new TokenEvent.Revoked("user"))) {
-            String type = TokenEventCodec.type(event);
-            goldens.check(type, "", TokenEventCodec.payload(event));
-            assertThat(TokenEventCodec.parse(type, goldens.read(type + "@1"))).isEqualTo(event);
+            String type = TokenEvent.CODEC.type(event);
+            goldens.check(type, "", TokenEvent.CODEC.payload(event));
+            assertThat(TokenEvent.CODEC.parse(type, goldens.read(type + "@1"))).isEqualTo(event);
         }
         goldens.checkComplete();
     }

@@ -50,38 +50,15 @@ class UserDeciderTest {
         assertThat(UserDecider.decide(ACTIVE, recover, false)).isEqualTo(accepted(recovered));
         assertThat(UserDecider.decide(new UserState.Active(plain), recover, true))
                 .isEqualTo(accepted(new UserEvent.OperatorSet(true), recovered));
-        assertThat(UserDecider.decide(DISABLED, recover, true)).isEqualTo(accepted(new UserEvent.Enabled(), recovered));
+        assertThat(UserDecider.decide(DISABLED, recover, true))
+                .isEqualTo(accepted(new UserEvent.Enabled(null), recovered));
         assertThat(UserDecider.decide(new UserState.Disabled(plain), recover, true))
-                .isEqualTo(accepted(new UserEvent.Enabled(), new UserEvent.OperatorSet(true), recovered));
+                .isEqualTo(accepted(new UserEvent.Enabled(null), new UserEvent.OperatorSet(true), recovered));
         assertThat(refusal(new UserState.Absent(), recover, true)).isEqualTo(ErrorCode.NOT_FOUND);
-    }
-
-    @Test
-    void recoveryReplaysToAnOperatorWhoCanSignIn() {
-        UserState state = new UserState.Disabled(new UserState.Profile("a@example.com", "", false));
-        Decision<UserEvent> decision = UserDecider.decide(state, new UserCommand.Recover("cred_1"), true);
-
-        for (UserEvent event : ((Decision.Accepted<UserEvent>) decision).events()) {
-            state = UserDecider.evolve(state, event);
-        }
-
-        assertThat(state).isEqualTo(ACTIVE);
     }
 
     private static Decision<UserEvent> accepted(UserEvent... events) {
         return new Decision.Accepted<>(List.of(events));
-    }
-
-    @Test
-    void replayGivesTheState() {
-        UserState state = UserDecider.evolve(
-                new UserState.Absent(), new UserEvent.Created("a@example.com", null, false, "operator"));
-        state = UserDecider.evolve(state, new UserEvent.OperatorSet(true));
-        state = UserDecider.evolve(state, new UserEvent.Disabled("away"));
-        state = UserDecider.evolve(state, new UserEvent.Updated("b@example.com", "Bea"));
-
-        assertThat(state).isEqualTo(new UserState.Disabled(new UserState.Profile("b@example.com", "Bea", true)));
-        assertThat(UserDecider.evolve(state, new UserEvent.Enabled())).isInstanceOf(UserState.Active.class);
     }
 
     @Test
@@ -93,16 +70,15 @@ class UserDeciderTest {
                         new UserEvent.Invited("a@example.com", "2026-01-08T00:00:00Z"),
                         new UserEvent.OperatorSet(false),
                         new UserEvent.Disabled("left"),
-                        new UserEvent.Enabled(),
+                        new UserEvent.Enabled("back"),
                         new UserEvent.CredentialChanged("password", "cred_1"))
                 .forEach(event -> {
-                    String type = UserEventCodec.type(event);
-                    // The plain golden file has a reason, which the schema allows but the code does not write.
-                    String variant = event instanceof UserEvent.Enabled ? "plain" : "";
-                    goldens.check(type, variant, UserEventCodec.payload(event));
-                    assertThat(UserEventCodec.parse(type, goldens.read(type + "@1")))
+                    String type = UserEvent.CODEC.type(event);
+                    goldens.check(type, "", UserEvent.CODEC.payload(event));
+                    assertThat(UserEvent.CODEC.parse(type, goldens.read(type + "@1")))
                             .isEqualTo(event);
                 });
+        goldens.check("user.enabled", "plain", UserEvent.CODEC.payload(new UserEvent.Enabled(null)));
         goldens.checkComplete();
     }
 }

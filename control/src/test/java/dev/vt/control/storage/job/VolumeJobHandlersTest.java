@@ -211,6 +211,10 @@ class VolumeJobHandlersTest {
                 "vt_snapshot_seconds_count{result=\"succeeded\"} 1",
                 "vt_backup_seconds_count{result=\"succeeded\"} 1",
                 "vt_restore_seconds_count{result=\"succeeded\"} 1",
+                "vt_backups{reason=\"\",result=\"succeeded\"} 1",
+                "vt_restores{reason=\"\",result=\"succeeded\"} 1",
+                "vt_backup_stale_volumes 0",
+                "vt_backup_age_max_seconds ",
                 "vt_backup_bytes_total{what=\"read\"} 2.147483648E9")) {
             await(line, () -> server.operator().get("/metrics").toString().contains(line));
         }
