@@ -3,7 +3,7 @@
  * the HTTP API.
  *
  * <pre>
- * Authorization: Bearer vt_… ─┐                                     ┌─ Rights: role ∩ token scopes ∩ resource
+ * Authorization: Bearer vt_… ─┐                                     ┌─ Permissions: role ∩ token scopes ∩ resource
  * Cookie __Host-vt_session ───┴─ SHA-256 ─► side record credential ─┤
  *                                           tokens, users,          ├─ Safeguards: audited, step-up, owners only, If-Match
  *                                           org_members, principals └─ RateLimiter: per org and subject, per address

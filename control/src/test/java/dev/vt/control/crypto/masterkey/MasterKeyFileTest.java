@@ -129,7 +129,7 @@ class MasterKeyFileTest {
         assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/cat", other.toString()))))
                 .contains("prints master keys that differ");
         assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/false"))))
-                .contains("exit code 1");
+                .contains("exited with code 1");
         assertThat(command(3, file, keys -> keys.sourceProgram(List.of("/bin/echo", "hunter2"))))
                 .doesNotContain("hunter2");
         command(2, file, keys -> keys.sourceProgram(List.of("cat", sealed.toString())));
