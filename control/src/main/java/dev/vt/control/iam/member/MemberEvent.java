@@ -1,6 +1,6 @@
 package dev.vt.control.iam.member;
 
-import dev.vt.control.framework.json.Schema.Id;
+import dev.vt.control.framework.json.Schema;
 import dev.vt.control.framework.json.Schema.Text;
 import dev.vt.control.framework.resource.EventCodec;
 import dev.vt.control.framework.resource.EventType;
@@ -14,7 +14,7 @@ sealed interface MemberEvent {
     /** @param userId null if no user had this email address yet */
     @EventType("org_member.added")
     record Added(
-            @Id("usr") @Nullable String userId,
+            @Schema.Id("usr") @Nullable String userId,
             @Text(min = 3, max = 254) String email,
             Role role) implements MemberEvent {}
 
