@@ -19,6 +19,11 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- Built by scripts/console.sh. -->
+      <resource><directory>../console/dist</directory><targetPath>dev/vt/console</targetPath><excludes><exclude>.vite/**</exclude></excludes></resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>

@@ -18,6 +18,7 @@ need_packages() {
     case "$group" in
       build) wanted+=(maven gcc libc6-dev linux-libc-dev musl-tools make libssl-dev busybox-static git cpio zstd lz4 gzip jq xz-utils squashfs-tools-ng postgresql) ;;
       run) wanted+=(qemu-system-x86 qemu-utils seabios ovmf crun squashfs-tools-ng e2fsprogs iproute2 curl openssl util-linux nftables wireguard-go tayga restic postgresql) ;;
+      console) wanted+=(nodejs npm) ;;
       grpc) wanted+=(python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev) ;;
       images) wanted+=(mmdebstrap umoci skopeo postgresql-15 fdisk) ;;
       lint) wanted+=(shellcheck mypy pyflakes3) ;;
@@ -62,8 +63,8 @@ bundle_link=guest/build/bundle
 # True if something that goes into the program is newer than the last build.
 stale() {
   [ -f "$dist/built" ] || return 0
-  [ -n "$(find . \( -name target -o -name .git -o -name .dev -o -path ./guest/build -o -name docs -o -path ./e2e -o -path ./simulation -o -path '*/src/test' \) -prune -o \
-    -type f \( -name '*.java' -o -name 'pom.xml' -o -name '*.proto' -o -name '*.yaml' -o -name '*.json' -o -name '*.xml' -o -name '*.sql' -o -path './guest/*' \) \
+  [ -n "$(find . \( -name target -o -name .git -o -name .dev -o -name node_modules -o -path ./guest/build -o -name docs -o -path ./e2e -o -path ./simulation -o -path '*/src/test' \) -prune -o \
+    -type f \( -name '*.java' -o -name 'pom.xml' -o -name '*.proto' -o -name '*.yaml' -o -name '*.json' -o -name '*.xml' -o -name '*.sql' -o -path './guest/*' -o -path './console/dist/*' \) \
     -newer "$dist/built" -print -quit)" ]
 }
 
@@ -71,6 +72,8 @@ stale() {
 build_program() {
   use_jdk
   say "building the program"
+  # Maven does not delete the copies of console assets from earlier builds.
+  rm -rf distribution/target/classes/dev/vt/console
   # Jars on their own: a compiler that finds a new one on its path compiles the whole module again.
   maven -q -T 1C compile -pl distribution -am
   maven -q package -Dmaven.main.skip -Dmaven.test.skip -pl distribution -am
@@ -88,6 +91,7 @@ build_guest() {
 
 build_all() {
   build_guest
+  scripts/console.sh build
   if stale; then
     build_program
     touch "$dist/built"

@@ -1,5 +1,18 @@
 paths:
   /v1/bootstrap:
+    get:
+      operationId: bootstrap.status
+      summary: Check whether the cluster has its first operator
+      responses:
+        "200":
+          description: The state of the cluster
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [bootstrapped]
+                properties:
+                  bootstrapped: { type: boolean }
     post:
       operationId: bootstrap.run
       summary: Create a cluster's first operator, org and token, or restore an operator's access with a recovery code

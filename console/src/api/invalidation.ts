@@ -10,6 +10,7 @@ const DEPENDENCIES: Record<string, string[] | undefined> = {
   projects: ['project'],
   apps: ['app'],
   envs: ['env'],
+  deploys: ['deploy'],
   members: ['org_member', 'user'],
   users: ['user'],
   certificates: ['route', 'hostname'],

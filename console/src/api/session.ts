@@ -11,7 +11,7 @@ export type Membership = Caller['orgs'][number];
 
 /** Reads the signed-in user, or null if there is none. */
 export const callerQuery = {
-  queryKey: ['/v1/auth/whoami', 'session'],
+  queryKey: ['/v1/auth/whoami'],
   queryFn: () =>
     get('/v1/auth/whoami', {}).catch((error: unknown) => {
       if (isSessionError(error)) return null;
@@ -21,8 +21,8 @@ export const callerQuery = {
 
 /** Reloads the user after a sign-in or sign-out, and drops the data of the previous session. */
 export async function sessionChanged() {
-  queryClient.removeQueries({ predicate: (query) => query.queryKey[1] !== 'session' });
-  await queryClient.refetchQueries({ queryKey: callerQuery.queryKey });
+  queryClient.removeQueries({ type: 'inactive' });
+  await queryClient.refetchQueries();
 }
 
 export const SessionContext = createContext<{ caller: Caller; org: Membership | undefined } | undefined>(undefined);

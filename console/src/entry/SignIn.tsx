@@ -6,7 +6,14 @@ import { useSecondFactor } from './secondFactor';
 export function SignIn() {
   const secondFactor = useSecondFactor();
   return (
-    <EntryPage title="Sign in">
+    <EntryPage
+      title="Sign in"
+      footer={
+        <>
+          No password? Run <code>vt dashboard</code> for a sign-in link, or ask an operator for an invitation.
+        </>
+      }
+    >
       <Form
         fields={{
           email: { label: 'Email', type: 'email', autocomplete: 'username', required: true },

@@ -1,11 +1,14 @@
 import { useQuery } from '@tanstack/preact-query';
-import { Redirect, Route, Switch } from 'wouter-preact';
-import { queryClient } from '../api';
+import { Route, Switch } from 'wouter-preact';
+import { queryClient, useGet } from '../api';
 import { callerQuery } from '../api/session';
 import { sessionHooks } from '../api/transport';
+import { FirstRun } from '../entry/FirstRun';
+import { Invitation } from '../entry/Invitation';
 import { SignIn } from '../entry/SignIn';
+import { SignInLink } from '../entry/SignInLink';
 import { promptStepUp } from '../entry/StepUp';
-import { Loaded } from '../ui';
+import { Loaded, Loading } from '../ui';
 import { Overlays } from '../ui/Dialog';
 import { Shell } from './Shell';
 
@@ -18,15 +21,22 @@ export function App() {
   const session = useQuery(callerQuery);
   return (
     <>
-      <Loaded query={session}>
-        {(caller) => (
-          <Switch>
-            <Route path="/signin">{caller ? <Redirect to="/" replace /> : <SignIn />}</Route>
-            <Route>{caller ? <Shell key={caller.actor_id} caller={caller} /> : <SignIn />}</Route>
-          </Switch>
-        )}
-      </Loaded>
+      <Switch>
+        <Route path="/invite" component={Invitation} />
+        <Route path="/signin" component={SignInLink} />
+        <Route>
+          <Loaded query={session}>
+            {(caller) => (caller ? <Shell key={caller.actor_id} caller={caller} /> : <SignedOut />)}
+          </Loaded>
+        </Route>
+      </Switch>
       <Overlays />
     </>
   );
+}
+
+function SignedOut() {
+  const { data, isPending } = useGet('/v1/bootstrap', {});
+  if (isPending) return <Loading />;
+  return data?.bootstrapped === false ? <FirstRun /> : <SignIn />;
 }

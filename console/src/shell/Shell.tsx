@@ -6,6 +6,7 @@ import { SessionContext } from '../api/session';
 import { Button } from '../ui';
 import { ContextSwitcher } from './ContextSwitcher';
 import { Pages } from './Pages';
+import { Search } from './Search';
 import { Sidebar } from './Sidebar';
 
 const LAST_ORG_KEY = 'vt.org';
@@ -38,6 +39,7 @@ export function Shell({ caller }: { caller: Caller }) {
           </span>
           <ContextSwitcher />
           <span class="spacer" />
+          <Search />
         </header>
         <Sidebar />
         <main id="content" tabIndex={-1}>

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { queryClient } from '../api';
-import { capitalize } from '../lib/format';
+import { humanize } from '../lib/format';
 import { isRecord } from '../lib/guards';
 import { Button, type ButtonStyle } from './Button';
 import { Dialog, showDialog, toast } from './Dialog';
@@ -86,12 +86,16 @@ const MAX_RECEIPT_LINES = 4;
 export function Receipt({ title, response }: { title: string; response: unknown }) {
   const receipt = isRecord(response) && isRecord(response.receipt) ? response.receipt : {};
   const changes = Array.isArray(receipt.changes) ? receipt.changes.filter(isRecord) : [];
-  const lines = changes.flatMap(({ op, summary }) => (op !== 'same' && typeof summary === 'string' ? [summary] : []));
+  const lines = changes.flatMap(({ op, kind, name, summary }) =>
+    op !== 'same' && typeof kind === 'string' && typeof name === 'string' && typeof summary === 'string'
+      ? [`${humanize(kind)} ${name}: ${summary}`]
+      : [],
+  );
   return (
     <>
       <strong>{`${title}: ${receipt.status === 'unchanged' ? 'nothing to change' : receipt.wait ? 'started' : 'done'}`}</strong>
       {lines.slice(0, MAX_RECEIPT_LINES).map((line, index) => (
-        <p key={index}>{capitalize(line)}</p>
+        <p key={index}>{line}</p>
       ))}
       {typeof receipt.request_id === 'string' && <p class="muted mono">{receipt.request_id}</p>}
     </>

@@ -21,6 +21,7 @@ import dev.vt.eventlog.Actor;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.IdSource;
+import dev.vt.kernel.Json;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.time.Duration;
@@ -89,13 +90,17 @@ public final class BootstrapFeature implements Feature {
 
     @Override
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.post("bootstrap.run", "/v1/bootstrap", Access.anonymous(), this::run)
+        return List.of(Endpoint.get("bootstrap.status", "/v1/bootstrap", Access.anonymous(), _ -> status()), Endpoint.post("bootstrap.run", "/v1/bootstrap", Access.anonymous(), this::run)
                 .withoutKey());
     }
 
     @Override
     public List<Reconciler> reconcilers() {
         return List.of(recovery.watch());
+    }
+
+    private Reply status() {
+        return Reply.ok(Json.object().put("bootstrapped", users.any()));
     }
 
     private Reply run(Call call) {

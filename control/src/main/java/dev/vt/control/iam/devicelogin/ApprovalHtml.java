@@ -5,14 +5,30 @@ import java.util.stream.Collectors;
 
 /** Renders the device approval pages as plain HTML without scripts. All untrusted text is escaped. */
 final class ApprovalHtml {
+    /** Matches the console's sign-in page; the colors are those of {@code console/src/styles/tokens.css}. */
     static final String STYLE = """
-            body { font: 16px/1.5 system-ui, sans-serif; max-width: 32rem; margin: 3rem auto; padding: 0 1rem; }
-            label { display: block; margin: 1rem 0; }
-            input { display: block; width: 100%; font: inherit; padding: .4rem; box-sizing: border-box; }
-            button { font: inherit; padding: .4rem 1rem; margin-right: .5rem; }
-            .code { font: 1.5rem ui-monospace, monospace; letter-spacing: .1em; }
-            .problem { border-left: .3rem solid #b00020; padding-left: .7rem; }
-            dt { font-weight: 600; } dd { margin: 0 0 .7rem; overflow-wrap: anywhere; }
+            :root { color-scheme: light dark; --line: light-dark(#e5e5ea, #26282e); --muted: light-dark(#5f626e, #9b9faa); }
+            * { box-sizing: border-box; }
+            body { margin: 0; padding: 14vh 16px 32px; font: 14px/1.5 Inter, system-ui, sans-serif;
+              background: light-dark(#fcfcfd, #101114); color: light-dark(#1a1b21, #e9eaee); }
+            main { max-width: 400px; margin: auto; padding: 28px; border: 1px solid var(--line); border-radius: 10px;
+              background: light-dark(#fff, #17181c); }
+            h1 { margin: 0; font-size: 21px; font-weight: 600; letter-spacing: -.02em; }
+            p, dt { color: var(--muted); }
+            p { margin: 8px 0; }
+            a { color: light-dark(#4a42d6, #a3a0ff); }
+            dd { margin: 0 0 10px; overflow-wrap: anywhere; }
+            label { display: block; margin: 16px 0; font-weight: 500; }
+            input, button { min-height: 36px; padding: 4px 12px; border: 1px solid light-dark(#8f919c, #666a76);
+              border-radius: 6px; background: none; color: inherit; font: inherit; }
+            input { display: block; width: 100%; margin-top: 5px; }
+            button { width: 100%; margin-top: 8px; font-weight: 500; cursor: pointer; }
+            button:first-of-type { border: 0; background: #5048e5; color: #fff; }
+            :focus-visible { outline: 2px solid light-dark(#4a42d6, #a3a0ff); outline-offset: 1px; }
+            .code { padding: 10px; border-radius: 6px; background: light-dark(#f6f6f8, #0c0d0f); color: inherit;
+              font: 22px ui-monospace, monospace; letter-spacing: .1em; text-align: center; }
+            p.code { margin: 16px 0; }
+            .problem { padding: 10px 12px; border: 1px solid; border-radius: 6px; color: light-dark(#b9232c, #ff8b8b); }
             """;
 
     private ApprovalHtml() {}

@@ -56,6 +56,13 @@ class BootstrapTest {
     }
 
     @Test
+    void reportsWhetherTheClusterIsBootstrapped() {
+        assertThat(server.anonymous().get("/v1/bootstrap").json()).isEqualTo(Json.object().put("bootstrapped", false));
+        bootstrap(body(server.bootstrapCode()));
+        assertThat(server.anonymous().get("/v1/bootstrap").json()).isEqualTo(Json.object().put("bootstrapped", true));
+    }
+
+    @Test
     void happensOnce() {
         String code = server.bootstrapCode();
         bootstrap(body(code));
