@@ -59,7 +59,7 @@ function Unavailable({ title, children }: { title: string; children: string }) {
 
 /** Contains a rendering error, or a failure to load a page's code after an upgrade, until the user navigates away. */
 function ErrorBoundary({ children }: { children: ComponentChildren }) {
-  const [error, reset]: [unknown, () => void] = useErrorBoundary((cause) => console.error(cause));
+  const [error, reset] = useErrorBoundary((cause) => console.error(cause)) as [unknown, () => void];
   const [location] = useLocation();
   const latestReset = useRef(reset);
   latestReset.current = reset;

@@ -90,8 +90,10 @@ public final class BootstrapFeature implements Feature {
 
     @Override
     public List<Endpoint> endpoints() {
-        return List.of(Endpoint.get("bootstrap.status", "/v1/bootstrap", Access.anonymous(), _ -> status()), Endpoint.post("bootstrap.run", "/v1/bootstrap", Access.anonymous(), this::run)
-                .withoutKey());
+        return List.of(
+                Endpoint.get("bootstrap.status", "/v1/bootstrap", Access.anonymous(), _ -> status()),
+                Endpoint.post("bootstrap.run", "/v1/bootstrap", Access.anonymous(), this::run)
+                        .withoutKey());
     }
 
     @Override

@@ -57,9 +57,11 @@ class BootstrapTest {
 
     @Test
     void reportsWhetherTheClusterIsBootstrapped() {
-        assertThat(server.anonymous().get("/v1/bootstrap").json()).isEqualTo(Json.object().put("bootstrapped", false));
+        assertThat(server.anonymous().get("/v1/bootstrap").json())
+                .isEqualTo(Json.object().put("bootstrapped", false));
         bootstrap(body(server.bootstrapCode()));
-        assertThat(server.anonymous().get("/v1/bootstrap").json()).isEqualTo(Json.object().put("bootstrapped", true));
+        assertThat(server.anonymous().get("/v1/bootstrap").json())
+                .isEqualTo(Json.object().put("bootstrapped", true));
     }
 
     @Test
