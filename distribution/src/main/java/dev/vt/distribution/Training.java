@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.vt.cli.Cli;
 import dev.vt.cli.shell.Interrupts;
 import dev.vt.cli.shell.Shell;
+import dev.vt.distribution.command.RoleCommandLine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -74,6 +75,7 @@ final class Training {
         try {
             Files.writeString(directory.resolve("vt.toml"), MANIFEST);
             commands(directory, "http://127.0.0.1:" + server.getAddress().getPort());
+            parseRoles();
             linkAll("dev.vt.cli.Cli");
             linkAll("picocli.CommandLine");
             return 0;
@@ -140,6 +142,13 @@ final class Training {
                 "__complete orgs describe a",
                 "__complete dep")) {
             Cli.run(shell, command.split(" "));
+        }
+    }
+
+    /** The agent and the edge start with this cache too. Their commands are only parsed, not run. */
+    private static void parseRoles() {
+        for (Role role : List.of(Role.AGENT, Role.EDGE)) {
+            RoleCommandLine.parse(role.command(), List.of("run", "--data-dir", "/data", "--server", "[::1]:1"));
         }
     }
 
