@@ -44,7 +44,7 @@ class EdgeProcessTest extends EdgeProcesses {
             });
             try (Socket open = new Socket(LOOPBACK, port)) {
                 assertThat(open.getInputStream().read()).isEqualTo('A');
-                startEdge("two", Duration.ZERO, Duration.ofSeconds(300));
+                startEdge("two", Duration.ZERO, Duration.ofMinutes(5));
                 awaitReady("two");
                 first.destroy();
                 await(() -> Files.readString(directory.resolve("one.log")).contains("edge is draining")
