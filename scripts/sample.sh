@@ -53,6 +53,8 @@ vt_dev certs ca > "$state_dir/ca.pem"
 answers_https() { curl -sf --max-time 3 --noproxy '*' --cacert "$state_dir/ca.pem" "$url/" -o /dev/null; }
 await 120 answers_https || die "the sample app does not answer on $url/; see: ./vt endpoints list ${target[*]}"
 
+sign_in_link=$(vt_dev dashboard --no-open 2>/dev/null) || sign_in_link="run ./vt dashboard"
+
 place="a microVM"
 [ "$driver" != container ] || place="a container, which shares this machine's kernel,"
 cat <<EOF
@@ -64,6 +66,9 @@ $(sed 's/^/    /' "$state_dir/answer")
   TCP      http://[::1]:8080/            (raw TCP; curl -g 'http://[::1]:8080/')
   TLS      hello.localhost.localdomain:8443  (openssl s_client -connect '[::1]:8443' -servername hello.localhost.localdomain)
   API      http://127.0.0.1:$http_port
+  Console  http://127.0.0.1:$http_port/
+  Sign in  $sign_in_link
+           (valid once, for 10 minutes; ./vt dashboard prints a new link)
 
 For the commands below, in this shell:
     export VT_SERVER=$server_urls XDG_DATA_HOME=$state_dir/client VT_ORG=dev VT_PROJECT=sample VT_APP=hello VT_ENV=prod

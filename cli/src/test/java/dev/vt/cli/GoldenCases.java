@@ -42,6 +42,7 @@ abstract class GoldenCases {
                 new HttpsGoldens(),
                 new RegistryGoldens(),
                 new ClusterGoldens(),
+                new ConsoleGoldens(),
                 new ConfigGoldens());
         groups.forEach(GoldenCases::define);
         return groups.stream().flatMap(group -> group.cases.stream()).toList();

@@ -110,6 +110,10 @@ class IdentityCommandsTest {
                         "users create bea@example.com --name Bea",
                         api -> api.on("POST /v1/users", 201, withSecret(applied(BEA, "user=" + USER), "vt_inv_once"))),
                 of(
+                        "users-create-json",
+                        "users create bea@example.com --json",
+                        api -> api.on("POST /v1/users", 201, withSecret(applied(BEA, "user=" + USER), "vt_inv_once"))),
+                of(
                         "users-invite-ids",
                         "users invite " + USER + " --format ids",
                         api -> api.on("GET /v1/users/" + USER, BEA)

@@ -5,12 +5,16 @@ import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
 
-/** Registers {@code vt auth}. */
+/** Registers {@code vt auth} and {@code vt dashboard}. */
 public final class AuthCli implements CommandProvider {
     @Override
     public void register(CommandRegistry commands) {
         commands.in(HelpGroup.GET_STARTED)
                 .addParent("auth", "Sign in and out, and manage personal tokens", AuthCli::addAuthCommands);
+        commands.in(HelpGroup.GET_STARTED)
+                .add("dashboard", DashboardCommand::new)
+                .example("Open the console in a browser", "vt dashboard")
+                .example("Print a link for a browser on another machine", "vt dashboard --no-open");
     }
 
     private static void addAuthCommands(CommandSet auth) {

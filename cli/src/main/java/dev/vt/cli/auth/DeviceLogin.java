@@ -7,9 +7,7 @@ import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Text;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /** Signs in with the OAuth device flow: polls the server until the user approves the request in a browser. */
@@ -32,8 +30,8 @@ final class DeviceLogin {
         String url = started.str("verification_url_complete");
         session.err().println("Open " + Text.safe(url));
         session.err().println("and check that it shows this code: " + Text.safe(started.str("user_code")));
-        if (browser) {
-            open(session, url);
+        if (browser && session.interactive()) {
+            Browser.find(session).ifPresent(found -> found.open(url));
         }
         Doc pair = poll(session, started);
         Credentials.locked(session.shell().directory("data"), () -> {
@@ -81,22 +79,5 @@ final class DeviceLogin {
     private static String host(Session session) {
         String name = session.shell().env().getOrDefault("HOSTNAME", "");
         return name.isEmpty() ? "a terminal" : name.substring(0, Math.min(50, name.length()));
-    }
-
-    /** Opens a browser if there is a desktop session. A failure is harmless, because the URL has been printed. */
-    private static void open(Session session, String url) {
-        Map<String, String> env = session.shell().env();
-        boolean desktop = env.containsKey("DISPLAY") || env.containsKey("WAYLAND_DISPLAY");
-        if (!desktop || !session.interactive()) {
-            return;
-        }
-        try {
-            new ProcessBuilder(List.of("xdg-open", url))
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-        } catch (IOException e) {
-            session.err().println("warning: could not open a browser");
-        }
     }
 }

@@ -158,6 +158,7 @@ public record Receipt(
         if (!response.get("secret").isNull()) {
             document.put("secret", response.get("secret").value());
         }
+        response.get("link").text().ifPresent(link -> document.put("link", link));
         out.print(JsonWriter.document(document));
     }
 

@@ -22,7 +22,7 @@ final class UserCommands {
 
     private UserCommands() {}
 
-    @Command(name = "create", description = "Create a user; the invitation is printed only once")
+    @Command(name = "create", description = "Create a user; the invitation link is printed only once")
     @SuppressWarnings("NullAway.Init")
     static final class Create extends VtCommand {
         @Parameters(paramLabel = "EMAIL", description = "Email address of the user")
@@ -45,12 +45,10 @@ final class UserCommands {
                 body.put("operator", true);
             }
             Doc response = session.api().mutate("POST", PATH, body, session.idempotencyKey(), "creating user " + email);
-            OneTimeSecret.print(
+            OneTimeSecret.printInvitation(
                     session,
                     "created user " + email,
-                    "",
                     response,
-                    "invitation",
                     List.of(new Receipt.Next("describe", "vt users describe " + response.str("resource.id"))));
             return 0;
         }
@@ -72,7 +70,7 @@ final class UserCommands {
                             null,
                             session.idempotencyKey(),
                             "inviting " + user);
-            OneTimeSecret.print(session, "invited " + found.str("email"), "", response, "invitation", List.of());
+            OneTimeSecret.printInvitation(session, "invited " + found.str("email"), response, List.of());
             return 0;
         }
     }

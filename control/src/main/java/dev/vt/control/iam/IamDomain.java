@@ -34,6 +34,8 @@ import dev.vt.control.iam.session.Passwords;
 import dev.vt.control.iam.session.SessionFeature;
 import dev.vt.control.iam.session.Sessions;
 import dev.vt.control.iam.session.SignIns;
+import dev.vt.control.iam.signinlink.SignInLinkFeature;
+import dev.vt.control.iam.signinlink.SignInLinks;
 import dev.vt.control.iam.token.TokenFeature;
 import dev.vt.control.iam.token.Tokens;
 import dev.vt.control.iam.user.Invitations;
@@ -149,6 +151,8 @@ public final class IamDomain {
                         random)),
                 new SessionFeature(
                         signIns, sessions, passwords, authenticators, invitations, users, tokens, authWrites, denials),
+                new SignInLinkFeature(
+                        new SignInLinks(state, clock, random), signIns, authenticator, authWrites, denials),
                 new QuotaFeature(mutations, state, orgs),
                 new AuditFeature(state, events, readAudits, denials));
     }

@@ -37,6 +37,7 @@ import dev.vt.control.iam.auth.CredentialChanges;
 import dev.vt.control.iam.auth.PasswordHash;
 import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.hostname.TxtRecords;
+import dev.vt.control.server.console.ConsoleContent;
 import dev.vt.control.server.peer.LogPlaneService;
 import dev.vt.control.transport.grpc.HealthReporter;
 import dev.vt.control.transport.grpc.RpcApi;
@@ -231,11 +232,22 @@ public final class ControlPlane implements AutoCloseable {
         running.push(calls);
         dispatcher = calls;
         running.push(domains.apps.registry.start());
-        HttpServer server =
-                HttpServer.start(http, endpoints(), httpServices(), webSockets(), calls, cluster.context.ids());
+        ConsoleContent console = new ConsoleContent();
+        HttpServer server = HttpServer.start(
+                http, endpoints(), httpServices(), webSockets(), console, calls, cluster.context.ids());
         running.push(server);
         httpPort = server.port();
+        if (console.isBuilt()) {
+            log.info("web console available url={}", consoleUrl());
+        }
         return calls;
+    }
+
+    private String consoleUrl() {
+        InetSocketAddress listen = options.listen();
+        String host = listen.getAddress().isAnyLocalAddress() ? "localhost" : listen.getHostString();
+        return (options.plainHttp() ? "http://" : "https://") + (host.contains(":") ? "[" + host + "]" : host) + ":"
+                + httpPort + "/";
     }
 
     /** Renews this server's certificates before they expire and after a CA rotation. */

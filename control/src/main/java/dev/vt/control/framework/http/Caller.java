@@ -35,8 +35,10 @@ public record Caller(
      * @param authenticatedAt when the password was last entered; sensitive operations require this to be recent
      * @param idleUntil when the session expires unless it is used
      * @param csrfToken the token that requests with unsafe methods must send
+     * @param stepUpExempt the session came from a sign-in link, and the user has no password with which to step up
      */
-    public record SignIn(String key, Instant authenticatedAt, Instant idleUntil, String csrfToken) {
+    public record SignIn(
+            String key, Instant authenticatedAt, Instant idleUntil, String csrfToken, boolean stepUpExempt) {
         @Override
         public String toString() {
             return "SignIn[" + authenticatedAt + "]";

@@ -37,6 +37,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.logging.Level;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,6 +77,10 @@ public final class HttpServer implements AutoCloseable {
             "Vt-Staleness-Ms");
 
     private final Router router;
+    /** The first path segments of all endpoints and services. No static content is served below them. */
+    private final Set<String> apiRoots;
+
+    private final StaticContent content;
     private final Dispatcher dispatcher;
     private final IdSource ids;
     private final HttpOptions options;
@@ -86,10 +92,15 @@ public final class HttpServer implements AutoCloseable {
             List<Endpoint> endpoints,
             Map<String, HttpService> services,
             Map<String, Supplier<WsListener>> webSockets,
+            StaticContent content,
             Dispatcher dispatcher,
             IdSource ids) {
         this.options = options;
         this.router = new Router(endpoints);
+        this.apiRoots = Stream.concat(endpoints.stream().map(each -> each.path().text()), services.keySet().stream())
+                .map(HttpServer::firstSegment)
+                .collect(Collectors.toUnmodifiableSet());
+        this.content = content;
         this.dispatcher = dispatcher;
         this.ids = ids;
         this.server = build(services, webSockets);
@@ -108,9 +119,10 @@ public final class HttpServer implements AutoCloseable {
             List<Endpoint> endpoints,
             Map<String, HttpService> services,
             Map<String, Supplier<WsListener>> webSockets,
+            StaticContent content,
             Dispatcher dispatcher,
             IdSource ids) {
-        HttpServer server = new HttpServer(options, endpoints, services, webSockets, dispatcher, ids);
+        HttpServer server = new HttpServer(options, endpoints, services, webSockets, content, dispatcher, ids);
         HELIDON_LOG.setLevel(Level.WARNING);
         server.watchdog.start();
         server.server.start();
@@ -291,7 +303,7 @@ public final class HttpServer implements AutoCloseable {
             throws InterruptedException {
         String method = request.prologue().method().text();
         switch (router.find(method, path)) {
-            case Router.Match.UnknownPath() -> throw Refusals.notFound();
+            case Router.Match.UnknownPath() -> serveContent(request, response, path);
             case Router.Match.WrongMethod(Set<String> allowed) -> {
                 response.header("Allow", String.join(", ", allowed));
                 throw refusal(
@@ -332,6 +344,27 @@ public final class HttpServer implements AutoCloseable {
             }
             case Dispatcher.Outcome.Forwarded(HttpResponse<InputStream> forwarded) -> pass(response, forwarded);
         }
+    }
+
+    private void serveContent(ServerRequest request, ServerResponse response, String path) {
+        boolean head = request.prologue().method().equals(Method.HEAD);
+        if (!(head || request.prologue().method().equals(Method.GET)) || apiRoots.contains(firstSegment(path))) {
+            throw Refusals.notFound();
+        }
+        StaticContent.Response found = content.get(path, headers(request)).orElseThrow(Refusals::notFound);
+        response.status(found.status());
+        found.headers().forEach(response::header);
+        if (head) {
+            response.contentLength(found.body().length);
+            response.send();
+        } else {
+            deliver(response, found.body());
+        }
+    }
+
+    private static String firstSegment(String path) {
+        int end = path.indexOf('/', 1);
+        return end < 0 ? path : path.substring(0, end);
     }
 
     private static void pass(ServerResponse response, HttpResponse<InputStream> forwarded) {

@@ -38,7 +38,7 @@ public final class Gatekeeper implements Gate {
 
     /** Anonymous operations with a lower rate limit, because they accept a guessable secret or create a record. */
     private static final Set<String> GUESSABLE =
-            Set.of("bootstrap.run", "auth.login", "auth.device.start", "auth.invitations.accept");
+            Set.of("bootstrap.run", "auth.login", "auth.device.start", "auth.invitations.accept", "auth.links.redeem");
 
     /** How long after a sign-in or step-up a session may call endpoints that require step-up authentication. */
     private static final Duration PASSWORD_AGE = Duration.ofMinutes(10);
@@ -208,7 +208,8 @@ public final class Gatekeeper implements Gate {
      * rules.
      */
     public static Optional<Problem> stepUp(Caller.SignIn session, Instant now) {
-        return session.authenticatedAt().plus(PASSWORD_AGE).isAfter(now)
+        return session.stepUpExempt()
+                        || session.authenticatedAt().plus(PASSWORD_AGE).isAfter(now)
                 ? Optional.empty()
                 : Optional.of(Problem.of(
                         ErrorCode.STEP_UP_REQUIRED, "the password or code was last entered more than 10 minutes ago"));

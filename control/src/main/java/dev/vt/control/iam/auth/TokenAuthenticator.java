@@ -92,7 +92,8 @@ public final class TokenAuthenticator implements Authenticator {
                         record.key(),
                         Instant.parse(content.path("authenticated_at").asText()),
                         idleUntil,
-                        TokenSecrets.csrf(cookie)));
+                        TokenSecrets.csrf(cookie),
+                        content.path("step_up_exempt").asBoolean()));
     }
 
     /**

@@ -18,6 +18,7 @@ public final class TokenSecrets {
     public static final String DEVICE = "vt_dc_";
     public static final String CLIENT = "vt_cs_";
     public static final String INVITATION = "vt_inv_";
+    public static final String SIGN_IN_LINK = "vt_link_";
     public static final String SESSION = "vt_ses_";
 
     private static final Pattern FORM = Pattern.compile("vt_[a-z]{2,8}_[A-Za-z0-9_-]{43}");

@@ -58,6 +58,10 @@ public final class Passwords {
                 null));
     }
 
+    boolean isSet(String userId) {
+        return state.side(Credentials.KIND, record(userId)).isPresent();
+    }
+
     /** Takes the same time whether or not the user exists or has a password. */
     boolean matches(Optional<String> userId, String password) {
         Optional<String> hash = userId.flatMap(id -> state.side(Credentials.KIND, record(id)))

@@ -17,6 +17,8 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,9 +66,14 @@ public final class Sessions implements Gatekeeper.SessionUse {
 
     /** Opens a session for the draft's actor. */
     Opened open(Draft draft) {
-        Instant end = draft.now().plus(LIFE);
+        return open(draft, draft.now(), false, Instant.MAX);
+    }
+
+    /** Opens a session that expires at {@code notAfter} at the latest. */
+    Opened open(Draft draft, Instant authenticatedAt, boolean stepUpExempt, Instant notAfter) {
+        Instant end = Collections.min(List.of(draft.now().plus(LIFE), notAfter));
         String tokenId = Tokens.createSignIn(draft, "console", "console", Scopes.all(), end);
-        return store(draft, tokenId, draft.now(), end);
+        return store(draft, tokenId, authenticatedAt, stepUpExempt, end);
     }
 
     /** Replaces the session's cookie and records that the user has just authenticated. */
@@ -82,14 +89,14 @@ public final class Sessions implements Gatekeeper.SessionUse {
     private Opened replaceCookie(Draft draft, Caller caller, Caller.SignIn session, Instant authenticatedAt) {
         draft.require(new Precondition.Side(Credentials.KIND, session.key(), version(session)))
                 .side(new SideOperation.Delete(Credentials.KIND, session.key()));
-        return store(draft, caller.tokenId(), authenticatedAt, caller.expiresAt());
+        return store(draft, caller.tokenId(), authenticatedAt, session.stepUpExempt(), caller.expiresAt());
     }
 
-    private Opened store(Draft draft, String tokenId, Instant authenticatedAt, Instant end) {
+    private Opened store(Draft draft, String tokenId, Instant authenticatedAt, boolean stepUpExempt, Instant end) {
         String cookie = TokenSecrets.next(TokenSecrets.SESSION, random);
         draft.side(Credentials.store(
                 cookie,
-                Credentials.session(tokenId, authenticatedAt, draft.now().plus(IDLE)),
+                Credentials.session(tokenId, authenticatedAt, draft.now().plus(IDLE), stepUpExempt),
                 end));
         return new Opened(cookie, end);
     }
@@ -122,7 +129,8 @@ public final class Sessions implements Gatekeeper.SessionUse {
                                 Json.bytes(Credentials.session(
                                         caller.tokenId(),
                                         session.authenticatedAt(),
-                                        draft.now().plus(IDLE))),
+                                        draft.now().plus(IDLE),
+                                        session.stepUpExempt())),
                                 found.expiresAt())));
             });
         } catch (ProblemException e) {

@@ -1,5 +1,8 @@
 package dev.vt.control.iam.session;
 
+import dev.vt.control.framework.http.Caller;
+import dev.vt.control.framework.http.Refusals;
+import dev.vt.control.framework.http.Reply;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.iam.audit.Audit;
 import dev.vt.control.iam.audit.AuditEntry;
@@ -14,11 +17,13 @@ import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Checks passwords and opens sessions, for the API and the device approval page. Thread-safe. */
 public final class SignIns {
@@ -60,7 +65,12 @@ public final class SignIns {
     }
 
     /** A signed-in user and the new session. */
-    public record SignedIn(User user, Sessions.Opened session) {}
+    public record SignedIn(User user, Sessions.Opened session) {
+        /** Returns the response that identifies the user and sets the session cookie. */
+        public Reply reply() {
+            return SessionHandlers.answer(user, session);
+        }
+    }
 
     /**
      * @param code the authenticator code, or empty
@@ -69,15 +79,38 @@ public final class SignIns {
      */
     public SignedIn signIn(String email, String password, String code, Client client) {
         User user = verify(LOGIN, Emails.normal(email), password, client);
+        return open(LOGIN, user, code, client, sessions::open);
+    }
+
+    /**
+     * Opens a session for the holder of a token instead of checking a password. The session counts as recently
+     * authenticated only if the user entered an authenticator code.
+     *
+     * @param action the audit action
+     * @param code the authenticator code, or empty
+     * @param consumeProof adds the deletion of the one-time proof to the session's batch
+     */
+    public SignedIn signInWithToken(
+            String action, Caller holder, String code, Client client, Consumer<Draft> consumeProof) {
+        User user = users.find(holder.actor().id()).orElseThrow(Refusals::notFound);
+        return open(action, user, code, client, draft -> {
+            consumeProof.accept(draft);
+            Instant authenticatedAt = authenticators.required(user.id()) ? draft.now() : Instant.EPOCH;
+            return sessions.open(draft, authenticatedAt, !passwords.isSet(user.id()), holder.expiresAt());
+        });
+    }
+
+    private SignedIn open(
+            String action, User user, String code, Client client, Function<Draft, Sessions.Opened> session) {
         AtomicReference<Sessions.Opened> opened = new AtomicReference<>();
-        guarded(LOGIN, user, code, client, draft -> {
+        guarded(action, user, code, client, draft -> {
             authenticators.use(draft, user.id(), code);
             tokens.evictOldestSessions(draft, user.id());
-            opened.set(sessions.open(draft));
+            opened.set(session.apply(draft));
             Audit.allowed(
                     draft,
                     Owner.NONE,
-                    AuditEntry.allowed(LOGIN, user.id(), Set.of(), client.address(), client.userAgent()));
+                    AuditEntry.allowed(action, user.id(), Set.of(), client.address(), client.userAgent()));
         });
         return new SignedIn(user, Objects.requireNonNull(opened.get()));
     }

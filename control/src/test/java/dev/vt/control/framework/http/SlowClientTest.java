@@ -80,6 +80,7 @@ class SlowClientTest {
                 List.of(echo, flood),
                 Map.of(),
                 Map.of(),
+                StaticContent.NONE,
                 dispatcher,
                 Ids.uuidV7(Clock.systemUTC(), new SecureRandom()));
     }

@@ -74,7 +74,7 @@ class CallerCacheTest {
 
         @Override
         public Caller session(String cookie) {
-            return caller(new Caller.SignIn("key", clock.instant(), idleUntil, "csrf"));
+            return caller(new Caller.SignIn("key", clock.instant(), idleUntil, "csrf", false));
         }
 
         private Caller caller(Caller.@Nullable SignIn session) {

@@ -1,0 +1,71 @@
+package dev.vt.cli.auth;
+
+import dev.vt.cli.core.Session;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Optional;
+
+/** Opens pages in the user's browser. A failure is only a warning, because callers also print the URL. */
+final class Browser {
+    private final Session session;
+    private final String program;
+
+    private Browser(Session session, String program) {
+        this.session = session;
+        this.program = program;
+    }
+
+    /** Returns the program named by {@code BROWSER}, or the default browser if there is a desktop session. */
+    static Optional<Browser> find(Session session) {
+        Map<String, String> env = session.shell().env();
+        String named = env.getOrDefault("BROWSER", "");
+        if (!named.isEmpty()) {
+            return Optional.of(new Browser(session, named));
+        }
+        boolean desktop = env.containsKey("DISPLAY") || env.containsKey("WAYLAND_DISPLAY");
+        return desktop ? Optional.of(new Browser(session, "xdg-open")) : Optional.empty();
+    }
+
+    void open(String url) {
+        try {
+            new ProcessBuilder(program, url)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+        } catch (IOException e) {
+            warn();
+        }
+    }
+
+    /**
+     * Opens a URL that contains a one-time secret. Every local user can read a process's arguments, so the browser is
+     * given a private file that redirects to the URL. The browser reads it after this process has exited, so the file
+     * remains until the next call replaces it.
+     */
+    void openSecret(String url) {
+        String escaped = url.replace("&", "&amp;").replace("\"", "&quot;").replace("<", "&lt;");
+        String page = """
+                <!doctype html>
+                <meta charset="utf-8">
+                <meta http-equiv="refresh" content="0; url=%1$s">
+                <title>vt</title>
+                <a href="%1$s">Continue to the vt console</a>
+                """.formatted(escaped);
+        try {
+            Path directory = Files.createDirectories(session.shell().directory("state"));
+            // A temporary file is created with mode 0600.
+            Path written = Files.writeString(Files.createTempFile(directory, "dashboard", ".tmp"), page);
+            Path file = Files.move(written, directory.resolve("dashboard.html"), StandardCopyOption.ATOMIC_MOVE);
+            open(file.toUri().toString());
+        } catch (IOException e) {
+            warn();
+        }
+    }
+
+    private void warn() {
+        session.err().println("warning: could not open a browser");
+    }
+}
