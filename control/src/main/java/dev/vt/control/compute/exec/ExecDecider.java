@@ -31,12 +31,4 @@ final class ExecDecider {
                 };
         };
     }
-
-    static ExecState evolve(ExecState state, ExecEvent event) {
-        return switch (event) {
-            case ExecEvent.Granted granted -> new ExecState.Granted(Instant.parse(granted.expiresAt()));
-            case ExecEvent.Connected connected -> new ExecState.Connected();
-            case ExecEvent.Ended ended -> new ExecState.Ended();
-        };
-    }
 }

@@ -1,5 +1,8 @@
 package dev.vt.control.compute.exec;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Range;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +16,23 @@ import org.jspecify.annotations.Nullable;
  */
 public record ExecEnd(
         @Nullable Integer exitCode,
+
+        @JsonProperty("end_reason")
+        @OneOf({
+            "exited",
+            "killed",
+            "timeout",
+            "idle",
+            "connect_timeout",
+            "client_disconnect",
+            "operator_revoked",
+            "instance_stopped",
+            "node_lost"
+        })
         String reason,
-        @Nullable Long bytesIn,
-        @Nullable Long bytesOut) {
+
+        @Range(min = 0) @Nullable Long bytesIn,
+        @Range(min = 0) @Nullable Long bytesOut) {
     private static final Set<String> RECORDED = Set.of(
             "exited",
             "killed",

@@ -95,7 +95,7 @@ public final class ExecFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(ExecFeature.class, "exec_session.events.json");
+        ExecEvent.CODEC.register(schemas);
     }
 
     /** Returns the gRPC service for other servers. */

@@ -56,7 +56,7 @@ final class ExecProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (ExecEventCodec.parse(event.type(), event.payload())) {
+        switch (ExecEvent.CODEC.parse(event)) {
             case ExecEvent.Granted(var instanceId, var command, var tty, var expiresAt, var ports, var reason) -> {
                 Map<String, @Nullable Object> row = new TreeMap<>();
                 row.put("instance_id", instanceId);

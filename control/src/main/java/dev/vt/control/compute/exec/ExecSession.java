@@ -64,7 +64,7 @@ record ExecSession(
     }
 
     static NewEvent encode(String id, Owner owner, ExecEvent event) {
-        return new NewEvent(key(id), ExecEventCodec.type(event), owner, ExecEventCodec.payload(event));
+        return ExecEvent.CODEC.encode(key(id), owner, event);
     }
 
     ExecState state() {

@@ -64,8 +64,8 @@ final class BackendProjection implements Projection {
     @Override
     public boolean handles(String eventType) {
         return ROUTE_EVENTS.contains(eventType)
-                || eventType.equals(InstanceEventCodec.DESIRED_STATE_CHANGED)
-                || eventType.equals(InstanceEventCodec.STATUS_CHANGED);
+                || eventType.equals(InstanceEvent.DESIRED_STATE_CHANGED)
+                || eventType.equals(InstanceEvent.STATUS_CHANGED);
     }
 
     @Override

@@ -43,7 +43,7 @@ public final class Backends {
     /** Whether an event of this type can change the result of {@link #byRoute}. */
     public static boolean changesOn(String eventType) {
         return eventType.startsWith("route.")
-                || eventType.equals(InstanceEventCodec.STATUS_CHANGED)
-                || eventType.equals(InstanceEventCodec.DESIRED_STATE_CHANGED);
+                || eventType.equals(InstanceEvent.STATUS_CHANGED)
+                || eventType.equals(InstanceEvent.DESIRED_STATE_CHANGED);
     }
 }

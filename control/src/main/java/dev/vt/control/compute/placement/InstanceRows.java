@@ -1,11 +1,13 @@
 package dev.vt.control.compute.placement;
 
+import dev.vt.api.node.WorkloadSpec;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.eventlog.ViewWrites;
 import dev.vt.kernel.CanonicalJson;
+import dev.vt.kernel.Json;
 import dev.vt.scheduler.view.DesiredState;
 import dev.vt.scheduler.view.InstanceStatus;
 import java.time.OffsetDateTime;
@@ -80,7 +82,7 @@ final class InstanceRows {
 
     /** Applies the event and returns the process type of the instance. */
     static String apply(StoredEvent event, Handle tx) {
-        return switch (InstanceEventCodec.parse(event.type(), event.payload())) {
+        return switch (InstanceEvent.CODEC.parse(event)) {
             case InstanceEvent.Allocated allocated -> {
                 insert(event, tx, allocated);
                 yield allocated.processType();
@@ -95,6 +97,14 @@ final class InstanceRows {
                 yield processType(event, tx);
             }
         };
+    }
+
+    /** Parses the column {@code mounts}. */
+    static List<WorkloadSpec.Mount> mounts(String column) {
+        return Json.parse(column)
+                .valueStream()
+                .map(mount -> Json.convert(mount, WorkloadSpec.Mount.class))
+                .toList();
     }
 
     static void delete(String instanceId, Handle tx) {
@@ -132,14 +142,14 @@ final class InstanceRows {
         desired.put("deploy_id", a.deployId());
         desired.put("group_spec_hash", a.groupSpecHash());
         desired.put("overlay_ipv6", a.overlayIpv6());
-        desired.put("cpu_millis", a.cpuMillis());
-        desired.put("memory_bytes", a.memoryBytes());
-        desired.put("overhead_bytes", a.overheadBytes());
-        desired.put("disk_bytes", a.diskBytes());
+        desired.put("cpu_millis", a.resources().cpuMillis());
+        desired.put("memory_bytes", a.resources().memoryBytes());
+        desired.put("overhead_bytes", a.resources().overheadBytes());
+        desired.put("disk_bytes", a.resources().diskBytes());
         desired.put("desired_state", DesiredState.RUNNING.word());
         desired.put("desired_since", at(event));
         desired.put("drain_grace_seconds", 0);
-        desired.put("mounts", CanonicalJson.text(InstanceEventCodec.mounts(a.mounts())));
+        desired.put("mounts", CanonicalJson.text(Json.toTree(a.mounts())));
         desired.put("finished", false);
         DESIRED.insert(tx, event, desired);
         Map<String, @Nullable Object> status = new TreeMap<>();

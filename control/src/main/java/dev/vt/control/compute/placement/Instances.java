@@ -214,10 +214,10 @@ public final class Instances implements InstanceDirectory {
                     report.reportedAt());
             draft.append(new NewEvent(
                     key(instance.id()),
-                    InstanceEventCodec.type(event),
+                    InstanceEvent.CODEC.type(event),
                     1,
                     instance.owner(),
-                    InstanceEventCodec.payload(event),
+                    InstanceEvent.CODEC.payload(event),
                     instance.deployId(),
                     null));
         });

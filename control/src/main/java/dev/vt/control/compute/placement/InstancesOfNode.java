@@ -67,10 +67,10 @@ final class InstancesOfNode implements NodeWorkloads {
                     draft.now());
             draft.append(new NewEvent(
                     Instances.key(instance.id()),
-                    InstanceEventCodec.type(stopped),
+                    InstanceEvent.CODEC.type(stopped),
                     1,
                     instance.owner(),
-                    InstanceEventCodec.payload(stopped),
+                    InstanceEvent.CODEC.payload(stopped),
                     instance.deployId(),
                     null));
         }

@@ -7,7 +7,6 @@ import dev.vt.control.fleet.node.Nodes;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.org.Orgs;
 import dev.vt.control.transport.machineapi.Sources;
-import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv6Prefix;
 import dev.vt.overlay.address.Subnet;
 import dev.vt.overlay.name.Zone;
@@ -121,7 +120,7 @@ public final class NodePlans implements Sources.Assignments {
                 String.join(".", row.getString("env_name"), app, org, Zone.NAME),
                 row.getString("driver"),
                 names.arch(),
-                InstanceEventCodec.mounts(Json.parse(row.getString("mounts"))));
+                InstanceRows.mounts(row.getString("mounts")));
         Optional<EffectiveProcess.Found> found =
                 processes.find(handle, instance.releaseId(), row.getString("env_name"), instance.processType());
         if (found.isEmpty()) {

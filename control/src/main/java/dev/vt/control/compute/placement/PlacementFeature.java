@@ -129,7 +129,7 @@ public final class PlacementFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(PlacementFeature.class, "placement.events.json");
+        InstanceEvent.CODEC.register(schemas);
     }
 
     @Override

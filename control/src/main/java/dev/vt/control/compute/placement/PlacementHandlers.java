@@ -12,7 +12,6 @@ import dev.vt.control.framework.resource.Change;
 import dev.vt.control.framework.resource.ListQuery;
 import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
 import dev.vt.scheduler.view.DesiredState;
@@ -152,11 +151,7 @@ final class PlacementHandlers {
                     }
                     InstanceEvent event = new InstanceEvent.DesiredStateChanged(
                             DesiredState.DRAINING, RESTART_GRACE_SECONDS, "operator_restart");
-                    draft.append(new NewEvent(
-                            Instances.key(instance.id()),
-                            InstanceEventCodec.type(event),
-                            instance.owner(),
-                            InstanceEventCodec.payload(event)));
+                    draft.append(InstanceEvent.CODEC.encode(Instances.key(instance.id()), instance.owner(), event));
                     draft.change(Change.update("instance", instance.id(), instance.processType(), "restarting"));
                     draft.started("instance", instance.id());
                 },

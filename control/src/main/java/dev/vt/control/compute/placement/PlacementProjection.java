@@ -44,13 +44,13 @@ final class PlacementProjection implements Projection {
     @Override
     public boolean handles(String eventType) {
         return GroupRows.handles(eventType)
-                || InstanceEventCodec.knows(eventType)
+                || InstanceEvent.CODEC.knows(eventType)
                 || eventType.equals(TaskInstances.PRUNED);
     }
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        if (InstanceEventCodec.knows(event.type())) {
+        if (InstanceEvent.CODEC.knows(event.type())) {
             GroupRows.touch(event, tx, InstanceRows.apply(event, tx));
         } else if (event.type().equals(TaskInstances.PRUNED)) {
             InstanceRows.delete(event.payload().path("instance_id").asText(), tx);

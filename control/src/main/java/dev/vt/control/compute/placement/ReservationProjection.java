@@ -92,8 +92,8 @@ final class ReservationProjection implements Projection {
                 || eventType.equals(TaskInstances.PRUNED)
                 || eventType.startsWith(CONFIG)
                 || eventType.startsWith(VM)
-                || eventType.equals(InstanceEventCodec.ALLOCATED)
-                || eventType.equals(InstanceEventCodec.STATUS_CHANGED);
+                || eventType.equals(InstanceEvent.ALLOCATED)
+                || eventType.equals(InstanceEvent.STATUS_CHANGED);
     }
 
     @Override
@@ -129,7 +129,7 @@ final class ReservationProjection implements Projection {
             applyVm(event, tx);
             return;
         }
-        switch (InstanceEventCodec.parse(event.type(), event.payload())) {
+        switch (InstanceEvent.CODEC.parse(event)) {
             case InstanceEvent.Allocated allocated -> {
                 takeAddress(event, tx, allocated.nodeId(), allocated.overlayIpv6());
                 recount(event, tx, allocated.nodeId());

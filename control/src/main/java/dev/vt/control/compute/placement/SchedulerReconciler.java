@@ -244,10 +244,7 @@ final class SchedulerReconciler implements Reconciler {
                 allocate.deployId(),
                 allocate.specHash(),
                 allocate.overlayIpv6(),
-                allocate.reserved().cpuMillis(),
-                allocate.reserved().memoryBytes() - allocate.overheadBytes(),
-                allocate.overheadBytes(),
-                allocate.reserved().diskBytes(),
+                InstanceEvent.Reserved.of(allocate.reserved(), allocate.overheadBytes()),
                 facts.mounts(),
                 null);
     }
@@ -256,10 +253,10 @@ final class SchedulerReconciler implements Reconciler {
             AggregateKey instance, GroupFacts facts, InstanceEvent event, @Nullable String deployId) {
         return new NewEvent(
                 instance,
-                InstanceEventCodec.type(event),
+                InstanceEvent.CODEC.type(event),
                 1,
                 facts.owner(),
-                InstanceEventCodec.payload(event),
+                InstanceEvent.CODEC.payload(event),
                 deployId,
                 null);
     }

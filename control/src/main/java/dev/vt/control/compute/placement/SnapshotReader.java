@@ -9,7 +9,6 @@ import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.iam.quota.Quotas;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.apply.LogHead;
-import dev.vt.kernel.Json;
 import dev.vt.manifest.ProcessSpec;
 import dev.vt.scheduler.view.BlockedView;
 import dev.vt.scheduler.view.DesiredState;
@@ -145,7 +144,7 @@ final class SnapshotReader {
     }
 
     private static List<String> mountIds(ResultSet row) throws SQLException {
-        return InstanceEventCodec.mounts(Json.parse(row.getString("mounts"))).stream()
+        return InstanceRows.mounts(row.getString("mounts")).stream()
                 .map(WorkloadSpec.Mount::volumeId)
                 .toList();
     }

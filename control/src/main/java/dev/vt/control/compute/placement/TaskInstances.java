@@ -6,7 +6,6 @@ import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.Digests;
@@ -142,10 +141,7 @@ public final class TaskInstances {
                         null,
                         Digests.ofJson(Json.object().put("task_id", task.taskId())),
                         placed.address(),
-                        reserved.cpuMillis(),
-                        reserved.memoryBytes() - placed.overheadBytes(),
-                        placed.overheadBytes(),
-                        reserved.diskBytes(),
+                        InstanceEvent.Reserved.of(reserved, placed.overheadBytes()),
                         List.of(),
                         new InstanceEvent.OfTask(task.taskId(), task.envName())));
         return id;
@@ -193,7 +189,6 @@ public final class TaskInstances {
     }
 
     private static void append(Draft draft, String instanceId, Owner owner, InstanceEvent event) {
-        draft.append(new NewEvent(
-                Instances.key(instanceId), InstanceEventCodec.type(event), owner, InstanceEventCodec.payload(event)));
+        draft.append(InstanceEvent.CODEC.encode(Instances.key(instanceId), owner, event));
     }
 }

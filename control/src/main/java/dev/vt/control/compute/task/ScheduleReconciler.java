@@ -111,8 +111,8 @@ final class ScheduleReconciler implements Reconciler {
                 tasks.create(draft, id, process.owner(), created, List.of());
             } else {
                 draft.expect(Task.key(id), 0)
-                        .append(TaskEventCodec.encode(id, process.owner(), created))
-                        .append(TaskEventCodec.encode(id, process.owner(), skipped));
+                        .append(TaskEvent.CODEC.encode(Task.key(id), process.owner(), created))
+                        .append(TaskEvent.CODEC.encode(Task.key(id), process.owner(), skipped));
             }
         });
     }

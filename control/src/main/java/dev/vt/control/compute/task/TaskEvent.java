@@ -1,15 +1,23 @@
 package dev.vt.control.compute.task;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.vt.control.compute.placement.TaskInstances;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.json.Schema.ShortName;
+import dev.vt.control.framework.json.Schema.Size;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The events of a task. Each record is the payload of its event. */
-@JsonNaming(SnakeCaseStrategy.class)
-@JsonInclude(JsonInclude.Include.NON_NULL)
 sealed interface TaskEvent {
+    EventCodec<TaskEvent> CODEC = EventCodec.of(TaskEvent.class, "task");
+
+    String FINISHED = "task.finished";
+
     /**
      * The task was created.
      *
@@ -18,14 +26,15 @@ sealed interface TaskEvent {
      * @param scheduledFor RFC 3339; absent unless a schedule created the task
      * @param reason the user's justification, redacted
      */
+    @EventType("task.created")
     record Created(
             TaskKind kind,
-            String processType,
-            String releaseId,
+            @ShortName String processType,
+            @Ref("id") @Text(min = 1, max = 64) String releaseId,
             String envName,
-            List<String> command,
-            int timeoutSeconds,
-            @Nullable String deployId,
+            @Size(max = 64) List<String> command,
+            @Range(min = 1) int timeoutSeconds,
+            @Ref("id") @Text(min = 1, max = 64) @Nullable String deployId,
             @Nullable String scheduledFor,
             @Nullable String reason)
             implements TaskEvent {
@@ -35,24 +44,44 @@ sealed interface TaskEvent {
     }
 
     /** The task cannot start yet. */
-    record Blocked(String reasonCode, String detail) implements TaskEvent {}
+    @EventType("task.blocked")
+    record Blocked(
+            @Ref("reason_code") @Text(min = 1, max = 200) String reasonCode,
+            @Ref("detail") @Text(max = 1000) String detail)
+            implements TaskEvent {}
 
-    record Started(String instanceId, String nodeId) implements TaskEvent {}
+    @EventType("task.started")
+    record Started(
+            @Ref("id") @Text(min = 1, max = 64) String instanceId,
+            @Ref("id") @Text(min = 1, max = 64) String nodeId) implements TaskEvent {}
 
     /** A stop was requested. The reason becomes the task's result, unless the command exits first. */
-    record StopRequested(String reasonCode, String detail) implements TaskEvent {}
+    @EventType("task.stop_requested")
+    record StopRequested(
+            @Ref("reason_code") @Text(min = 1, max = 200) String reasonCode,
+            @Ref("detail") @Text(max = 1000) String detail)
+            implements TaskEvent {}
 
     /**
      * The task ended.
      *
      * @param exitCode absent if the command did not start, or its result is unknown
      */
+    @EventType(FINISHED)
     record Finished(
+            @OneOf({"succeeded", "failed", "cancelled", "skipped"})
             TaskStatus status,
+
             @Nullable Integer exitCode,
-            @Nullable String reasonCode,
-            @Nullable String detail) implements TaskEvent {}
+
+            @Ref("reason_code") @Text(min = 1, max = 200) @Nullable
+            String reasonCode,
+
+            @Ref("detail") @Text(max = 1000) @Nullable String detail)
+            implements TaskEvent {}
 
     /** The task and its instance are removed from the views. */
-    record Pruned(@Nullable String instanceId) implements TaskEvent {}
+    @EventType(TaskInstances.PRUNED)
+    record Pruned(
+            @Ref("id") @Text(min = 1, max = 64) @Nullable String instanceId) implements TaskEvent {}
 }

@@ -77,7 +77,7 @@ public final class TaskFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(TaskFeature.class, "task.events.json");
+        TaskEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -1,18 +1,14 @@
 package dev.vt.control.compute.task;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
 /** Why a task exists. */
 public enum TaskKind {
     /** The release command of a deploy. */
-    @JsonProperty("release")
     RELEASE,
     /** A command that a user gave. */
-    @JsonProperty("run")
     RUN,
     /** The own command of a scheduled process, started by its schedule or by hand. */
-    @JsonProperty("scheduled")
     SCHEDULED;
 
     String word() {

@@ -78,7 +78,7 @@ final class TaskProjection implements Projection {
     @Override
     public void apply(StoredEvent event, Handle tx) {
         Map<String, @Nullable Object> row = new TreeMap<>();
-        switch (TaskEventCodec.parse(event.type(), event.payload())) {
+        switch (TaskEvent.CODEC.parse(event)) {
             case TaskEvent.Created created -> {
                 insert(event, tx, created);
                 return;

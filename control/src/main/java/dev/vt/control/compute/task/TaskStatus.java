@@ -1,22 +1,15 @@
 package dev.vt.control.compute.task;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
 /** The states of a task; all but the first two are final. */
 public enum TaskStatus {
-    @JsonProperty("pending")
     PENDING,
     /** It has an instance, which may still be booting or already stopping. */
-    @JsonProperty("running")
     RUNNING,
-    @JsonProperty("succeeded")
     SUCCEEDED,
-    @JsonProperty("failed")
     FAILED,
-    @JsonProperty("cancelled")
     CANCELLED,
-    @JsonProperty("skipped")
     SKIPPED;
 
     public boolean isFinal() {

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** The facade for tasks, and the only writer of their events. Thread-safe. */
 public final class Tasks {
-    public static final String FINISHED = TaskEventCodec.FINISHED;
+    public static final String FINISHED = TaskEvent.FINISHED;
 
     static final int MAX_WORDS = 64;
 
@@ -64,14 +64,14 @@ public final class Tasks {
 
     /** @param argv not redacted */
     void create(Draft draft, String id, Owner owner, TaskEvent.Created created, List<String> argv) {
-        draft.expect(Task.key(id), 0).append(TaskEventCodec.encode(id, owner, created));
+        draft.expect(Task.key(id), 0).append(TaskEvent.CODEC.encode(Task.key(id), owner, created));
         commands.store(draft, id, argv);
     }
 
     /** Adds an event to the draft, together with what it implies for the task's instance and stored command. */
     void append(Draft draft, Task task, TaskEvent event) {
         draft.expect(Task.key(task.id()), task.row().resourceVersion())
-                .append(TaskEventCodec.encode(task.id(), task.owner(), event));
+                .append(TaskEvent.CODEC.encode(Task.key(task.id()), task.owner(), event));
         switch (event) {
             case TaskEvent.StopRequested stop -> stopInstance(draft, task, "task_" + stop.reasonCode());
             case TaskEvent.Finished _ -> {

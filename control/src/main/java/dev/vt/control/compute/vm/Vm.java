@@ -1,6 +1,8 @@
 package dev.vt.control.compute.vm;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.eventlog.AggregateKey;
@@ -12,6 +14,9 @@ import dev.vt.scheduler.view.Resources;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,12 +50,19 @@ public record Vm(
                 AggregateRow.of(row),
                 new VmDefinition(
                         row.getString("name"),
-                        VmEventCodec.image(Json.parse(row.getString("image"))),
-                        VmEventCodec.texts(Json.parse(row.getString("command"))),
+                        RecordJson.read(Json.parse(row.getString("image")), VmImage.class),
+                        Json.parse(row.getString("command"))
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList(),
                         row.getString("wanted_driver"),
                         new Resources(
                                 row.getLong("cpu_millis"), row.getLong("memory_bytes"), row.getLong("disk_bytes")),
-                        VmEventCodec.labels(Json.parse(row.getString("labels"))),
+                        Json.parse(row.getString("labels"))
+                                .propertyStream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey,
+                                        label -> label.getValue().asText())),
                         row.getBoolean("protected"),
                         row.getString("source_id"),
                         row.getBoolean("template")),
@@ -71,7 +83,7 @@ public record Vm(
                                 row.getLong("overhead_bytes")),
                 row.getBoolean("disk_made"),
                 row.getInt("generation"),
-                operation == null ? null : VmEventCodec.operation(Json.parse(operation)));
+                operation == null ? null : RecordJson.read(Json.parse(operation), VmOperation.class));
     }
 
     public String id() {
@@ -91,7 +103,7 @@ public record Vm(
     }
 
     static NewEvent encode(String id, VmEvent event) {
-        return new NewEvent(key(id), VmEventCodec.type(event), Owner.NONE, VmEventCodec.payload(event));
+        return VmEvent.CODEC.encode(key(id), Owner.NONE, event);
     }
 
     VmState state() {
@@ -141,11 +153,11 @@ public record Vm(
                 .put("digest", definition.image().digest());
         if (definition.image().firmware() != null) {
             image.put("firmware", definition.image().firmware());
-            image.set("ssh_keys", VmEventCodec.texts(definition.image().sshKeys()));
+            image.set("ssh_keys", Json.toTree(definition.image().sshKeys()));
         }
-        out.set("command", VmEventCodec.texts(definition.command()));
-        out.set("resources", VmEventCodec.resources(definition.resources()));
-        out.set("labels", VmEventCodec.labels(definition.labels()));
+        out.set("command", Json.toTree(definition.command()));
+        out.set("resources", RecordJson.write(definition.resources()));
+        out.set("labels", Json.toTree(new TreeMap<>(definition.labels())));
         out.put("protected", definition.isProtected());
     }
 

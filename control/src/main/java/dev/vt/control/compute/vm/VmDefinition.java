@@ -1,5 +1,10 @@
 package dev.vt.control.compute.vm;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import dev.vt.scheduler.view.Resources;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +25,12 @@ public record VmDefinition(
         String name,
         VmImage image,
         List<String> command,
-        @Nullable String driver,
+        @JsonInclude(NON_EMPTY) @Nullable String driver,
         Resources resources,
         Map<String, String> labels,
-        boolean isProtected,
-        @Nullable String sourceId,
-        boolean isTemplate) {
+        @JsonProperty("protected") boolean isProtected,
+        @JsonInclude(NON_EMPTY) @Nullable String sourceId,
+        @JsonProperty("template") @OmitEmpty boolean isTemplate) {
     static final long MIN_MEMORY = 64L << 20;
     static final long MIN_DISK = 256L << 20;
     static final long MAX_DISK = 64L << 40;

@@ -1,5 +1,17 @@
 package dev.vt.control.compute.vm;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import dev.vt.scheduler.view.Resources;
 import java.util.List;
 import java.util.Map;
@@ -7,15 +19,29 @@ import org.jspecify.annotations.Nullable;
 
 /** The events of a VM. */
 sealed interface VmEvent {
-    record Created(VmDefinition vm) implements VmEvent {}
+    EventCodec<VmEvent> CODEC = EventCodec.of(VmEvent.class, "vm");
+
+    String DESIRED_STATE_SET = "vm.desired_state_set";
+    String PLACED = "vm.placed";
+    String STATUS_CHANGED = "vm.status_changed";
+    String DELETED = "vm.deleted";
+    String OPERATION_STARTED = "vm.operation_started";
+    String OPERATION_ENDED = "vm.operation_ended";
+    String DISK_FREED = "vm.disk_freed";
+    String SNAPSHOT_DELETED = "vm.snapshot_deleted";
+
+    /** The schemas of this event and the next are hand-written, because {@link Resources} cannot carry their constraints. */
+    @EventType(value = "vm.created", handWrittenSchema = true)
+    record Created(@JsonUnwrapped VmDefinition vm) implements VmEvent {}
 
     /** The definition changed. Null components are unchanged. */
+    @EventType(value = "vm.updated", handWrittenSchema = true)
     record Updated(
-            @Nullable String name,
+            @JsonInclude(NON_EMPTY) @Nullable String name,
             @Nullable List<String> command,
             @Nullable Resources resources,
             @Nullable Map<String, String> labels,
-            @Nullable Boolean isProtected)
+            @JsonProperty("protected") @Nullable Boolean isProtected)
             implements VmEvent {
         public Updated {
             command = command == null ? null : List.copyOf(command);
@@ -28,7 +54,11 @@ sealed interface VmEvent {
      *
      * @param graceSeconds set only for stopped
      */
-    record DesiredStateSet(VmDesired desired, @Nullable Integer graceSeconds) implements VmEvent {}
+    @EventType(DESIRED_STATE_SET)
+    record DesiredStateSet(
+            @JsonProperty("desired_state") VmDesired desired,
+            @Range(min = 1, max = 3600) @Nullable Integer graceSeconds)
+            implements VmEvent {}
 
     /**
      * The VM was assigned to a node. Runs with a lower epoch are fenced.
@@ -37,11 +67,15 @@ sealed interface VmEvent {
      *     {@code migrate}: the VM has moved to this node
      * @param leftNodeId the previous node, which must free its copy of the disk; null if there is none
      */
+    @EventType(PLACED)
     record Placed(
-            VmPlace place,
-            int runEpoch,
-            String reasonCode,
-            @Nullable String leftNodeId) implements VmEvent {
+            @JsonUnwrapped VmPlace place,
+            @Range(min = 1) int runEpoch,
+            @OneOf({"start", "reboot", "copy", "migrate"}) String reasonCode,
+
+            @JsonInclude(NON_EMPTY) @Ref("id") @Text(min = 4, max = 64) @Nullable
+            String leftNodeId)
+            implements VmEvent {
         Placed(VmPlace place, int runEpoch, String reasonCode) {
             this(place, runEpoch, reasonCode, null);
         }
@@ -52,11 +86,19 @@ sealed interface VmEvent {
      *
      * @param runEpoch the run that the node reported on; null if the server set the status
      */
+    @EventType(STATUS_CHANGED)
     record StatusChanged(
+            @OneOf({"scheduling", "starting", "running", "paused", "stopping", "stopped", "error", "deleted"})
             VmStatus status,
-            @Nullable Integer runEpoch,
-            @Nullable String reasonCode,
-            @Nullable String detail,
+
+            @Range(min = 1) @Nullable Integer runEpoch,
+
+            @JsonInclude(NON_EMPTY) @Text(max = 64) @Nullable
+            String reasonCode,
+
+            @JsonInclude(NON_EMPTY) @Text(max = 512) @Nullable
+            String detail,
+
             @Nullable Integer exitCode)
             implements VmEvent {
         static StatusChanged own(VmStatus status, @Nullable String reasonCode, @Nullable String detail) {
@@ -64,6 +106,7 @@ sealed interface VmEvent {
         }
     }
 
+    @EventType(DELETED)
     record Deleted() implements VmEvent {}
 
     /**
@@ -72,7 +115,15 @@ sealed interface VmEvent {
      * @param note the note of a snapshot
      * @param timeoutSeconds the time after which the operation fails
      */
-    record OperationStarted(VmOperation operation, @Nullable String note, int timeoutSeconds) implements VmEvent {}
+    @EventType(OPERATION_STARTED)
+    record OperationStarted(
+            @JsonUnwrapped VmOperation operation,
+
+            @JsonInclude(NON_EMPTY) @Text(max = 256) @Nullable
+            String note,
+
+            @Range(min = 1) int timeoutSeconds)
+            implements VmEvent {}
 
     /**
      * A disk operation succeeded or failed.
@@ -81,12 +132,20 @@ sealed interface VmEvent {
      * @param sizeBytes the size of the copied disk
      * @param consistency the consistency of the copy: {@code application} or {@code crash}
      */
+    @EventType(OPERATION_ENDED)
     record OperationEnded(
-            String operationId,
-            @Nullable String reasonCode,
-            @Nullable String detail,
-            long sizeBytes,
-            @Nullable String consistency)
+            @Ref("id") @Text(min = 4, max = 64) String operationId,
+
+            @JsonInclude(NON_EMPTY) @Text(max = 64) @Nullable
+            String reasonCode,
+
+            @JsonInclude(NON_EMPTY) @Text(max = 512) @Nullable
+            String detail,
+
+            @OmitEmpty @Range(min = 1) long sizeBytes,
+
+            @JsonInclude(NON_EMPTY) @OneOf({"application", "crash"}) @Nullable
+            String consistency)
             implements VmEvent {
         static OperationEnded failed(String operationId, String reasonCode, @Nullable String detail) {
             return new OperationEnded(operationId, reasonCode, detail, 0, null);
@@ -98,7 +157,10 @@ sealed interface VmEvent {
     }
 
     /** A node freed its copy of the disk after a completed or failed migration. */
-    record DiskFreed(String nodeId) implements VmEvent {}
+    @EventType(DISK_FREED)
+    record DiskFreed(@Ref("id") @Text(min = 4, max = 64) String nodeId) implements VmEvent {}
 
-    record SnapshotDeleted(String snapshotId) implements VmEvent {}
+    @EventType(SNAPSHOT_DELETED)
+    record SnapshotDeleted(
+            @Ref("id") @Text(min = 4, max = 64) String snapshotId) implements VmEvent {}
 }

@@ -72,7 +72,7 @@ public final class VmFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(VmFeature.class, "vm.events.json");
+        VmEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -1,6 +1,10 @@
 package dev.vt.control.compute.vm;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.vt.control.apps.release.ReleaseImage.PlatformDigest;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -19,8 +23,8 @@ public record VmImage(
         String ref,
         String digest,
         List<PlatformDigest> platforms,
-        @Nullable String firmware,
-        List<String> sshKeys) {
+        @JsonInclude(NON_EMPTY) @Nullable String firmware,
+        @OmitEmpty List<String> sshKeys) {
     static final Set<String> FIRMWARE = Set.of("bios", "uefi");
 
     static final int MAX_KEYS = 32;

@@ -37,7 +37,7 @@ final class VmMigrations implements Reconciler {
 
     @Override
     public boolean wakesOn(String eventType) {
-        return eventType.equals(VmEventCodec.OPERATION_STARTED);
+        return eventType.equals(VmEvent.OPERATION_STARTED);
     }
 
     @Override

@@ -1,5 +1,11 @@
 package dev.vt.control.compute.vm;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.vt.control.framework.json.Schema.Ref;
+import dev.vt.control.framework.json.Schema.Text;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -14,12 +20,22 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId on a VM that is migrating: the target node
  */
 public record VmOperation(
+        @JsonProperty("operation_id") @Ref("id") @Text(min = 4, max = 64)
         String id,
+
         Kind kind,
-        @Nullable String snapshotId,
-        @Nullable String sourceId,
-        @Nullable String targetId,
-        @Nullable String nodeId) {
+
+        @JsonInclude(NON_EMPTY) @Ref("id") @Text(min = 4, max = 64) @Nullable
+        String snapshotId,
+
+        @JsonInclude(NON_EMPTY) @Ref("id") @Text(min = 4, max = 64) @Nullable
+        String sourceId,
+
+        @JsonInclude(NON_EMPTY) @Ref("id") @Text(min = 4, max = 64) @Nullable
+        String targetId,
+
+        @JsonInclude(NON_EMPTY) @Ref("id") @Text(min = 4, max = 64) @Nullable
+        String nodeId) {
     /** The id prefix of templates. */
     static final String TEMPLATE = "tpl";
 
@@ -33,11 +49,6 @@ public record VmOperation(
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
-        }
-
-        /** @throws IllegalArgumentException if the word is not a kind */
-        static Kind of(String word) {
-            return valueOf(word.toUpperCase(Locale.ROOT));
         }
     }
 

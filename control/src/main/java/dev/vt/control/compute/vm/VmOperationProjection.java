@@ -109,18 +109,18 @@ final class VmOperationProjection implements Projection {
     @Override
     public boolean handles(String eventType) {
         return Set.of(
-                        VmEventCodec.OPERATION_STARTED,
-                        VmEventCodec.OPERATION_ENDED,
-                        VmEventCodec.SNAPSHOT_DELETED,
-                        VmEventCodec.PLACED,
-                        VmEventCodec.DISK_FREED,
-                        VmEventCodec.DELETED)
+                        VmEvent.OPERATION_STARTED,
+                        VmEvent.OPERATION_ENDED,
+                        VmEvent.SNAPSHOT_DELETED,
+                        VmEvent.PLACED,
+                        VmEvent.DISK_FREED,
+                        VmEvent.DELETED)
                 .contains(eventType);
     }
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        switch (VmEventCodec.parse(event.type(), event.payload())) {
+        switch (VmEvent.CODEC.parse(event)) {
             case VmEvent.OperationStarted started -> start(event, tx, started);
             case VmEvent.OperationEnded ended -> end(event, tx, ended);
             case VmEvent.SnapshotDeleted(String snapshotId) ->

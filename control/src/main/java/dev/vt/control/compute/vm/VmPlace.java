@@ -1,5 +1,8 @@
 package dev.vt.control.compute.vm;
 
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Text;
+
 /**
  * The placement of a VM, assigned at its first start.
  *
@@ -8,4 +11,8 @@ package dev.vt.control.compute.vm;
  * @param overlayIpv6 its address, retained until it is deleted; empty for a template
  * @param overheadBytes memory that the driver needs in addition to the VM's own
  */
-public record VmPlace(String nodeId, String driver, String overlayIpv6, long overheadBytes) {}
+public record VmPlace(
+        @Text(max = 64) String nodeId,
+        @Text(max = 32) String driver,
+        @Text(max = 45) String overlayIpv6,
+        @Range(min = 0) long overheadBytes) {}

@@ -1,9 +1,11 @@
 package dev.vt.control.compute.vm;
 
+import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.AggregateTable;
 import dev.vt.eventlog.Projection;
 import dev.vt.eventlog.StoredEvent;
 import dev.vt.kernel.CanonicalJson;
+import dev.vt.kernel.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -73,7 +75,7 @@ final class VmProjection implements Projection {
 
     @Override
     public void apply(StoredEvent event, Handle tx) {
-        VmEvent happened = VmEventCodec.parse(event.type(), event.payload());
+        VmEvent happened = VmEvent.CODEC.parse(event);
         if (happened instanceof VmEvent.Created) {
             Map<String, @Nullable Object> row = columns(VmDecider.evolve(new VmState.Absent(), happened));
             row.put("status_since", event.occurredAt());
@@ -129,7 +131,7 @@ final class VmProjection implements Projection {
                 row.put("run_epoch", live.runEpoch());
                 row.put(
                         "operation",
-                        live.operation() == null ? null : CanonicalJson.text(VmEventCodec.operation(live.operation())));
+                        live.operation() == null ? null : CanonicalJson.text(RecordJson.write(live.operation())));
                 if (live.place() != null) {
                     place(row, live.place());
                 }
@@ -148,13 +150,13 @@ final class VmProjection implements Projection {
 
     private static void define(Map<String, @Nullable Object> row, VmDefinition vm) {
         row.put("name", vm.name());
-        row.put("image", CanonicalJson.text(VmEventCodec.image(vm.image())));
-        row.put("command", CanonicalJson.text(VmEventCodec.texts(vm.command())));
+        row.put("image", CanonicalJson.text(RecordJson.write(vm.image())));
+        row.put("command", CanonicalJson.text(Json.toTree(vm.command())));
         row.put("wanted_driver", vm.driver());
         row.put("cpu_millis", vm.resources().cpuMillis());
         row.put("memory_bytes", vm.resources().memoryBytes());
         row.put("disk_bytes", vm.resources().diskBytes());
-        row.put("labels", CanonicalJson.text(VmEventCodec.labels(vm.labels())));
+        row.put("labels", CanonicalJson.text(Json.toTree(vm.labels())));
         row.put("protected", vm.isProtected());
         row.put("source_id", vm.sourceId());
         row.put("template", vm.isTemplate());

@@ -54,8 +54,8 @@ final class VmScheduler implements Reconciler {
 
     @Override
     public boolean wakesOn(String eventType) {
-        return eventType.equals(VmEventCodec.DESIRED_STATE_SET)
-                || eventType.equals(VmEventCodec.STATUS_CHANGED)
+        return eventType.equals(VmEvent.DESIRED_STATE_SET)
+                || eventType.equals(VmEvent.STATUS_CHANGED)
                 || eventType.equals("instance.status_changed")
                 || eventType.startsWith("node.")
                 || eventType.startsWith("config.");

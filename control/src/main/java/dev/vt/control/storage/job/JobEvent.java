@@ -1,5 +1,10 @@
 package dev.vt.control.storage.job;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.vt.control.framework.json.Schema.OmitEmpty;
 import org.jspecify.annotations.Nullable;
 
 /** The events of snapshots, backups and restores. */
@@ -15,7 +20,8 @@ sealed interface JobEvent {
             String sourceNodeId,
             String purpose,
             boolean kept,
-            @Nullable String note) implements JobEvent {
+            @JsonInclude(NON_EMPTY) @Nullable String note)
+            implements JobEvent {
         static final String USER = "user";
         static final String BACKUP = "backup";
     }
@@ -49,12 +55,12 @@ sealed interface JobEvent {
      */
     record StatusChanged(
             JobState status,
-            @Nullable String reasonCode,
-            @Nullable String detail,
-            long sizeBytes,
-            long storedBytes,
-            @Nullable String consistency,
-            @Nullable String plaintextSha256)
+            @JsonInclude(NON_EMPTY) @Nullable String reasonCode,
+            @JsonInclude(NON_EMPTY) @Nullable String detail,
+            @OmitEmpty long sizeBytes,
+            @JsonProperty("ciphertext_bytes") @OmitEmpty long storedBytes,
+            @JsonInclude(NON_EMPTY) @Nullable String consistency,
+            @JsonInclude(NON_EMPTY) @Nullable String plaintextSha256)
             implements JobEvent {
         static StatusChanged failed(String reasonCode, @Nullable String detail) {
             return new StatusChanged(JobState.FAILED, reasonCode, detail, 0, 0, null, null);

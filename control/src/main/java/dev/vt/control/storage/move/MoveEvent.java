@@ -1,15 +1,22 @@
 package dev.vt.control.storage.move;
 
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import org.jspecify.annotations.Nullable;
 
 /** The events of a volume move. */
 sealed interface MoveEvent {
+    EventCodec<MoveEvent> CODEC = EventCodec.of(MoveEvent.class, "volume_move");
+
     /**
      * The move started.
      *
      * @param attachmentId the volume's attachment; null if it has none
      * @param backupId the first backup
      */
+    @EventType("volume_move.created")
     record Created(
             String volumeId,
             String sourceNodeId,
@@ -24,6 +31,7 @@ sealed interface MoveEvent {
      * @param restoreId the restore that the step creates, if any
      * @param newVolumeId the volume that the restore fills
      */
+    @EventType("volume_move.advanced")
     record Advanced(
             MoveStep step,
             @Nullable String backupId,
@@ -34,8 +42,10 @@ sealed interface MoveEvent {
         }
     }
 
+    @EventType("volume_move.ended")
     record Ended(
-            MoveStatus status,
-            @Nullable String reasonCode,
-            @Nullable String detail) implements MoveEvent {}
+            @OneOf({"succeeded", "failed", "cancelled"}) MoveStatus status,
+            @Text(max = 64) @Nullable String reasonCode,
+            @Text(max = 512) @Nullable String detail)
+            implements MoveEvent {}
 }

@@ -55,7 +55,7 @@ final class MoveProjection implements Projection {
     @Override
     public void apply(StoredEvent event, Handle tx) {
         Map<String, @Nullable Object> row = new TreeMap<>();
-        switch (MoveEventCodec.parse(event.type(), event.payload())) {
+        switch (MoveEvent.CODEC.parse(event)) {
             case MoveEvent.Created created -> {
                 row.put("volume_id", created.volumeId());
                 row.put("source_node_id", created.sourceNodeId());

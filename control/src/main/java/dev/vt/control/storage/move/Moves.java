@@ -12,7 +12,6 @@ import dev.vt.control.storage.volume.Handover;
 import dev.vt.control.storage.volume.Volume;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
@@ -232,7 +231,6 @@ final class Moves {
     }
 
     private static void append(Draft draft, AggregateKey key, Owner owner, MoveEvent event) {
-        draft.append(new NewEvent(key, MoveEventCodec.type(event), owner, MoveEventCodec.payload(event))
-                .correlatedWith(key.id()));
+        draft.append(MoveEvent.CODEC.encode(key, owner, event).correlatedWith(key.id()));
     }
 }

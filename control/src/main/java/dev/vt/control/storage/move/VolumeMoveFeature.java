@@ -48,7 +48,7 @@ public final class VolumeMoveFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(VolumeMoveFeature.class, "volume_move.events.json");
+        MoveEvent.CODEC.register(schemas);
     }
 
     @Override

@@ -48,7 +48,7 @@ public record Attachment(AggregateRow row, AttachmentDefinition definition, bool
 
     ObjectNode json() {
         ObjectNode out = row.json();
-        out.setAll(AttachmentEventCodec.payload(new AttachmentEvent.Created(definition)));
+        out.setAll(AttachmentEvent.CODEC.payload(new AttachmentEvent.Created(definition)));
         out.put("held", held);
         return out;
     }

@@ -1,5 +1,8 @@
 package dev.vt.control.storage.volume;
 
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.ShortName;
+import dev.vt.control.framework.json.Schema.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,11 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record AttachmentDefinition(
         String volumeId,
-        String processType,
-        String mountPath,
+        @ShortName String processType,
+        @Text(min = 2, max = 1024, pattern = "^/") String mountPath,
         boolean readOnly,
+
+        @OneOf({VolumeDefinition.MANIFEST, VolumeDefinition.API})
         String managedBy,
-        @Nullable String manifestName) {
+
+        @ShortName @Nullable String manifestName) {
     AttachmentDefinition to(String otherVolumeId) {
         return new AttachmentDefinition(otherVolumeId, processType, mountPath, readOnly, managedBy, manifestName);
     }

@@ -9,7 +9,6 @@ import dev.vt.control.iam.quota.Dimension;
 import dev.vt.control.iam.quota.Quotas;
 import dev.vt.control.storage.volume.HomeNodePlanner.Wanted;
 import dev.vt.eventlog.AggregateKey;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -123,11 +122,7 @@ public final class Handover {
 
     private static void append(Draft draft, Attachment attachment, AttachmentEvent event) {
         draft.expect(attachment.key(), attachment.row().resourceVersion());
-        draft.append(new NewEvent(
-                attachment.key(),
-                AttachmentEventCodec.type(event),
-                attachment.owner(),
-                AttachmentEventCodec.payload(event)));
+        draft.append(AttachmentEvent.CODEC.encode(attachment.key(), attachment.owner(), event));
     }
 
     /**

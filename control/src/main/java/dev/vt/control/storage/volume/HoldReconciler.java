@@ -5,7 +5,6 @@ import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.kernel.Problem;
 import java.time.Clock;
 import java.time.Duration;
@@ -77,11 +76,7 @@ final class HoldReconciler implements Reconciler {
                         draft.decided(
                                 VolumeDecider.decide(
                                         volume.state(), new VolumeCommand.EndHold(), VolumeDecider.Facts.NONE),
-                                event -> new NewEvent(
-                                        volume.key(),
-                                        VolumeEventCodec.type(event),
-                                        volume.owner(),
-                                        VolumeEventCodec.payload(event)));
+                                event -> VolumeEvent.CODEC.encode(volume.key(), volume.owner(), event));
                     }))) {
                 case SystemMutations.Outcome.Applied applied -> changed++;
                 case SystemMutations.Outcome.Unchanged unchanged -> {}

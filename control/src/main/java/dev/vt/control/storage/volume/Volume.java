@@ -101,7 +101,7 @@ public record Volume(
     /** @param hold how long the data of a deleted volume is retained */
     ObjectNode json(Duration hold) {
         ObjectNode out = row.json();
-        out.setAll(VolumeEventCodec.payload(new VolumeEvent.Created(definition)));
+        out.setAll(VolumeEvent.CODEC.payload(new VolumeEvent.Created(definition)));
         Instant deletedAt = row.deletedAt();
         boolean held = state() instanceof VolumeState.Held;
         out.put("status", held ? VolumeStatus.DELETING.word() : status.word());

@@ -223,45 +223,4 @@ final class VolumeDecider {
                                 new VolumeEvent.StatusChanged(report.status(), report.reasonCode(), report.detail()));
         };
     }
-
-    static VolumeState evolve(VolumeState state, VolumeEvent event) {
-        return switch (event) {
-            case VolumeEvent.Created(VolumeDefinition volume) -> new Live(volume, VolumeStatus.CREATING, null);
-            case VolumeEvent.Updated(String name, Boolean backup) ->
-                state instanceof Live(VolumeDefinition old, VolumeStatus status, String reason)
-                        ? new Live(
-                                old.with(
-                                        Objects.requireNonNullElse(name, old.name()),
-                                        Objects.requireNonNullElse(backup, old.backupEnabled()),
-                                        old.sizeBytes()),
-                                status,
-                                reason)
-                        : state;
-            case VolumeEvent.Resized(long size) ->
-                state instanceof Live(VolumeDefinition old, VolumeStatus status, String reason)
-                        ? new Live(old.with(old.name(), old.backupEnabled(), size), status, reason)
-                        : state;
-            case VolumeEvent.Adopted(String node, String pool) ->
-                state instanceof Live live
-                        ? new Live(live.volume().at(node, pool), VolumeStatus.CREATING, null)
-                        : state;
-            case VolumeEvent.Deleted() ->
-                state instanceof Live(VolumeDefinition volume, VolumeStatus status, String reason)
-                        ? new Held(volume, status, reason)
-                        : state;
-            case VolumeEvent.Undeleted() ->
-                state instanceof Held(VolumeDefinition volume, VolumeStatus status, String reason)
-                        ? new Live(volume, status, reason)
-                        : state;
-            case VolumeEvent.StatusChanged(VolumeStatus status, String reason, String detail) ->
-                switch (state) {
-                    case Live(VolumeDefinition volume, var old, var why) -> new Live(volume, status, reason);
-                    case Held(VolumeDefinition volume, var old, var why) ->
-                        status == VolumeStatus.DELETING ? new Deleting(volume) : new Held(volume, status, reason);
-                    case Deleting deleting -> status == VolumeStatus.DELETED ? new VolumeState.Gone() : deleting;
-                    case VolumeState.Absent absent -> absent;
-                    case VolumeState.Gone gone -> gone;
-                };
-        };
-    }
 }

@@ -1,5 +1,12 @@
 package dev.vt.control.storage.volume;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.vt.control.framework.json.Schema.OneOf;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.ShortName;
+import dev.vt.control.framework.json.Schema.Text;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,39 +23,23 @@ import org.jspecify.annotations.Nullable;
  * @param manifestName its name in the environment's manifest; null if it has none
  */
 public record VolumeDefinition(
-        String name,
-        long sizeBytes,
-        String filesystem,
+        @Text(min = 1, max = 128) String name,
+        @Range(min = MIN_BYTES, max = MAX_BYTES) long sizeBytes,
+        @OneOf(FILESYSTEM) String filesystem,
+
+        @Text(pattern = "^[0-9a-f]{8}-([0-9a-f]{4}-){3}[0-9a-f]{12}$")
         String fsUuid,
-        String pool,
+
+        @Text(min = 1, max = 64) String pool,
         boolean backupEnabled,
         String homeNodeId,
-        @Nullable String restoreId,
-        String managedBy,
-        @Nullable String manifestName) {
+        @JsonInclude(NON_EMPTY) @Nullable String restoreId,
+        @OneOf({MANIFEST, API}) String managedBy,
+        @JsonInclude(NON_EMPTY) @ShortName @Nullable String manifestName) {
     public static final String MANIFEST = "manifest";
     public static final String API = "api";
     public static final String FILESYSTEM = "ext4";
     public static final long MIN_BYTES = 1L << 30;
     public static final long MAX_BYTES = 64L << 40;
     public static final long STEP_BYTES = 1L << 20;
-
-    VolumeDefinition at(String nodeId, String newPool) {
-        return new VolumeDefinition(
-                name,
-                sizeBytes,
-                filesystem,
-                fsUuid,
-                newPool,
-                backupEnabled,
-                nodeId,
-                restoreId,
-                managedBy,
-                manifestName);
-    }
-
-    VolumeDefinition with(String newName, boolean backup, long size) {
-        return new VolumeDefinition(
-                newName, size, filesystem, fsUuid, pool, backup, homeNodeId, restoreId, managedBy, manifestName);
-    }
 }

@@ -1,25 +1,54 @@
 package dev.vt.control.storage.volume;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.vt.control.framework.json.Schema.Range;
+import dev.vt.control.framework.json.Schema.Text;
+import dev.vt.control.framework.resource.EventCodec;
+import dev.vt.control.framework.resource.EventType;
 import org.jspecify.annotations.Nullable;
 
 /** The events of a volume. */
 sealed interface VolumeEvent {
-    record Created(VolumeDefinition volume) implements VolumeEvent {}
+    EventCodec<VolumeEvent> CODEC = EventCodec.of(VolumeEvent.class, "volume");
 
-    record Updated(@Nullable String name, @Nullable Boolean backupEnabled) implements VolumeEvent {}
+    @EventType("volume.created")
+    record Created(@JsonUnwrapped VolumeDefinition volume) implements VolumeEvent {}
+
+    @EventType("volume.updated")
+    record Updated(
+            @JsonInclude(NON_EMPTY) @Text(min = 1, max = 128) @Nullable
+            String name,
+
+            @Nullable Boolean backupEnabled) implements VolumeEvent {}
 
     /** The volume's disk was moved to another node. */
-    record Adopted(String homeNodeId, String pool) implements VolumeEvent {}
+    @EventType("volume.adopted")
+    record Adopted(
+            String homeNodeId, @Text(min = 1, max = 64) String pool) implements VolumeEvent {}
 
-    record Resized(long sizeBytes) implements VolumeEvent {}
+    @EventType("volume.resized")
+    record Resized(
+            @Range(min = VolumeDefinition.MIN_BYTES, max = VolumeDefinition.MAX_BYTES)
+            long sizeBytes) implements VolumeEvent {}
 
     /** The volume was deleted. Its data is retained for the undelete period. */
+    @EventType("volume.deleted")
     record Deleted() implements VolumeEvent {}
 
+    @EventType("volume.undeleted")
     record Undeleted() implements VolumeEvent {}
 
+    @EventType("volume.status_changed")
     record StatusChanged(
             VolumeStatus status,
-            @Nullable String reasonCode,
-            @Nullable String detail) implements VolumeEvent {}
+
+            @JsonInclude(NON_EMPTY) @Text(max = 64) @Nullable
+            String reasonCode,
+
+            @JsonInclude(NON_EMPTY) @Text(max = 512) @Nullable
+            String detail)
+            implements VolumeEvent {}
 }

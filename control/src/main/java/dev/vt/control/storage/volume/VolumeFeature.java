@@ -66,8 +66,8 @@ public final class VolumeFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        schemas.resource(VolumeFeature.class, "volume.events.json");
-        schemas.resource(VolumeFeature.class, "attachment.events.json");
+        VolumeEvent.CODEC.register(schemas);
+        AttachmentEvent.CODEC.register(schemas);
     }
 
     @Override

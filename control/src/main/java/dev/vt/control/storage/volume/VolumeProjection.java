@@ -97,7 +97,7 @@ final class VolumeProjection implements Projection {
             return;
         }
         Map<String, @Nullable Object> row = new TreeMap<>();
-        switch (VolumeEventCodec.parse(event.type(), event.payload())) {
+        switch (VolumeEvent.CODEC.parse(event)) {
             case VolumeEvent.Created(VolumeDefinition volume) -> {
                 VOLUMES.insert(tx, event, created(event, volume));
                 allocate(event, tx, volume.homeNodeId(), volume.pool(), 1, volume.sizeBytes());
@@ -178,7 +178,7 @@ final class VolumeProjection implements Projection {
     }
 
     private static void attachment(StoredEvent event, Handle tx) {
-        switch (AttachmentEventCodec.parse(event.type(), event.payload())) {
+        switch (AttachmentEvent.CODEC.parse(event)) {
             case AttachmentEvent.Created(AttachmentDefinition attachment) -> {
                 Map<String, @Nullable Object> row = new TreeMap<>();
                 row.put("volume_id", attachment.volumeId());

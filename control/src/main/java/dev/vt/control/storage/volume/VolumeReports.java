@@ -3,7 +3,6 @@ package dev.vt.control.storage.volume;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.transport.machineapi.Sources.StatusIntake.Taken;
 import dev.vt.eventlog.Actor;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.kernel.Decision;
 import dev.vt.kernel.Problem;
 import java.util.Optional;
@@ -85,11 +84,7 @@ public final class VolumeReports {
                 draft.expect(volume.key(), volume.row().resourceVersion());
                 draft.decided(
                         VolumeDecider.decide(volume.state(), report, VolumeDecider.Facts.NONE),
-                        event -> new NewEvent(
-                                volume.key(),
-                                VolumeEventCodec.type(event),
-                                volume.owner(),
-                                VolumeEventCodec.payload(event)));
+                        event -> VolumeEvent.CODEC.encode(volume.key(), volume.owner(), event));
             });
         });
     }

@@ -186,12 +186,10 @@ final class VolumeWriter {
             AggregateKey key, Owner owner, VolumeState state, VolumeCommand command, VolumeDecider.Facts facts) {
         return draft.decided(
                 VolumeDecider.decide(state, command, facts),
-                event -> event(key, owner, VolumeEventCodec.type(event), VolumeEventCodec.payload(event)));
+                event -> correlated(VolumeEvent.CODEC.encode(key, owner, event)));
     }
 
-    private NewEvent event(
-            AggregateKey key, Owner owner, String type, com.fasterxml.jackson.databind.node.ObjectNode payload) {
-        NewEvent event = new NewEvent(key, type, owner, payload);
+    private NewEvent correlated(NewEvent event) {
         return correlationId == null ? event : event.correlatedWith(correlationId);
     }
 
@@ -208,8 +206,7 @@ final class VolumeWriter {
         draft.expect(key, 0);
         boolean attached = draft.decided(
                 AttachmentDecider.create(wanted, facts),
-                event ->
-                        event(key, env.owner(), AttachmentEventCodec.type(event), AttachmentEventCodec.payload(event)));
+                event -> correlated(AttachmentEvent.CODEC.encode(key, env.owner(), event)));
         if (attached) {
             String process = env.id() + "/" + wanted.processType();
             claims.add(() -> draft.require(
@@ -237,11 +234,7 @@ final class VolumeWriter {
         draft.expect(attachment.key(), attachment.row().resourceVersion());
         boolean detached = draft.decided(
                 AttachmentDecider.delete(attachment.row().deleted(), instanceId, drain),
-                event -> event(
-                        attachment.key(),
-                        attachment.owner(),
-                        AttachmentEventCodec.type(event),
-                        AttachmentEventCodec.payload(event)));
+                event -> correlated(AttachmentEvent.CODEC.encode(attachment.key(), attachment.owner(), event)));
         if (detached) {
             releases.add(() -> draft.require(new Precondition.ReleaseAll(attachment.key())));
             if (last) {

@@ -3,7 +3,6 @@ package dev.vt.control.storage.volume;
 import dev.vt.control.fleet.node.NodeWorkloads;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
-import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Precondition;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Problem;
@@ -58,11 +57,7 @@ public final class VolumesOfNode implements NodeWorkloads {
             draft.expect(volume.key(), volume.row().resourceVersion());
             draft.decided(
                     VolumeDecider.decide(volume.state(), new VolumeCommand.Lose(), VolumeDecider.Facts.NONE),
-                    event -> new NewEvent(
-                            volume.key(),
-                            VolumeEventCodec.type(event),
-                            volume.owner(),
-                            VolumeEventCodec.payload(event)));
+                    event -> VolumeEvent.CODEC.encode(volume.key(), volume.owner(), event));
         }));
     }
 }

@@ -20,9 +20,9 @@ class InstanceEventCodecTest {
     private void check(InstanceEvent event, String variant) {
         // As read back from the log, where a small long becomes an int.
         ObjectNode payload =
-                (ObjectNode) Json.parse(InstanceEventCodec.payload(event).toString());
-        goldens.check(InstanceEventCodec.type(event), variant, payload);
-        assertThat(InstanceEventCodec.parse(InstanceEventCodec.type(event), payload))
+                (ObjectNode) Json.parse(InstanceEvent.CODEC.payload(event).toString());
+        goldens.check(InstanceEvent.CODEC.type(event), variant, payload);
+        assertThat(InstanceEvent.CODEC.parse(InstanceEvent.CODEC.type(event), payload))
                 .isEqualTo(event);
     }
 
@@ -30,13 +30,31 @@ class InstanceEventCodecTest {
     void everyFormIsWrittenAndReadAsEver() {
         check(
                 new InstanceEvent.Allocated(
-                        "web", "node_1", "qemu", "rel_1", "sv_1", "dep_1", HASH, "fd00::1", 500, 1 << 28, 1 << 27,
-                        1L << 32, List.of(), null),
+                        "web",
+                        "node_1",
+                        "qemu",
+                        "rel_1",
+                        "sv_1",
+                        "dep_1",
+                        HASH,
+                        "fd00::1",
+                        new InstanceEvent.Reserved(500, 1 << 28, 1 << 27, 1L << 32),
+                        List.of(),
+                        null),
                 "");
         check(
                 new InstanceEvent.Allocated(
-                        "web", "node_1", "sim", "rel_1", null, null, HASH, "fd00::1", 500, 1 << 28, 0, 1L << 32,
-                        List.of(), null),
+                        "web",
+                        "node_1",
+                        "sim",
+                        "rel_1",
+                        null,
+                        null,
+                        HASH,
+                        "fd00::1",
+                        new InstanceEvent.Reserved(500, 1 << 28, 0, 1L << 32),
+                        List.of(),
+                        null),
                 "plain");
         check(
                 new InstanceEvent.Allocated(
@@ -48,10 +66,7 @@ class InstanceEventCodecTest {
                         null,
                         HASH,
                         "fd00::2",
-                        500,
-                        1 << 28,
-                        0,
-                        1L << 32,
+                        new InstanceEvent.Reserved(500, 1 << 28, 0, 1L << 32),
                         List.of(),
                         new InstanceEvent.OfTask("task_1", "prod")),
                 "task");
@@ -65,10 +80,7 @@ class InstanceEventCodecTest {
                         null,
                         HASH,
                         "fd00::1",
-                        500,
-                        1 << 28,
-                        0,
-                        1L << 32,
+                        new InstanceEvent.Reserved(500, 1 << 28, 0, 1L << 32),
                         List.of(new WorkloadSpec.Mount(
                                 "vol_1", "/var/lib/db", false, "3d813cbb-47fb-32ba-91df-831e1593ac29")),
                         null),

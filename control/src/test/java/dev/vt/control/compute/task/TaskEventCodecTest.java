@@ -31,9 +31,9 @@ class TaskEventCodecTest {
     @Test
     void eventsAreGoldenAndRoundTrip() {
         EVENTS.forEach((name, event) -> {
-            NewEvent encoded = TaskEventCodec.encode("task_1", Owner.NONE, event);
+            NewEvent encoded = TaskEvent.CODEC.encode(Task.key("task_1"), Owner.NONE, event);
             EventGoldens.check(TaskFeature.class, "task", name, encoded.type(), encoded.payload());
-            assertThat(TaskEventCodec.parse(encoded.type(), encoded.payload())).isEqualTo(event);
+            assertThat(TaskEvent.CODEC.parse(encoded.type(), encoded.payload())).isEqualTo(event);
         });
     }
 }

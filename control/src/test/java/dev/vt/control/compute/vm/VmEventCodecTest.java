@@ -14,10 +14,11 @@ class VmEventCodecTest {
     private final GoldenEvents goldens = new GoldenEvents(VmFeature.class, "vm");
 
     private void check(VmEvent event, String variant) {
-        String type = VmEventCodec.type(event);
-        ObjectNode payload = (ObjectNode) Json.parse(VmEventCodec.payload(event).toString());
+        String type = VmEvent.CODEC.type(event);
+        ObjectNode payload =
+                (ObjectNode) Json.parse(VmEvent.CODEC.payload(event).toString());
         goldens.check(type, variant, payload);
-        assertThat(VmEventCodec.parse(type, payload)).isEqualTo(event);
+        assertThat(VmEvent.CODEC.parse(type, payload)).isEqualTo(event);
     }
 
     @Test

@@ -11,11 +11,11 @@ class MoveEventCodecTest {
     private final GoldenEvents goldens = new GoldenEvents(VolumeMoveFeature.class, "volume_move");
 
     private void check(MoveEvent event, String variant) {
-        String type = MoveEventCodec.type(event);
+        String type = MoveEvent.CODEC.type(event);
         ObjectNode payload =
-                (ObjectNode) Json.parse(MoveEventCodec.payload(event).toString());
+                (ObjectNode) Json.parse(MoveEvent.CODEC.payload(event).toString());
         goldens.check(type, variant, payload);
-        assertThat(MoveEventCodec.parse(type, payload)).isEqualTo(event);
+        assertThat(MoveEvent.CODEC.parse(type, payload)).isEqualTo(event);
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.vt.kernel.Decision;
 import dev.vt.kernel.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,23 +65,20 @@ class VolumeDeciderTest {
 
     @Test
     void aVolumeWhoseNodeIsGoneKeepsItsPlaceAndIsDeletedAtOnce_D5() {
-        VolumeEvent lost = events(LIVE, new VolumeCommand.Lose()).getFirst();
-        VolumeState after = VolumeDecider.evolve(LIVE, lost);
-        assertThat(after).isEqualTo(new VolumeState.Live(DATA, VolumeStatus.ERROR, VolumeDecider.NODE_DELETED));
-        assertThat(events(after, new VolumeCommand.Lose())).isEmpty();
-        VolumeState end = after;
-        for (VolumeEvent event : events(after, new VolumeCommand.Delete(false))) {
-            end = VolumeDecider.evolve(end, event);
-        }
-        assertThat(end).isEqualTo(GONE);
-        end = HELD;
-        for (VolumeEvent event : events(HELD, new VolumeCommand.Lose())) {
-            end = VolumeDecider.evolve(end, event);
-        }
-        assertThat(end).isEqualTo(GONE);
-        assertThat(VolumeDecider.evolve(
-                        DELETING, events(DELETING, new VolumeCommand.Lose()).getFirst()))
-                .isEqualTo(GONE);
+        assertThat(events(LIVE, new VolumeCommand.Lose()))
+                .singleElement()
+                .isInstanceOfSatisfying(VolumeEvent.StatusChanged.class, changed -> {
+                    assertThat(changed.status()).isEqualTo(VolumeStatus.ERROR);
+                    assertThat(changed.reasonCode()).isEqualTo(VolumeDecider.NODE_DELETED);
+                });
+
+        VolumeState lost = new VolumeState.Live(DATA, VolumeStatus.ERROR, VolumeDecider.NODE_DELETED);
+        VolumeEvent freed = new VolumeEvent.StatusChanged(VolumeStatus.DELETED, VolumeDecider.NODE_DELETED, null);
+        assertThat(events(lost, new VolumeCommand.Lose())).isEmpty();
+        assertThat(events(lost, new VolumeCommand.Delete(false)))
+                .containsExactly(new VolumeEvent.Deleted(), status(VolumeStatus.DELETING), freed);
+        assertThat(events(HELD, new VolumeCommand.Lose())).containsExactly(status(VolumeStatus.DELETING), freed);
+        assertThat(events(DELETING, new VolumeCommand.Lose())).containsExactly(freed);
         assertThat(events(GONE, new VolumeCommand.Lose())).isEmpty();
     }
 
@@ -121,52 +117,56 @@ class VolumeDeciderTest {
                 .isEmpty();
     }
 
-    /** For any order of commands, a freed volume never returns and a size never decreases. */
+    /** Each step preserves these invariants, so any sequence of commands does. */
     @Test
-    void anyOrderOfCommandsKeepsTheInvariants() {
-        for (long seed = 0; seed < 200; seed++) {
-            Random random = new Random(seed);
-            VolumeState state = new VolumeState.Live(DATA, VolumeStatus.CREATING, null);
-            long size = DATA.sizeBytes();
-            for (int step = 0; step < 50; step++) {
-                VolumeState before = state;
-                for (VolumeEvent event : accepted(VolumeDecider.decide(
-                        state, command(random), random.nextBoolean() ? VolumeDecider.Facts.NONE : attached()))) {
-                    state = VolumeDecider.evolve(state, event);
-                }
-                if (before instanceof VolumeState.Gone) {
-                    assertThat(state).as("seed %d", seed).isEqualTo(before);
-                }
-                if (before instanceof VolumeState.Deleting) {
-                    assertThat(state).as("seed %d", seed).isNotInstanceOf(VolumeState.Live.class);
-                }
-                if (state instanceof VolumeState.Live(VolumeDefinition now, var status, var reason)) {
-                    assertThat(now.sizeBytes()).as("seed %d", seed).isGreaterThanOrEqualTo(size);
-                    size = now.sizeBytes();
+    void noCommandRevivesAFreedVolumeOrShrinksOne() {
+        for (VolumeCommand command : commands()) {
+            assertThat(possibleEvents(GONE, command)).as("%s", command).isEmpty();
+            assertThat(possibleEvents(DELETING, command))
+                    .as("%s", command)
+                    .allMatch(event -> event instanceof VolumeEvent.StatusChanged changed
+                            && changed.status() == VolumeStatus.DELETED);
+            for (VolumeStatus status : VolumeStatus.values()) {
+                for (VolumeState state :
+                        List.of(new VolumeState.Live(DATA, status, null), new VolumeState.Held(DATA, status, null))) {
+                    assertThat(possibleEvents(state, command))
+                            .as("%s in %s", command, state)
+                            .noneMatch(event -> event instanceof VolumeEvent.Created
+                                    || (event instanceof VolumeEvent.Resized(long size) && size < DATA.sizeBytes()));
                 }
             }
         }
     }
 
-    private static VolumeDecider.Facts attached() {
-        return new VolumeDecider.Facts("att_1");
+    /** Returns the events for an attached and for an unattached volume. */
+    private static List<VolumeEvent> possibleEvents(VolumeState state, VolumeCommand command) {
+        List<VolumeEvent> all = new ArrayList<>();
+        for (VolumeDecider.Facts facts : List.of(VolumeDecider.Facts.NONE, new VolumeDecider.Facts("att_1"))) {
+            if (VolumeDecider.decide(state, command, facts)
+                    instanceof Decision.Accepted<VolumeEvent>(List<VolumeEvent> events)) {
+                all.addAll(events);
+            }
+        }
+        return all;
     }
 
-    private static List<VolumeEvent> accepted(Decision<VolumeEvent> decision) {
-        return decision instanceof Decision.Accepted<VolumeEvent>(List<VolumeEvent> events)
-                ? events
-                : new ArrayList<>();
-    }
-
-    private static VolumeCommand command(Random random) {
-        VolumeStatus[] all = VolumeStatus.values();
-        return switch (random.nextInt(6)) {
-            case 0 -> new VolumeCommand.Resize((15 + random.nextInt(40)) * VolumeSamples.GIB);
-            case 1 -> new VolumeCommand.Delete(random.nextInt(4) == 0);
-            case 2 -> new VolumeCommand.Undelete();
-            case 3 -> random.nextInt(4) == 0 ? new VolumeCommand.EndHold() : new VolumeCommand.Undelete();
-            case 4 -> new VolumeCommand.Update("name" + random.nextInt(3), random.nextBoolean());
-            default -> new VolumeCommand.Report(all[random.nextInt(all.length)], null, null);
-        };
+    private static List<VolumeCommand> commands() {
+        List<VolumeCommand> all = new ArrayList<>(List.of(
+                new VolumeCommand.Create(VolumeSamples.definition("data", VolumeSamples.GIB)),
+                new VolumeCommand.Update("other", true),
+                new VolumeCommand.Update("data", false),
+                new VolumeCommand.Adopt("node_2", "default"),
+                new VolumeCommand.Delete(true),
+                new VolumeCommand.Delete(false),
+                new VolumeCommand.Undelete(),
+                new VolumeCommand.EndHold(),
+                new VolumeCommand.Lose()));
+        for (long gib = 15; gib < 55; gib++) {
+            all.add(new VolumeCommand.Resize(gib * VolumeSamples.GIB));
+        }
+        for (VolumeStatus status : VolumeStatus.values()) {
+            all.add(new VolumeCommand.Report(status, null, null));
+        }
+        return all;
     }
 }

@@ -12,19 +12,19 @@ class VolumeEventCodecTest {
     private final GoldenEvents attachments = new GoldenEvents(VolumeFeature.class, "attachment");
 
     private void check(VolumeEvent event, String variant) {
-        String type = VolumeEventCodec.type(event);
+        String type = VolumeEvent.CODEC.type(event);
         ObjectNode payload =
-                (ObjectNode) Json.parse(VolumeEventCodec.payload(event).toString());
+                (ObjectNode) Json.parse(VolumeEvent.CODEC.payload(event).toString());
         volumes.check(type, variant, payload);
-        assertThat(VolumeEventCodec.parse(type, payload)).isEqualTo(event);
+        assertThat(VolumeEvent.CODEC.parse(type, payload)).isEqualTo(event);
     }
 
     private void check(AttachmentEvent event, String variant) {
-        String type = AttachmentEventCodec.type(event);
+        String type = AttachmentEvent.CODEC.type(event);
         ObjectNode payload =
-                (ObjectNode) Json.parse(AttachmentEventCodec.payload(event).toString());
+                (ObjectNode) Json.parse(AttachmentEvent.CODEC.payload(event).toString());
         attachments.check(type, variant, payload);
-        assertThat(AttachmentEventCodec.parse(type, payload)).isEqualTo(event);
+        assertThat(AttachmentEvent.CODEC.parse(type, payload)).isEqualTo(event);
     }
 
     @Test
