@@ -25,8 +25,8 @@ import dev.vt.control.compute.task.TaskFeature;
 import dev.vt.control.compute.task.Tasks;
 import dev.vt.control.compute.vm.PlacementVms;
 import dev.vt.control.compute.vm.VmFeature;
+import dev.vt.control.compute.vm.VmLocation;
 import dev.vt.control.compute.vm.VmOperations;
-import dev.vt.control.compute.vm.VmPlace;
 import dev.vt.control.compute.vm.VmReports;
 import dev.vt.control.compute.vm.VmStatus;
 import dev.vt.control.compute.vm.Vms;
@@ -207,7 +207,7 @@ public final class ComputeDomain {
 
     private Optional<ExecTarget> execTarget(String vmId) {
         return vms.find(vmId).map(vm -> {
-            VmPlace place = vm.place();
+            VmLocation place = vm.place();
             return new ExecTarget(
                     vm.id(),
                     Owner.NONE,

@@ -10,6 +10,6 @@ record NodeStorage(StateReader state, VolumeJobs jobs) implements Sources.Storag
     @Override
     public Planned of(String nodeId) {
         return state.read(handle -> new Planned(
-                VolumePlans.of(handle, nodeId, VolumeJobs.staying(handle, nodeId)), jobs.of(handle, nodeId)));
+                VolumePlans.of(handle, nodeId, VolumeJobs.retainedSnapshots(handle, nodeId)), jobs.of(handle, nodeId)));
     }
 }

@@ -90,7 +90,7 @@ public final class StorageDomain {
                         apps.envs,
                         volumes,
                         jobs,
-                        volume.handover(),
+                        volume.replacement(),
                         compute.placement.statuses(),
                         clock));
     }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Removes known and likely secrets from a command before it is stored. */
 public final class ArgvRedaction {
-    private static final Pattern TELLING =
+    private static final Pattern SENSITIVE_NAME =
             Pattern.compile("pass|secret|token|key|credential|auth", Pattern.CASE_INSENSITIVE);
     private static final String REDACTED = "[redacted]";
     private static final int MAX_WORD = 256;
@@ -34,13 +34,14 @@ public final class ArgvRedaction {
             if (valueFollows && !word.startsWith("-")) {
                 out.add(REDACTED);
                 valueFollows = false;
-            } else if (equals > 0 && TELLING.matcher(word.substring(0, equals)).find()) {
+            } else if (equals > 0
+                    && SENSITIVE_NAME.matcher(word.substring(0, equals)).find()) {
                 out.add(word.substring(0, equals + 1) + REDACTED);
                 valueFollows = false;
             } else {
                 valueFollows = word.startsWith("-")
                         && equals < 0
-                        && TELLING.matcher(word).find();
+                        && SENSITIVE_NAME.matcher(word).find();
                 String clean = without(known, word);
                 out.add(clean.length() > MAX_WORD ? clean.substring(0, MAX_WORD) + "…" : clean);
             }

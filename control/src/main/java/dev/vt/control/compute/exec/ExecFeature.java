@@ -31,8 +31,8 @@ public final class ExecFeature implements Feature {
     private final ExecSessions sessions;
     private final ExecRelays relays;
     private final ExecReaper reaper;
-    private final ExecAuthority authority;
-    private final ExecRights rights;
+    private final ExecSessionWriter writer;
+    private final ExecPermissions permissions;
 
     /**
      * @param vms looks up a VM by id
@@ -52,7 +52,7 @@ public final class ExecFeature implements Feature {
             BiPredicate<String, String> envProtected,
             Supplier<ClusterConfig.Limits> limits,
             TokenAuthenticator callers,
-            SecretWords secrets,
+            EnvSecrets secrets,
             ExecServers servers,
             ClusterRole role,
             String self,
@@ -73,9 +73,9 @@ public final class ExecFeature implements Feature {
                 limits,
                 random,
                 clock);
-        this.rights = new ExecRights(callers, envProtected, role);
+        this.permissions = new ExecPermissions(callers, envProtected, role);
         this.reaper = new ExecReaper(state, sessions, relays::isOpen, servers, self, clock);
-        this.authority = new ExecAuthority(sessions, servers, self, ExecAuthority.LEADER_WITHIN);
+        this.writer = new ExecSessionWriter(sessions, servers, self, ExecSessionWriter.LEADER_TIMEOUT);
     }
 
     @Override
@@ -100,7 +100,7 @@ public final class ExecFeature implements Feature {
 
     /** Returns the gRPC service for other servers. */
     public BindableService forServers() {
-        return new ExecPlaneService(sessions, relays::isOpen);
+        return new ExecPeerService(sessions, relays::isOpen);
     }
 
     @Override
@@ -110,6 +110,6 @@ public final class ExecFeature implements Feature {
 
     @Override
     public Map<String, Supplier<WsListener>> webSockets() {
-        return Map.of("/v1/exec/{exec_id}/connect", () -> new ExecSocket(authority, relays, rights));
+        return Map.of("/v1/exec/{exec_id}/connect", () -> new ExecSocket(writer, relays, permissions));
     }
 }

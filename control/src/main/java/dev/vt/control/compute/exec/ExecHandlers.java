@@ -99,7 +99,7 @@ final class ExecHandlers {
     private final NodeLinks links;
     private final ExecRelays relays;
     private final BiPredicate<String, String> envProtected;
-    private final SecretWords secrets;
+    private final EnvSecrets secrets;
     private final Supplier<ClusterConfig.Limits> limits;
     private final SecureRandom random;
     private final Clock clock;
@@ -113,7 +113,7 @@ final class ExecHandlers {
             NodeLinks links,
             ExecRelays relays,
             BiPredicate<String, String> envProtected,
-            SecretWords secrets,
+            EnvSecrets secrets,
             Supplier<ClusterConfig.Limits> limits,
             SecureRandom random,
             Clock clock) {
@@ -132,14 +132,14 @@ final class ExecHandlers {
     }
 
     List<Endpoint> endpoints() {
-        Access exec = Access.org(ExecRights.SCOPE);
+        Access exec = Access.org(ExecPermissions.SCOPE);
         Access read = Access.org("audit:read");
         return List.of(
                 Endpoint.post("exec_sessions.create", INSTANCE, exec, this::grant)
                         .auditedAs("exec.grant"),
                 Endpoint.post("port_forwards.create", FORWARD, exec, this::forward)
                         .auditedAs("port_forward.grant"),
-                Endpoint.post("vms.console", VM, Access.operator(ExecRights.VM_SCOPE), this::console)
+                Endpoint.post("vms.console", VM, Access.operator(ExecPermissions.VM_SCOPE), this::console)
                         .auditedAs("exec.grant"),
                 Endpoint.post("exec_sessions.resume", SESSION + "/resume", exec, this::resume)
                         .auditedAs("exec.resume"),
@@ -248,7 +248,7 @@ final class ExecHandlers {
                     draft.decided(
                             ExecDecider.decide(new ExecState.Absent(), new ExecCommand.Grant(granted)),
                             event -> ExecSession.encode(id, target.owner(), event));
-                    sessions.keepGrant(draft, id, token, request);
+                    sessions.storeGrant(draft, id, token, request);
                     Audit.allowed(draft, call, action, id);
                     draft.created().id("exec_session", id).resource(id).secret(token);
                     draft.change(Change.create("exec_session", id, target.id()));
@@ -298,7 +298,7 @@ final class ExecHandlers {
                                 ErrorCode.FORBIDDEN, "only the principal that started the session may resume it"));
                         return;
                     }
-                    sessions.keepGrant(draft, id, token, waiting.get());
+                    sessions.storeGrant(draft, id, token, waiting.get());
                     Audit.allowed(draft, call, "exec.resume", id);
                     draft.id("exec_session", id).resource(id).secret(token);
                 },
@@ -356,16 +356,16 @@ final class ExecHandlers {
                 MAY_RUN.contains(instance.status()),
                 instance.status());
         refuseUnlessReachable(target);
-        ClusterConfig.Limits most = limits.get();
-        if (sessions.open("instance_id", instance.instanceId(), forward) >= most.execPerInstance()
-                || sessions.open("env_id", instance.envId(), forward) >= most.execPerEnv()) {
+        ClusterConfig.Limits max = limits.get();
+        if (sessions.open("instance_id", instance.instanceId(), forward) >= max.execPerInstance()
+                || sessions.open("env_id", instance.envId(), forward) >= max.execPerEnv()) {
             throw tooMany();
         }
         if (sessions.grantedSince(instance.orgId(), clock.instant().minus(Duration.ofHours(1)))
-                >= most.execGrantsPerHour()) {
+                >= max.execGrantsPerHour()) {
             throw new ProblemException(Problem.of(
                             ErrorCode.EXEC_LIMIT,
-                            "the org has started " + most.execGrantsPerHour() + " sessions within an hour")
+                            "the org has started " + max.execGrantsPerHour() + " sessions within an hour")
                     .withHint("run several commands in one session, or raise limits.exec_grants_per_hour"));
         }
         return target;

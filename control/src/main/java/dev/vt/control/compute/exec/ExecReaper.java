@@ -32,7 +32,7 @@ final class ExecReaper implements Reconciler {
     private final String self;
     private final Clock clock;
     /** When each session was first seen without a relay. */
-    private final Map<String, Instant> alone = new HashMap<>();
+    private final Map<String, Instant> unrelayedSince = new HashMap<>();
 
     /**
      * @param relayed whether a session is connected through this server
@@ -75,7 +75,7 @@ final class ExecReaper implements Reconciler {
         Map<String, Set<String>> connected = state.read(handle -> handle
                 .createQuery("SELECT id, coalesce(server_id, '') AS server FROM exec_sessions"
                         + " WHERE status = 'connected' AND updated_at < :before ORDER BY id LIMIT "
-                        + ExecPlaneService.MAX_ASKED)
+                        + ExecPeerService.MAX_SESSIONS_PER_QUERY)
                 .bind("before", clock.instant().minus(SETTLING).atOffset(ZoneOffset.UTC))
                 .map((row, context) -> Map.entry(row.getString("server"), row.getString("id")))
                 .list()
@@ -86,7 +86,7 @@ final class ExecReaper implements Reconciler {
                 .flatMap(of -> orphans(of.getKey(), of.getValue()))
                 .sorted()
                 .toList();
-        alone.keySet().retainAll(unrelayed);
+        unrelayedSince.keySet().retainAll(unrelayed);
         List<String> orphans = unrelayed.stream().filter(this::waitedEnough).toList();
         orphans.forEach(id -> sessions.end(id, ExecEnd.uncounted("client_disconnect")));
         int looked = connected.values().stream().mapToInt(Set::size).sum();
@@ -94,7 +94,7 @@ final class ExecReaper implements Reconciler {
     }
 
     private boolean waitedEnough(String id) {
-        Instant since = alone.computeIfAbsent(id, first -> clock.instant());
+        Instant since = unrelayedSince.computeIfAbsent(id, first -> clock.instant());
         int grace = sessions.resumable(id).map(ExecRequest::resumeGraceS).orElse(0);
         return !clock.instant().isBefore(since.plusSeconds(grace));
     }

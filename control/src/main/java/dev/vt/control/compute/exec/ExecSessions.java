@@ -22,7 +22,7 @@ import java.util.Base64;
 import java.util.Optional;
 
 /** Stores and redeems grants, and queries and ends sessions. Thread-safe. */
-final class ExecSessions implements ExecAuthority.Writer {
+final class ExecSessions implements ExecSessionWriter.Writer {
     static final String GRANT_PREFIX = "vt_xg_";
     static final Duration GRANT_LIFE = Duration.ofSeconds(60);
 
@@ -78,7 +78,7 @@ final class ExecSessions implements ExecAuthority.Writer {
     }
 
     /** Stores the token's hash, and the full request under the master key, until the grant is redeemed or expires. */
-    void keepGrant(Draft draft, String execId, String token, ExecRequest request) {
+    void storeGrant(Draft draft, String execId, String token, ExecRequest request) {
         byte[] plain = Json.bytes(request);
         byte[] sealed = keys.wrap(plain, context(execId));
         Arrays.fill(plain, (byte) 0);
@@ -116,7 +116,7 @@ final class ExecSessions implements ExecAuthority.Writer {
      * @param serverId the server that will relay the session
      */
     @Override
-    public ExecConnection spend(String execId, String tokenSha256, String sourceNet, String serverId) {
+    public ExecConnection redeem(String execId, String tokenSha256, String sourceNet, String serverId) {
         Optional<SideRecord> record = state.side(GRANT, execId);
         Optional<ExecSession> session = find(execId);
         if (record.isEmpty() || session.isEmpty()) {

@@ -48,9 +48,9 @@ final class ExecSocket implements WsListener {
     private static final int CLOSE_TOKEN = 4401;
     private static final int CLOSE_VERSION = 4406;
 
-    private final ExecAuthority sessions;
+    private final ExecSessionWriter sessions;
     private final ExecRelays relays;
-    private final ExecRights rights;
+    private final ExecPermissions permissions;
     private final Object lock = new Object();
     private final ByteArrayOutputStream partial = new ByteArrayOutputStream();
     private String execId = "";
@@ -59,17 +59,17 @@ final class ExecSocket implements WsListener {
     private volatile @Nullable ErrorCode loss;
     private volatile boolean closed;
     private volatile boolean greeted;
-    private volatile long lastHeard = System.nanoTime();
+    private volatile long lastReceived = System.nanoTime();
 
-    ExecSocket(ExecAuthority sessions, ExecRelays relays, ExecRights rights) {
+    ExecSocket(ExecSessionWriter sessions, ExecRelays relays, ExecPermissions permissions) {
         this.sessions = sessions;
         this.relays = relays;
-        this.rights = rights;
+        this.permissions = permissions;
     }
 
     @Override
     public Optional<Headers> onHttpUpgrade(HttpPrologue prologue, Headers headers) throws WsUpgradeException {
-        if (!fromHere(headers)) {
+        if (!isSameOrigin(headers)) {
             throw new WsUpgradeException("cross-origin WebSocket requests are not allowed");
         }
         String[] parts = prologue.uriPath().path().split("/", -1);
@@ -91,7 +91,7 @@ final class ExecSocket implements WsListener {
      * Prevents cross-site WebSocket hijacking. Browsers send an Origin header, which must match this server; other
      * clients send none.
      */
-    private static boolean fromHere(Headers headers) {
+    private static boolean isSameOrigin(Headers headers) {
         String origin = headers.first(HeaderNames.ORIGIN).orElse("");
         String host = headers.first(HeaderNames.HOST).orElse("");
         return origin.isEmpty()
@@ -130,7 +130,7 @@ final class ExecSocket implements WsListener {
     public void onMessage(WsSession session, BufferData buffer, boolean last) {
         byte[] bytes = new byte[buffer.available()];
         buffer.read(bytes);
-        lastHeard = System.nanoTime();
+        lastReceived = System.nanoTime();
         partial.writeBytes(bytes);
         int limit = greeted ? MAX_FRAME : MAX_BEFORE_HELLO;
         if (partial.size() > limit) {
@@ -216,7 +216,7 @@ final class ExecSocket implements WsListener {
         request = granted;
         try {
             // Check before starting: access may have been lost since the grant, and a command can do harm immediately.
-            rights.require(granted.holder());
+            permissions.require(granted.holder());
         } catch (ProblemException refused) {
             relays.revoke(execId, granted.nodeId());
             sessions.end(execId, ExecEnd.uncounted(REVOKED));
@@ -251,7 +251,7 @@ final class ExecSocket implements WsListener {
 
     /** Copies frames from the node to the client, until the exit frame or until either side disconnects. */
     private void pump(WsSession session, ExecRequest granted, ExecRelay from) {
-        try (AccessWatch _ = rights.watch(granted.holder(), cause -> accessLost(granted, from, cause))) {
+        try (AccessWatch _ = permissions.watch(granted.holder(), cause -> accessLost(granted, from, cause))) {
             if (!from.awaitAttached(ATTACH_LIMIT) && loss == null) {
                 return;
             }
@@ -276,7 +276,7 @@ final class ExecSocket implements WsListener {
                 }
                 long now = System.nanoTime();
                 if (now > nextPing) {
-                    if (now - lastHeard > PING_PERIOD.toNanos() * 4) {
+                    if (now - lastReceived > PING_PERIOD.toNanos() * 4) {
                         close(session, CLOSE_TRY_AGAIN, "client_disconnect");
                         clientGone();
                         return;

@@ -47,7 +47,7 @@ public final class InstanceLog implements AutoCloseable {
         Map<String, String> positions = after == null ? Map.of() : Map.of(instanceId, after);
         LogQuery query = new LogQuery(List.of(instanceId), null, null, null, null, null, positions, follow);
         return new InstanceLog(
-                queries, queries.hasRoom() ? queries.open(nodeId, query).orElse(null) : null, follow, clock);
+                queries, queries.hasCapacity() ? queries.open(nodeId, query).orElse(null) : null, follow, clock);
     }
 
     public static boolean isPosition(String text) {
@@ -69,7 +69,7 @@ public final class InstanceLog implements AutoCloseable {
         return switch (item) {
             case NodeLog.Item.Line(ObjectNode record) -> entry(record);
             case NodeLog.Item.Head() -> follow ? new Next.Idle() : new Next.End(true);
-            case NodeLog.Item.Reading() -> new Next.Idle();
+            case NodeLog.Item.KeepAlive() -> new Next.Idle();
             case NodeLog.Item.End() -> new Next.End(false);
         };
     }

@@ -40,7 +40,7 @@ final class LogHandlers {
     /** A node that searches for longer is omitted from the page, which marks it as partial. */
     private static final Duration SEARCH_LIMIT = Duration.ofSeconds(30);
 
-    private static final Duration ASK_AGAIN = Duration.ofSeconds(30);
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
     private static final Duration MERGE_WINDOW = Duration.ofMillis(500);
     private static final Duration JOIN_PERIOD = Duration.ofSeconds(2);
     private static final Duration HEAD_PERIOD = Duration.ofSeconds(10);
@@ -176,7 +176,7 @@ final class LogHandlers {
                         return false;
                     }
                     case NodeLog.Item.Line(ObjectNode record) -> into.add(record);
-                    case NodeLog.Item.Reading reading -> {
+                    case NodeLog.Item.KeepAlive keepAlive -> {
                         if (clock.instant().isAfter(latest)) {
                             return false;
                         }
@@ -199,7 +199,7 @@ final class LogHandlers {
     private Reply stream(Call call, Source source, String owner) {
         LogFilter filter = LogFilter.of(call);
         LogCursor cursor = cursor(call, filter, source.id());
-        if (!queries.hasRoom()) {
+        if (!queries.hasCapacity()) {
             throw new ProblemException(
                     Problem.of(ErrorCode.TOO_MANY_STREAMS, "this server has too many open log streams"));
         }
@@ -301,7 +301,7 @@ final class LogHandlers {
                 }
                 boolean any = false;
                 for (NodeLog node : List.copyOf(nodes.keySet())) {
-                    any |= hasRoom() && take(node, Duration.ZERO);
+                    any |= hasCapacity() && take(node, Duration.ZERO);
                 }
                 if (!any) {
                     waitForOne();
@@ -319,13 +319,13 @@ final class LogHandlers {
             }
         }
 
-        private boolean hasRoom() {
+        private boolean hasCapacity() {
             return held.size() < MAX_HELD && heldCharacters < MAX_HELD_CHARACTERS;
         }
 
         private void waitForOne() throws InterruptedException {
             Duration pause = Duration.ofMillis(100);
-            if (nodes.isEmpty() || !hasRoom()) {
+            if (nodes.isEmpty() || !hasCapacity()) {
                 Thread.sleep(pause);
             } else {
                 take(nodes.keySet().iterator().next(), pause);
@@ -345,7 +345,7 @@ final class LogHandlers {
                     back.add(node.nodeId());
                     yield true;
                 }
-                case NodeLog.Item.Reading reading -> true;
+                case NodeLog.Item.KeepAlive keepAlive -> true;
                 case NodeLog.Item.End end -> {
                     // The next join queries its instances again, from the last record read.
                     drop(node);
@@ -376,7 +376,7 @@ final class LogHandlers {
                 Instant since = each.getValue().since();
                 if (!each.getKey().attached() && since.isBefore(now.minus(NODE_LIMIT))) {
                     missing(sink, each.getKey().nodeId());
-                    if (since.isBefore(now.minus(ASK_AGAIN))) {
+                    if (since.isBefore(now.minus(RETRY_AFTER))) {
                         drop(each.getKey());
                     }
                 }

@@ -35,7 +35,7 @@ public final class LogQueries implements LogDialBack {
     }
 
     /** Whether another query may start. */
-    boolean hasRoom() {
+    boolean hasCapacity() {
         return open.size() < MAX_OPEN;
     }
 

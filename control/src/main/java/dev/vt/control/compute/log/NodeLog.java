@@ -27,7 +27,7 @@ final class NodeLog implements AutoCloseable {
         record Head() implements Item {}
 
         /** A keep-alive: the node is still searching and has found nothing for a while. */
-        record Reading() implements Item {}
+        record KeepAlive() implements Item {}
 
         record End() implements Item {}
     }
@@ -69,7 +69,7 @@ final class NodeLog implements AutoCloseable {
                 }
             }
             case HEAD -> put(new Item.Head());
-            case MESSAGE_NOT_SET -> put(new Item.Reading());
+            case MESSAGE_NOT_SET -> put(new Item.KeepAlive());
             case QUERY_ID -> {}
         }
     }

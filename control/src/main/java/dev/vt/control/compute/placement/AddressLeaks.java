@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class AddressLeaks {
     static final String LEAK = "leak";
     private static final String STRAY = "stray";
-    private static final Duration ENDED_FOR = Duration.ofMinutes(10);
+    private static final Duration LEAK_AFTER = Duration.ofMinutes(10);
     /** Heartbeats older than this are ignored. */
     private static final Duration STALE = Duration.ofMinutes(2);
 
@@ -77,7 +77,7 @@ final class AddressLeaks {
                           LEFT JOIN instances_status s ON s.id = i.owner_id
                         WHERE i.released_at IS NULL AND i.owner_type = 'instance' AND (d.id IS NULL OR (d.desired_state <> 'running'
                           AND s.status IN ('stopped', 'failed') AND greatest(d.desired_since, s.status_since) < :before))""")
-                .bind("before", now.minus(ENDED_FOR).atOffset(ZoneOffset.UTC))
+                .bind("before", now.minus(LEAK_AFTER).atOffset(ZoneOffset.UTC))
                 .map((row, context) -> new Leak(
                         row.getString("address"),
                         LEAK,

@@ -141,8 +141,8 @@ final class DeployController implements Reconciler {
         Duration wait =
                 wakeAt.map(at -> Duration.between(now, at).plusMillis(1)).orElse(PERIOD);
         // No event marks the end of min_ready_seconds or of a start-up grace period.
-        Duration most = open.isEmpty() ? PERIOD : Duration.ofSeconds(2);
-        return wait.isNegative() || wait.isZero() ? Duration.ofMillis(200) : wait.compareTo(most) < 0 ? wait : most;
+        Duration max = open.isEmpty() ? PERIOD : Duration.ofSeconds(2);
+        return wait.isNegative() || wait.isZero() ? Duration.ofMillis(200) : wait.compareTo(max) < 0 ? wait : max;
     }
 
     private static List<Open> open(Handle handle) {
@@ -168,20 +168,20 @@ final class DeployController implements Reconciler {
     }
 
     private DeployView view(Handle handle, Open deploy) {
-        Reading reading = snapshots.env(handle, deploy.envId());
+        PlannerInput input = snapshots.env(handle, deploy.envId());
         TreeSet<String> processTypes = new TreeSet<>(deploy.processTypes());
-        reading.groups().values().stream()
+        input.groups().values().stream()
                 .filter(facts -> deploy.id().equals(facts.deployId()))
                 .forEach(facts -> processTypes.add(facts.key().processType()));
-        List<GroupStatus> all = statuses.of(handle, reading);
+        List<GroupStatus> all = statuses.of(handle, input);
         List<DeployView.Target> targets = new ArrayList<>();
         for (String processType : processTypes) {
             GroupKey key = new GroupKey(deploy.envId(), processType);
-            GroupFacts facts = reading.groups().get(key);
+            GroupFacts facts = input.groups().get(key);
             Optional<GroupStatus> status =
                     all.stream().filter(each -> each.key().equals(key)).findFirst();
-            targets.add(target(
-                    handle, deploy, processType, facts, reading.snapshot().group(key), status));
+            targets.add(
+                    target(handle, deploy, processType, facts, input.snapshot().group(key), status));
         }
         return new DeployView(deploy.id(), deploy.status(), deploy.statusSince(), targets);
     }

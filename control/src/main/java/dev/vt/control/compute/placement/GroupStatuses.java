@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupStatuses {
     /** The actions are discarded, so their ids need not be unique. */
-    private static final IdSource THROWN_AWAY = prefix -> prefix + "_none";
+    private static final IdSource PLACEHOLDER_IDS = prefix -> prefix + "_none";
 
     private final StateReader state;
     private final SnapshotReader snapshots;
@@ -49,23 +49,24 @@ public final class GroupStatuses {
         return state.read(handle -> of(handle, snapshots.env(handle, envId)));
     }
 
-    List<GroupStatus> of(Handle handle, Reading reading) {
-        Instant now = clock.instant().isAfter(reading.logTime()) ? clock.instant() : reading.logTime();
-        Plan plan = planner.plan(reading.snapshot(), settings.get(), now, THROWN_AWAY);
+    List<GroupStatus> of(Handle handle, PlannerInput input) {
+        Instant now = clock.instant().isAfter(input.logTime()) ? clock.instant() : input.logTime();
+        Plan plan = planner.plan(input.snapshot(), settings.get(), now, PLACEHOLDER_IDS);
         Map<GroupKey, Gap> gaps = new HashMap<>();
         plan.gaps().forEach(gap -> gaps.put(gap.group(), gap));
         List<GroupStatus> out = new ArrayList<>();
-        for (GroupView group : reading.snapshot().groups()) {
+        for (GroupView group : input.snapshot().groups()) {
             if (group.spec() == null && group.instances().isEmpty()) {
                 continue;
             }
-            out.add(status(handle, reading, group, Optional.ofNullable(gaps.get(group.key())), now));
+            out.add(status(handle, input, group, Optional.ofNullable(gaps.get(group.key())), now));
         }
         return out;
     }
 
-    private static GroupStatus status(Handle handle, Reading reading, GroupView group, Optional<Gap> gap, Instant now) {
-        GroupFacts facts = reading.groups().get(group.key());
+    private static GroupStatus status(
+            Handle handle, PlannerInput input, GroupView group, Optional<Gap> gap, Instant now) {
+        GroupFacts facts = input.groups().get(group.key());
         int ready = 0;
         int completed = 0;
         int exited = 0;
@@ -82,7 +83,7 @@ public final class GroupStatuses {
                 ready++;
             } else if (wanted && instance.status() != InstanceStatus.FAILED) {
                 starting++;
-            } else if ((!matching || group.wanted() == 0) && stillThere(reading, instance)) {
+            } else if ((!matching || group.wanted() == 0) && countsAsRunning(input, instance)) {
                 old++;
             }
         }
@@ -123,10 +124,10 @@ public final class GroupStatuses {
      * Whether the instance still counts as running. One that was told to stop on a lost node does not: that node may
      * never report.
      */
-    private static boolean stillThere(Reading reading, InstanceView instance) {
-        boolean lost = reading.snapshot()
+    private static boolean countsAsRunning(PlannerInput input, InstanceView instance) {
+        boolean lost = input.snapshot()
                 .node(instance.nodeId())
-                .map(node -> node.lost(reading.snapshot().massSuspicion()))
+                .map(node -> node.lost(input.snapshot().massSuspicion()))
                 .orElse(true);
         return instance.status() != InstanceStatus.STOPPED && !(lost && instance.desired() == DesiredState.STOPPED);
     }

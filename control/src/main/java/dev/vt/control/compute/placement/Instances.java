@@ -176,7 +176,7 @@ public final class Instances implements InstanceDirectory {
     /** Whether the views already contain what the node reports. */
     boolean isKnown(String nodeId, InstanceReport report) {
         return find(report.instanceId())
-                .filter(instance -> instance.nodeId().equals(nodeId) && says(instance, report))
+                .filter(instance -> instance.nodeId().equals(nodeId) && matches(instance, report))
                 .isPresent();
     }
 
@@ -195,7 +195,7 @@ public final class Instances implements InstanceDirectory {
                 return;
             }
             Instance instance = known.get();
-            if (says(instance, report)) {
+            if (matches(instance, report)) {
                 outcome[0] = Reported.KNOWN;
                 return;
             }
@@ -243,7 +243,7 @@ public final class Instances implements InstanceDirectory {
         };
     }
 
-    private static boolean says(Instance instance, InstanceReport report) {
+    private static boolean matches(Instance instance, InstanceReport report) {
         return instance.status() == report.status()
                 && Objects.equals(instance.statusReason(), report.reasonCode())
                 && Objects.toString(instance.detail(), "").equals(Objects.toString(shortened(report.detail()), ""))

@@ -14,7 +14,7 @@ import java.util.List;
 /** Lists and stops the instances of a node that is being deleted. Thread-safe. */
 final class InstancesOfNode implements NodeWorkloads {
     /** Leaves space in the batch for the other events of the deletion. */
-    private static final int MOST = 120;
+    private static final int MAX_INSTANCES = 120;
 
     private final StateReader state;
 
@@ -39,7 +39,7 @@ final class InstancesOfNode implements NodeWorkloads {
         return state.read(handle -> handle.createQuery("SELECT * FROM " + Instance.FROM
                         + " WHERE node_id = :node AND status <> 'stopped' ORDER BY id LIMIT :limit")
                 .bind("node", nodeId)
-                .bind("limit", MOST + 1)
+                .bind("limit", MAX_INSTANCES + 1)
                 .map((row, context) -> Instance.of(row))
                 .list());
     }
@@ -48,8 +48,8 @@ final class InstancesOfNode implements NodeWorkloads {
     @Override
     public void lose(Draft draft, String nodeId) {
         List<Instance> lost = live(nodeId);
-        if (lost.size() > MOST) {
-            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MOST + " instances")
+        if (lost.size() > MAX_INSTANCES) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MAX_INSTANCES + " instances")
                     .withHint("drain it first: vt nodes drain --force"));
             return;
         }

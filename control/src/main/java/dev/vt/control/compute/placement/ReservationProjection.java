@@ -122,7 +122,7 @@ final class ReservationProjection implements Projection {
             return;
         }
         if (event.type().startsWith(CONFIG)) {
-            reserveAnew(event, tx);
+            updateAllocatable(event, tx);
             return;
         }
         if (event.type().startsWith(VM)) {
@@ -187,7 +187,7 @@ final class ReservationProjection implements Projection {
     }
 
     /** Recomputes every node's allocatable memory, because the configured system reserve may have changed. */
-    private static void reserveAnew(StoredEvent event, Handle tx) {
+    private static void updateAllocatable(StoredEvent event, Handle tx) {
         ClusterConfig config = ConfigWatch.asOf(tx);
         record Machine(String id, Resources physical) {}
         List<Machine> machines = tx.createQuery("SELECT node_id, physical_cpu_millis, physical_memory_bytes,"

@@ -105,9 +105,9 @@ final class SchedulerReconciler implements Reconciler {
     @Override
     public ReconcileReport reconcile() {
         coalesce();
-        Reading reading = state.read(snapshots::all);
-        Instant now = now(reading);
-        Plan plan = planner.plan(reading.snapshot(), settings.get(), now, ids);
+        PlannerInput input = state.read(snapshots::all);
+        Instant now = now(input);
+        Plan plan = planner.plan(input.snapshot(), settings.get(), now, ids);
         Map<GroupKey, List<Action>> batches = new TreeMap<>();
         plan.actions()
                 .forEach(action -> batches.computeIfAbsent(action.group(), key -> new ArrayList<>())
@@ -115,7 +115,7 @@ final class SchedulerReconciler implements Reconciler {
         int changed = 0;
         List<String> problems = new ArrayList<>();
         for (Map.Entry<GroupKey, List<Action>> batch : batches.entrySet()) {
-            GroupFacts facts = Objects.requireNonNull(reading.groups().get(batch.getKey()));
+            GroupFacts facts = Objects.requireNonNull(input.groups().get(batch.getKey()));
             List<Action> actions = batch.getValue()
                     .subList(0, Math.min(MAX_ACTIONS, batch.getValue().size()));
             switch (append(facts, actions)) {
@@ -128,9 +128,9 @@ final class SchedulerReconciler implements Reconciler {
                     problems.add(batch.getKey() + ": " + problem.code().code());
             }
         }
-        passedEventId.accumulateAndGet(reading.eventId(), Math::max);
+        passedEventId.accumulateAndGet(input.eventId(), Math::max);
         untilNext = problems.isEmpty() ? untilNext(plan, now) : Duration.ofSeconds(1);
-        return new ReconcileReport(reading.snapshot().groups().size(), changed, problems);
+        return new ReconcileReport(input.snapshot().groups().size(), changed, problems);
     }
 
     private void coalesce() {
@@ -146,9 +146,9 @@ final class SchedulerReconciler implements Reconciler {
     }
 
     /** Log time advances only with appends, but timeouts must expire without one. */
-    private Instant now(Reading reading) {
+    private Instant now(PlannerInput input) {
         Instant now = clock.instant();
-        return now.isAfter(reading.logTime()) ? now : reading.logTime();
+        return now.isAfter(input.logTime()) ? now : input.logTime();
     }
 
     private static Duration untilNext(Plan plan, Instant now) {

@@ -63,12 +63,12 @@ final class SnapshotReader {
     }
 
     /** Reads every group of the cluster. */
-    Reading all(Handle handle) {
+    PlannerInput all(Handle handle) {
         return read(handle, "");
     }
 
     /** Reads the groups of one environment, and all nodes. */
-    Reading env(Handle handle, String envId) {
+    PlannerInput env(Handle handle, String envId) {
         return read(handle, envId);
     }
 
@@ -92,7 +92,7 @@ final class SnapshotReader {
             Instant settledAt,
             @Nullable BlockedView blocked) {}
 
-    private Reading read(Handle handle, String envId) {
+    private PlannerInput read(Handle handle, String envId) {
         LogHead head = LogHead.read(handle);
         Map<GroupKey, List<InstanceView>> instances = instances(handle, envId);
         Map<GroupKey, List<Failed>> failures = failures(handle, envId);
@@ -108,7 +108,7 @@ final class SnapshotReader {
             groups.add(group(handle, row, members, failures.getOrDefault(key, List.of())));
         }
         List<NodeView> nodes = nodes(handle, head.logTime());
-        return new Reading(
+        return new PlannerInput(
                 Snapshot.of(nodes, groups, orgs(handle), volumes(handle, groups, envId), massSuspicion(nodes)),
                 facts,
                 head.logTime(),
@@ -375,12 +375,13 @@ final class SnapshotReader {
                 row.getLong("next_address"));
     }
 
-    private static NodeView.DriverView driver(JsonNode said) {
-        String name = said.isTextual() ? said.asText() : said.path("name").asText();
-        int disks = said.path("max_disks").asInt();
+    private static NodeView.DriverView driver(JsonNode reported) {
+        String name =
+                reported.isTextual() ? reported.asText() : reported.path("name").asText();
+        int disks = reported.path("max_disks").asInt();
         // The root image and the scratch disk take two slots. A driver that reports no disk limit has none.
         return new NodeView.DriverView(
-                name, said.path("overhead_bytes").asLong(), disks == 0 ? Integer.MAX_VALUE : disks - 2);
+                name, reported.path("overhead_bytes").asLong(), disks == 0 ? Integer.MAX_VALUE : disks - 2);
     }
 
     /** Returns the capabilities that at least one of the node's drivers has. */

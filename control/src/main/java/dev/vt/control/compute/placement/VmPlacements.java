@@ -35,7 +35,7 @@ public final class VmPlacements {
     /** A synthetic label that pins a VM to its home node. It exists only in the snapshots built here. */
     private static final String NODE_LABEL = "vt/node";
 
-    private static final Set<String> NOT_THE_HOME =
+    private static final Set<String> HOME_UNAVAILABLE_REASONS =
             Set.of(Reasons.NO_NODES_ACTIVE, Reasons.NO_NODE_DRIVER, Reasons.NO_NODE_MATCHES);
 
     private final StateReader state;
@@ -88,7 +88,7 @@ public final class VmPlacements {
     private static Placement explained(Wanted wanted, Placement found) {
         return wanted.homeNodeId() != null
                         && found instanceof Placement.Blocked(String reason, String detail)
-                        && NOT_THE_HOME.contains(reason)
+                        && HOME_UNAVAILABLE_REASONS.contains(reason)
                 ? new Placement.Blocked(
                         HOME_OFFLINE, wanted.homeNodeId() + " has the VM's disk but currently accepts no workloads")
                 : found;

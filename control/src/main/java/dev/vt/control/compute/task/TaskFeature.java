@@ -3,7 +3,7 @@ package dev.vt.control.compute.task;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.config.ClusterConfig;
-import dev.vt.control.compute.exec.SecretWords;
+import dev.vt.control.compute.exec.EnvSecrets;
 import dev.vt.control.compute.log.LogQueries;
 import dev.vt.control.compute.placement.PlacementFeature;
 import dev.vt.control.compute.placement.ScheduledProcesses;
@@ -34,7 +34,7 @@ public final class TaskFeature implements Feature {
             Tasks tasks,
             PlacementFeature placement,
             LogQueries logs,
-            SecretWords secrets,
+            EnvSecrets secrets,
             Supplier<ClusterConfig.Limits> limits,
             Clock clock) {}
 

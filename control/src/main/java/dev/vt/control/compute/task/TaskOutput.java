@@ -31,7 +31,7 @@ final class TaskOutput {
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
     /** How long a node may be unreachable before the output is reported as incomplete. */
-    private static final Duration NODE_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Tasks tasks;
     private final LogQueries logs;
@@ -93,14 +93,14 @@ final class TaskOutput {
             }
             // The node has stored every line before it reports that the instance stopped.
             boolean complete = false;
-            Instant giveUp = clock.instant().plus(NODE_PATIENCE);
+            Instant giveUp = clock.instant().plus(NODE_TIMEOUT);
             while (!complete && clock.instant().isBefore(giveUp) && !sink.ended()) {
                 String before = position;
                 complete = read(false);
                 if (!complete) {
                     giveUp = Objects.equals(before, position)
                             ? giveUp
-                            : clock.instant().plus(NODE_PATIENCE);
+                            : clock.instant().plus(NODE_TIMEOUT);
                     Thread.sleep(POLL);
                 }
             }

@@ -4,7 +4,7 @@ import dev.vt.control.apps.desired.DesiredProcess;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.compute.exec.ArgvRedaction;
-import dev.vt.control.compute.exec.SecretWords;
+import dev.vt.control.compute.exec.EnvSecrets;
 import dev.vt.control.compute.placement.ScheduledProcesses;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.framework.http.Checks;
@@ -47,14 +47,14 @@ final class TaskRuns {
     private final Tasks tasks;
     private final DesiredReleases desired;
     private final ScheduledProcesses scheduled;
-    private final SecretWords secrets;
+    private final EnvSecrets secrets;
 
     TaskRuns(
             TaskQueries queries,
             Tasks tasks,
             DesiredReleases desired,
             ScheduledProcesses scheduled,
-            SecretWords secrets) {
+            EnvSecrets secrets) {
         this.queries = queries;
         this.tasks = tasks;
         this.desired = desired;

@@ -92,9 +92,10 @@ final class TemplateHandlers {
                     VmOperation wanted = VmOperation.clone(operation, null, id);
                     VmState after = Vm.decide(draft, vm.id(), vm.state(), new VmCommand.Begin(wanted, null));
                     if (!after.equals(vm.state())) {
-                        VmDefinition made = vm.definition().copied(Objects.requireNonNull(body.name()), vm.id(), true);
-                        copies.add(draft, id, made, vm, VmOperation.create(operation, vm.id()), false);
-                        draft.change(Change.create("template", id, made.name()));
+                        VmDefinition definition =
+                                vm.definition().copied(Objects.requireNonNull(body.name()), vm.id(), true);
+                        copies.add(draft, id, definition, vm, VmOperation.create(operation, vm.id()), false);
+                        draft.change(Change.create("template", id, definition.name()));
                         Audit.allowed(draft, call, "templates.create", id);
                     }
                 },
@@ -119,7 +120,7 @@ final class TemplateHandlers {
     }
 
     private Reply delete(Call call) {
-        List<String> users = operations.madeOf(changes.find(call).id());
+        List<String> users = operations.creatingFrom(changes.find(call).id());
         if (!users.isEmpty()) {
             throw new ProblemException(
                     Problem.of(ErrorCode.IN_USE, "the template is in use: VMs are being created from it")

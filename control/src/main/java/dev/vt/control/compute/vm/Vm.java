@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param runEpoch the epoch of its latest start; 0 if it was never started
  * @param place null if it was never started
- * @param diskMade whether its disk exists: the VM has run, or its disk was copied from another
+ * @param diskExists whether its disk exists: the VM has run, or its disk was copied from another
  * @param generation the version of the desired state; node reports do not change it
  * @param operation the disk operation in progress, if any
  */
@@ -39,8 +39,8 @@ public record Vm(
         @Nullable Integer exitCode,
         Instant statusSince,
         int runEpoch,
-        @Nullable VmPlace place,
-        boolean diskMade,
+        @Nullable VmLocation place,
+        boolean diskExists,
         int generation,
         @Nullable VmOperation operation) {
     static Vm of(ResultSet row) throws SQLException {
@@ -76,7 +76,7 @@ public record Vm(
                 row.getInt("run_epoch"),
                 nodeId == null
                         ? null
-                        : new VmPlace(
+                        : new VmLocation(
                                 nodeId,
                                 row.getString("driver"),
                                 row.getString("overlay_ipv6"),

@@ -40,7 +40,7 @@ sealed interface VmCommand {
      *
      * @param start whether to start the VM when the copy is complete
      */
-    record Copy(VmPlace place, VmOperation operation, boolean start) implements VmCommand {}
+    record Copy(VmLocation place, VmOperation operation, boolean start) implements VmCommand {}
 
     /**
      * Starts a disk operation.
@@ -54,7 +54,7 @@ sealed interface VmCommand {
     record DeleteSnapshot(String snapshotId) implements VmCommand {}
 
     /** The scheduler found a node. */
-    record Place(VmPlace place) implements VmCommand {}
+    record Place(VmLocation place) implements VmCommand {}
 
     /** The scheduler found no node. */
     record Wait(String reasonCode, String detail) implements VmCommand {}

@@ -26,16 +26,16 @@ final class VmCopies {
      * @param operation the operation that copies the disk
      * @param start whether to start the VM when the copy is complete
      */
-    void add(Draft draft, String id, VmDefinition made, Vm source, VmOperation operation, boolean start) {
-        VmPlace home = Objects.requireNonNull(source.place());
-        VmPlace place = place(id, made, home.nodeId(), home.driver(), 0);
+    void add(Draft draft, String id, VmDefinition definition, Vm source, VmOperation operation, boolean start) {
+        VmLocation home = Objects.requireNonNull(source.place());
+        VmLocation place = place(id, definition, home.nodeId(), home.driver(), 0);
         draft.expect(Vm.key(id), 0);
-        if (!made.isTemplate()) {
+        if (!definition.isTemplate()) {
             // If a concurrent request takes the address first, this attempt is retried.
             draft.race(new Precondition.Claim("overlay_address", place.overlayIpv6(), Vm.key(id)));
         }
-        VmChanges.claimName(draft, id, made.name(), made.isTemplate());
-        VmState blank = Vm.decide(draft, id, new VmState.Absent(), new VmCommand.Create(made));
+        VmChanges.claimName(draft, id, definition.name(), definition.isTemplate());
+        VmState blank = Vm.decide(draft, id, new VmState.Absent(), new VmCommand.Create(definition));
         Vm.decide(draft, id, blank, new VmCommand.Copy(place, operation, start));
     }
 
@@ -44,23 +44,23 @@ final class VmCopies {
      *
      * @param memoryBytes the memory needed immediately; 0 if it is reserved at the next start
      */
-    VmPlace place(String id, VmDefinition made, String nodeId, String driver, long memoryBytes) {
+    VmLocation place(String id, VmDefinition definition, String nodeId, String driver, long memoryBytes) {
         VmPlacements.Wanted wanted = new VmPlacements.Wanted(
                 id,
-                new Resources(0, memoryBytes, made.resources().diskBytes()),
+                new Resources(0, memoryBytes, definition.resources().diskBytes()),
                 driver,
-                made.image().architectures(),
-                made.image().capabilities(),
+                definition.image().architectures(),
+                definition.image().capabilities(),
                 nodeId);
         return switch (Objects.requireNonNull(placements.place(List.of(wanted)).get(id))) {
             case Placement.Blocked(String reason, String detail) ->
                 throw new ProblemException(Problem.of(
                         ErrorCode.NODE_NOT_ELIGIBLE, "cannot copy the disk to the node: " + reason + ": " + detail));
             case Placement.Placed placed ->
-                new VmPlace(
+                new VmLocation(
                         placed.nodeId(),
                         placed.driver(),
-                        made.isTemplate() ? "" : placed.address(),
+                        definition.isTemplate() ? "" : placed.address(),
                         placed.overheadBytes());
         };
     }

@@ -31,7 +31,7 @@ final class VmDecider {
     private static final String START = "start";
     private static final String REBOOT = "reboot";
     /** The commands that require an existing disk. */
-    private static final Set<String> ON_DISKS = Set.of("snapshot", "clone", "revert", "migrate");
+    private static final Set<String> NEED_DISK = Set.of("snapshot", "clone", "revert", "migrate");
 
     private VmDecider() {}
 
@@ -45,12 +45,12 @@ final class VmDecider {
                         ? Decision.accept(new VmEvent.Created(vm))
                         : Decision.refuse(ErrorCode.NOT_FOUND, "the VM does not exist");
             case Live live -> decide(live, command);
-            case VmState.Deleting deleting -> ending(command, deleting.runEpoch());
-            case VmState.Gone() -> ending(command, 0);
+            case VmState.Deleting deleting -> decideWhenDeleted(command, deleting.runEpoch());
+            case VmState.Gone() -> decideWhenDeleted(command, 0);
         };
     }
 
-    private static Decision<VmEvent> ending(VmCommand command, int runEpoch) {
+    private static Decision<VmEvent> decideWhenDeleted(VmCommand command, int runEpoch) {
         return switch (command) {
             case VmCommand.Report(int epoch, VmStatus status, var reason, var detail, var code) ->
                 status == VmStatus.DELETED && runEpoch > 0 ? gone(reason) : Decision.unchanged();
@@ -78,15 +78,15 @@ final class VmDecider {
     }
 
     private static Decision<VmEvent> decide(Live live, VmCommand command) {
-        Decision<VmEvent> decision = ifFree(live, command);
+        Decision<VmEvent> decision = decideWhenIdle(live, command);
         VmOperation operation = live.operation();
-        return operation != null && !decision.equals(Decision.unchanged()) && disturbs(operation, command, decision)
+        return operation != null && !decision.equals(Decision.unchanged()) && conflicts(operation, command, decision)
                 ? busy(operation)
                 : decision;
     }
 
     /** Whether the command conflicts with the running operation. */
-    private static boolean disturbs(VmOperation operation, VmCommand command, Decision<VmEvent> decision) {
+    private static boolean conflicts(VmOperation operation, VmCommand command, Decision<VmEvent> decision) {
         return switch (command) {
             case VmCommand.Place place -> false;
             case VmCommand.Wait waiting -> false;
@@ -122,11 +122,12 @@ final class VmDecider {
                         "operation_id", operation.id(), "kind", operation.kind().word())));
     }
 
-    private static Decision<VmEvent> ifFree(Live live, VmCommand command) {
+    private static Decision<VmEvent> decideWhenIdle(Live live, VmCommand command) {
         return switch (command) {
             case VmCommand.Create create -> Decision.refuse(ErrorCode.INVALID_STATE, "the VM already exists");
             case VmCommand.Update(VmEvent.Updated wanted) -> update(live, wanted);
-            case VmCommand.Copy(VmPlace place, VmOperation operation, boolean start) -> copy(place, operation, start);
+            case VmCommand.Copy(VmLocation place, VmOperation operation, boolean start) ->
+                copy(place, operation, start);
             case VmCommand.Begin(VmOperation operation, String note) -> begin(live, operation, note);
             case VmCommand.End(VmEvent.OperationEnded how) -> end(live, how);
             case VmCommand.Free free -> Decision.unchanged();
@@ -136,13 +137,13 @@ final class VmDecider {
             case VmCommand.Stop(Integer grace) -> stop(live, grace == null ? STOP_GRACE_SECONDS : grace);
             case VmCommand.Reboot() ->
                 switch (live.status()) {
-                    case RUNNING, PAUSED -> again(live);
+                    case RUNNING, PAUSED -> restart(live);
                     default -> refused(live, REBOOT);
                 };
             case VmCommand.Pause() -> pause(live);
             case VmCommand.Resume() -> resume(live);
             case VmCommand.Delete(boolean forced) -> delete(live, forced);
-            case VmCommand.Place(VmPlace place) ->
+            case VmCommand.Place(VmLocation place) ->
                 live.status() == VmStatus.SCHEDULING
                         ? Decision.accept(new VmEvent.Placed(place, live.runEpoch() + 1, START))
                         : Decision.unchanged();
@@ -166,7 +167,7 @@ final class VmDecider {
     }
 
     /** A copied VM is placed when it is created, before its first run. */
-    private static Decision<VmEvent> copy(VmPlace place, VmOperation operation, boolean start) {
+    private static Decision<VmEvent> copy(VmLocation place, VmOperation operation, boolean start) {
         List<VmEvent> events = new ArrayList<>(List.of(new VmEvent.Placed(place, 1, COPY)));
         if (start) {
             events.add(new VmEvent.DesiredStateSet(VmDesired.RUNNING, null));
@@ -195,10 +196,10 @@ final class VmDecider {
             return Decision.unchanged();
         }
         List<VmEvent> events = new ArrayList<>(List.of(how));
-        VmPlace old = live.place();
+        VmLocation old = live.place();
         if (live.operation().nodeId() != null && old != null && how.succeeded()) {
-            VmPlace place =
-                    new VmPlace(live.operation().nodeId(), old.driver(), old.overlayIpv6(), old.overheadBytes());
+            VmLocation place =
+                    new VmLocation(live.operation().nodeId(), old.driver(), old.overlayIpv6(), old.overheadBytes());
             events.add(new VmEvent.Placed(place, live.runEpoch(), MIGRATE, old.nodeId()));
         }
         if (live.status() == VmStatus.CREATING) {
@@ -235,7 +236,7 @@ final class VmDecider {
         return live.status().commands().stream()
                 .filter(command -> live.vm().isTemplate()
                         ? List.of("update", "delete").contains(command)
-                        : live.place() != null || !ON_DISKS.contains(command))
+                        : live.place() != null || !NEED_DISK.contains(command))
                 .toList();
     }
 
@@ -247,14 +248,14 @@ final class VmDecider {
             case STOPPED -> Decision.accept(new VmEvent.DesiredStateSet(VmDesired.RUNNING, null));
             case SCHEDULING, STARTING, RUNNING ->
                 live.desired() == VmDesired.RUNNING ? Decision.unchanged() : refused(live, START);
-            case ERROR -> isLost(live) ? refused(live, START) : again(live);
+            case ERROR -> isLost(live) ? refused(live, START) : restart(live);
             case CREATING, PAUSED, STOPPING, DELETING, DELETED -> refused(live, START);
         };
     }
 
     /** Starts a new run on the same node, reusing the memory reserved there. */
-    private static Decision<VmEvent> again(Live live) {
-        VmPlace place = Objects.requireNonNull(live.place());
+    private static Decision<VmEvent> restart(Live live) {
+        VmLocation place = Objects.requireNonNull(live.place());
         List<VmEvent> events = new ArrayList<>();
         if (live.desired() != VmDesired.RUNNING) {
             events.add(new VmEvent.DesiredStateSet(VmDesired.RUNNING, null));
@@ -353,12 +354,12 @@ final class VmDecider {
                     case STARTING, RUNNING, PAUSED -> true;
                     default -> false;
                 };
-        boolean news = live.status() != report.status() || !Objects.equals(live.reasonCode(), report.reasonCode());
-        boolean sayable = switch (report.status()) {
+        boolean isChange = live.status() != report.status() || !Objects.equals(live.reasonCode(), report.reasonCode());
+        boolean reportable = switch (report.status()) {
             case STARTING, RUNNING, PAUSED, STOPPING, STOPPED, ERROR -> true;
             case CREATING, SCHEDULING, DELETING, DELETED -> false;
         };
-        return runs && !late && news && sayable && report.runEpoch() == live.runEpoch()
+        return runs && !late && isChange && reportable && report.runEpoch() == live.runEpoch()
                 ? Decision.accept(new VmEvent.StatusChanged(
                         report.status(), report.runEpoch(), report.reasonCode(), report.detail(), report.exitCode()))
                 : Decision.unchanged();
@@ -383,7 +384,7 @@ final class VmDecider {
             case VmEvent.DiskFreed freed -> live;
             case VmEvent.DesiredStateSet(VmDesired desired, Integer grace) ->
                 live.want(desired, grace == null ? STOP_GRACE_SECONDS : grace, next(live.status(), desired));
-            case VmEvent.Placed(VmPlace place, int runEpoch, String reason, String left) ->
+            case VmEvent.Placed(VmLocation place, int runEpoch, String reason, String left) ->
                 live.begin(
                         place,
                         runEpoch,

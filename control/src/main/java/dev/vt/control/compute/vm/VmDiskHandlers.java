@@ -149,10 +149,10 @@ final class VmDiskHandlers {
      *
      * @param wanted null for the newest
      */
-    private String made(Vm vm, @Nullable String wanted) {
+    private String completeSnapshot(Vm vm, @Nullable String wanted) {
         Optional<VmSnapshot> found = wanted == null
                 ? operations.newestSnapshot(vm.id())
-                : operations.snapshot(vm.id(), wanted).filter(VmSnapshot::isMade);
+                : operations.snapshot(vm.id(), wanted).filter(VmSnapshot::isComplete);
         return found.map(snapshot -> snapshot.row().id())
                 .orElseThrow(() -> new ProblemException(Problem.of(
                                 ErrorCode.NOT_FOUND,
@@ -166,7 +166,7 @@ final class VmDiskHandlers {
                 call,
                 draft -> {
                     Vm vm = vms.find(call);
-                    String snapshot = made(vm, wanted);
+                    String snapshot = completeSnapshot(vm, wanted);
                     String operation = draft.newId("op");
                     draft.target(vm.key(), vm.row().resourceVersion())
                             .id("vm", vm.id())
@@ -194,7 +194,7 @@ final class VmDiskHandlers {
                     Vm vm = vms.find(call);
                     String id = draft.newId("vm");
                     String operation = draft.newId("op");
-                    String snapshot = body.snapshotId() == null ? null : made(vm, body.snapshotId());
+                    String snapshot = body.snapshotId() == null ? null : completeSnapshot(vm, body.snapshotId());
                     draft.target(vm.key(), vm.row().resourceVersion())
                             .id("vm", id)
                             .id("operation", operation)
@@ -203,15 +203,16 @@ final class VmDiskHandlers {
                     VmOperation wanted = VmOperation.clone(operation, snapshot, id);
                     VmState after = Vm.decide(draft, vm.id(), vm.state(), new VmCommand.Begin(wanted, null));
                     if (!after.equals(vm.state())) {
-                        VmDefinition made = vm.definition().copied(Objects.requireNonNull(body.name()), vm.id(), false);
+                        VmDefinition definition =
+                                vm.definition().copied(Objects.requireNonNull(body.name()), vm.id(), false);
                         copies.add(
                                 draft,
                                 id,
-                                made,
+                                definition,
                                 vm,
                                 VmOperation.create(operation, vm.id()),
                                 Boolean.TRUE.equals(body.start()));
-                        draft.change(Change.create("vm", id, made.name()));
+                        draft.change(Change.create("vm", id, definition.name()));
                         Audit.allowed(draft, call, "vms.clone", id);
                     }
                 },
@@ -230,7 +231,7 @@ final class VmDiskHandlers {
                     draft.target(vm.key(), vm.row().resourceVersion())
                             .id("vm", vm.id())
                             .resource(vm.id());
-                    VmPlace place = vm.place();
+                    VmLocation place = vm.place();
                     if (place != null && place.nodeId().equals(nodeId)) {
                         return;
                     }
@@ -258,7 +259,7 @@ final class VmDiskHandlers {
         if (operations.newestSnapshot(vm.id()).isPresent()) {
             draft.refuse(Problem.of(ErrorCode.IN_USE, "a VM with snapshots cannot be migrated")
                     .withHint("delete them: vt vms snapshots " + vm.name()));
-        } else if (operations.isComing(vm.id(), nodeId).isPresent()) {
+        } else if (operations.isIncoming(vm.id(), nodeId).isPresent()) {
             draft.refuse(
                     Problem.of(ErrorCode.IN_USE, "the target node has not yet freed its previous copy of the VM's disk")
                             .withHint("try again in a moment"));

@@ -69,14 +69,14 @@ sealed interface VmEvent {
      */
     @EventType(PLACED)
     record Placed(
-            @JsonUnwrapped VmPlace place,
+            @JsonUnwrapped VmLocation place,
             @Range(min = 1) int runEpoch,
             @OneOf({"start", "reboot", "copy", "migrate"}) String reasonCode,
 
             @JsonInclude(NON_EMPTY) @Ref("id") @Text(min = 4, max = 64) @Nullable
             String leftNodeId)
             implements VmEvent {
-        Placed(VmPlace place, int runEpoch, String reasonCode) {
+        Placed(VmLocation place, int runEpoch, String reasonCode) {
             this(place, runEpoch, reasonCode, null);
         }
     }

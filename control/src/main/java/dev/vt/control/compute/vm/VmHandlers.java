@@ -139,7 +139,7 @@ final class VmHandlers {
     private Reply create(Call call) {
         Body body = call.body(Body.class);
         if (body.templateId() != null) {
-            return createOf(call, body, body.templateId());
+            return createFromTemplate(call, body, body.templateId());
         }
         Resources resources =
                 body.resources() == null ? DEFAULT : body.resources().or(DEFAULT);
@@ -185,9 +185,9 @@ final class VmHandlers {
                 draft -> {
                     String id = draft.newId("vm");
                     draft.expect(Vm.key(id), 0).id("vm", id).resource(id).created();
-                    VmState made = Vm.decide(draft, id, new VmState.Absent(), new VmCommand.Create(definition));
+                    VmState created = Vm.decide(draft, id, new VmState.Absent(), new VmCommand.Create(definition));
                     if (Boolean.TRUE.equals(body.start())) {
-                        Vm.decide(draft, id, made, new VmCommand.Start());
+                        Vm.decide(draft, id, created, new VmCommand.Start());
                         draft.waitFor("vm", id);
                     }
                     VmChanges.claimName(draft, id, definition.name(), false);
@@ -198,7 +198,7 @@ final class VmHandlers {
     }
 
     /** Creates a VM from a template's disk. Settings in the request override the template's. */
-    private Reply createOf(Call call, Body body, String templateId) {
+    private Reply createFromTemplate(Call call, Body body, String templateId) {
         Checks given = new Checks().name("/name", body.name());
         if (body.image() != null || body.driver() != null || body.firmware() != null) {
             given.error(
@@ -215,7 +215,7 @@ final class VmHandlers {
                             .filter(vm -> vm.definition().isTemplate() && vm.status() == VmStatus.STOPPED)
                             .orElseThrow(() -> new ProblemException(Problem.of(
                                     ErrorCode.NOT_FOUND, "the template does not exist or is not available yet")));
-                    VmDefinition definition = madeOf(template, body);
+                    VmDefinition definition = fromTemplate(template, body);
                     String id = draft.newId("vm");
                     String operation = draft.newId("op");
                     draft.expect(template.key(), template.row().resourceVersion())
@@ -231,7 +231,7 @@ final class VmHandlers {
                 changes::read);
     }
 
-    private static VmDefinition madeOf(Vm template, Body body) {
+    private static VmDefinition fromTemplate(Vm template, Body body) {
         VmDefinition source = template.definition();
         Resources resources =
                 body.resources() == null ? source.resources() : body.resources().or(source.resources());

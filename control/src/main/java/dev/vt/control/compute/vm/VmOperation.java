@@ -56,7 +56,7 @@ public record VmOperation(
      * Whether the node runs the operation as part of this VM's plan. A clone runs on its source VM, whose guest is
      * paused for the copy.
      */
-    boolean isWorkOfThisVm() {
+    boolean runsOnThisVm() {
         return sourceId == null || sourceId.startsWith(TEMPLATE + "_");
     }
 

@@ -58,26 +58,26 @@ final class VmOperationProjection implements Projection {
           PRIMARY KEY (vm_id, node_id)
         )\
         """;
-    private static final String IS_ELSEWHERE = """
+    private static final String UPSERT_DISK_COPY = """
         INSERT INTO vm_disks_elsewhere (vm_id, node_id, incoming, last_event_id) VALUES (:vm, :node, :incoming, :event)
         ON CONFLICT (vm_id, node_id) DO UPDATE SET incoming = :incoming, last_event_id = :event\
         """;
-    private static final String NOT_ELSEWHERE =
+    private static final String DELETE_DISK_COPY =
             "DELETE FROM vm_disks_elsewhere WHERE vm_id = :vm AND node_id = :node AND last_event_id <= :event";
-    private static final String NOT_COMING =
+    private static final String CANCEL_INCOMING =
             "UPDATE vm_disks_elsewhere SET incoming = FALSE, last_event_id = :event WHERE vm_id = :vm AND incoming";
 
-    private static final String MADE = """
+    private static final String SNAPSHOT_SUCCEEDED = """
         UPDATE vm_snapshots SET status = 'succeeded', size_bytes = :size, consistency = :consistency, updated_at = :at,
           resource_version = :version, last_event_id = :event
         WHERE operation_id = :operation AND last_event_id < :event\
         """;
-    private static final String NOT_MADE = """
+    private static final String SNAPSHOT_FAILED = """
         UPDATE vm_snapshots SET status = 'failed', deleted_at = :at, updated_at = :at, resource_version = :version,
           last_event_id = :event
         WHERE operation_id = :operation AND last_event_id < :event\
         """;
-    private static final String GONE_WITH_ITS_VM = """
+    private static final String DELETE_SNAPSHOTS_OF_VM = """
         UPDATE vm_snapshots SET deleted_at = :at, updated_at = :at, resource_version = :version, last_event_id = :event
         WHERE vm_id = :vm AND deleted_at IS NULL AND last_event_id < :event\
         """;
@@ -126,19 +126,20 @@ final class VmOperationProjection implements Projection {
             case VmEvent.SnapshotDeleted(String snapshotId) ->
                 SNAPSHOTS.update(tx, event, snapshotId, Map.of("deleted_at", event.occurredAt()));
             case VmEvent.Deleted() ->
-                write(event, tx, GONE_WITH_ITS_VM)
+                write(event, tx, DELETE_SNAPSHOTS_OF_VM)
                         .bind("vm", event.aggregate().id())
                         .add();
             case VmEvent.Placed placed -> {
                 if (placed.leftNodeId() != null) {
-                    elsewhere(event, tx, NOT_ELSEWHERE, placed.place().nodeId()).add();
-                    elsewhere(event, tx, IS_ELSEWHERE, placed.leftNodeId())
+                    elsewhere(event, tx, DELETE_DISK_COPY, placed.place().nodeId())
+                            .add();
+                    elsewhere(event, tx, UPSERT_DISK_COPY, placed.leftNodeId())
                             .bind("incoming", false)
                             .add();
                 }
             }
             case VmEvent.DiskFreed(String nodeId) ->
-                elsewhere(event, tx, NOT_ELSEWHERE, nodeId).add();
+                elsewhere(event, tx, DELETE_DISK_COPY, nodeId).add();
             default -> throw new IllegalStateException("not handled: " + event.type());
         }
     }
@@ -153,7 +154,7 @@ final class VmOperationProjection implements Projection {
         row.put("target_id", operation.targetId());
         row.put("node_id", operation.nodeId());
         if (operation.nodeId() != null) {
-            elsewhere(event, tx, IS_ELSEWHERE, operation.nodeId())
+            elsewhere(event, tx, UPSERT_DISK_COPY, operation.nodeId())
                     .bind("incoming", true)
                     .add();
         }
@@ -178,15 +179,17 @@ final class VmOperationProjection implements Projection {
         row.put("detail", ended.detail());
         OPERATIONS.update(tx, event, ended.operationId(), row);
         if (ended.succeeded()) {
-            write(event, tx, MADE)
+            write(event, tx, SNAPSHOT_SUCCEEDED)
                     .bind("operation", ended.operationId())
                     .bind("size", ended.sizeBytes())
                     .bind("consistency", ended.consistency())
                     .add();
         } else {
-            write(event, tx, NOT_MADE).bind("operation", ended.operationId()).add();
+            write(event, tx, SNAPSHOT_FAILED)
+                    .bind("operation", ended.operationId())
+                    .add();
             ViewWrites.of(tx)
-                    .update(NOT_COMING)
+                    .update(CANCEL_INCOMING)
                     .bind("vm", event.aggregate().id())
                     .bind("event", event.eventId())
                     .add();

@@ -135,7 +135,7 @@ public final class VmOperations {
      * Returns the state of a disk copy on a node other than the VM's own: true if it is being received, false if the
      * node must free it, empty if there is none.
      */
-    Optional<Boolean> isComing(String vmId, String nodeId) {
+    Optional<Boolean> isIncoming(String vmId, String nodeId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT incoming FROM vm_disks_elsewhere WHERE vm_id = :vm AND node_id = :node")
                 .bind("vm", vmId)
@@ -147,7 +147,7 @@ public final class VmOperations {
     /**
      * Returns the VMs of other nodes that have a disk copy on this node, each with whether the copy is being received.
      */
-    static Map<Vm, Boolean> passing(Handle handle, String nodeId) {
+    static Map<Vm, Boolean> foreign(Handle handle, String nodeId) {
         Map<Vm, Boolean> out = new LinkedHashMap<>();
         handle.createQuery("""
             SELECT vms.*, vm_disks_elsewhere.incoming FROM vm_disks_elsewhere JOIN vms ON vms.id = vm_disks_elsewhere.vm_id
@@ -160,7 +160,7 @@ public final class VmOperations {
     }
 
     /** Returns the VMs that are being created from a template. */
-    List<String> madeOf(String templateId) {
+    List<String> creatingFrom(String templateId) {
         return state.read(handle -> handle.createQuery(
                         "SELECT vm_id FROM operations WHERE status = 'running' AND source_id = :id ORDER BY vm_id")
                 .bind("id", templateId)
@@ -188,7 +188,7 @@ public final class VmOperations {
     }
 
     /** Returns the ids of the snapshots that a node stores or is creating, by VM. */
-    static Map<String, List<String>> kept(Handle handle, String nodeId) {
+    static Map<String, List<String>> snapshotIds(Handle handle, String nodeId) {
         Map<String, List<String>> out = new HashMap<>();
         handle.createQuery("""
             SELECT vm_snapshots.vm_id, vm_snapshots.id FROM vm_snapshots JOIN vms ON vms.id = vm_snapshots.vm_id

@@ -39,14 +39,14 @@ public final class VmPlans {
      */
     public static List<PlannedVm> of(Handle handle, String nodeId, Map<String, List<WorkloadSpec.Joined>> joined) {
         List<Vm> vms = Vms.on(handle, nodeId);
-        Map<Vm, Boolean> passing = VmOperations.passing(handle, nodeId);
-        if (vms.isEmpty() && passing.isEmpty()) {
+        Map<Vm, Boolean> foreign = VmOperations.foreign(handle, nodeId);
+        if (vms.isEmpty() && foreign.isEmpty()) {
             return List.of();
         }
         String arch = Nodes.find(handle, nodeId)
                 .map(node -> node.inventoryJson().path("arch").asText(""))
                 .orElse("");
-        Map<String, List<String>> snapshots = VmOperations.kept(handle, nodeId);
+        Map<String, List<String>> snapshots = VmOperations.snapshotIds(handle, nodeId);
         return Stream.concat(
                         vms.stream()
                                 .map(vm -> planned(
@@ -54,8 +54,8 @@ public final class VmPlans {
                                         arch,
                                         snapshots.getOrDefault(vm.id(), List.of()),
                                         joined.getOrDefault(vm.id(), List.of()))),
-                        passing.entrySet().stream()
-                                .map(each -> passing(
+                        foreign.entrySet().stream()
+                                .map(each -> foreign(
                                         each.getKey(),
                                         each.getValue(),
                                         arch,
@@ -65,7 +65,7 @@ public final class VmPlans {
     }
 
     /** Plans a VM that is on another node: receive its disk if it is migrating here, else delete the local copy. */
-    private static PlannedVm passing(Vm vm, boolean incoming, String arch, List<WorkloadSpec.Joined> joined) {
+    private static PlannedVm foreign(Vm vm, boolean incoming, String arch, List<WorkloadSpec.Joined> joined) {
         VmOperation operation = vm.operation();
         PlannedVm.Operation receives = incoming && operation != null
                 ? new PlannedVm.Operation(operation.id(), PlannedVm.Operation.Kind.RECEIVE, null, null, null)
@@ -89,7 +89,7 @@ public final class VmPlans {
                 vm.runEpoch(),
                 vm.generation(),
                 desired,
-                vm.diskMade(),
+                vm.diskExists(),
                 vm.stopGraceSeconds(),
                 snapshots,
                 operation(vm.operation()),
@@ -99,7 +99,7 @@ public final class VmPlans {
     }
 
     private static PlannedVm.@Nullable Operation operation(@Nullable VmOperation operation) {
-        return operation == null || !operation.isWorkOfThisVm()
+        return operation == null || !operation.runsOnThisVm()
                 ? null
                 : new PlannedVm.Operation(
                         operation.id(),
@@ -137,7 +137,7 @@ public final class VmPlans {
 
     private static WorkloadSpec spec(Vm vm, String arch, List<WorkloadSpec.Joined> joined, String hash) {
         VmDefinition definition = vm.definition();
-        VmPlace place = Objects.requireNonNull(vm.place());
+        VmLocation place = Objects.requireNonNull(vm.place());
         String resolver = Subnet.of(Ipv6Prefix.parse(place.overlayIpv6())).resolver();
         return new WorkloadSpec(
                 "v1",

@@ -162,7 +162,7 @@ final class VmProjection implements Projection {
         row.put("template", vm.isTemplate());
     }
 
-    private static void place(Map<String, @Nullable Object> row, VmPlace place) {
+    private static void place(Map<String, @Nullable Object> row, VmLocation place) {
         row.put("node_id", place.nodeId());
         row.put("driver", place.driver());
         row.put("overlay_ipv6", place.overlayIpv6());

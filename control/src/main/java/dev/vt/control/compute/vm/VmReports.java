@@ -35,33 +35,33 @@ public final class VmReports implements Sources.VmIntake {
 
     /** As for instances, a follower leaves a first report to the leader and forwards a repeated one. */
     @Override
-    public Taken report(String nodeId, VmStatus said, boolean again) {
-        Optional<VmCommand.Report> report = dev.vt.control.compute.vm.VmStatus.of(said.getStatus())
+    public Taken report(String nodeId, VmStatus reported, boolean again) {
+        Optional<VmCommand.Report> report = dev.vt.control.compute.vm.VmStatus.of(reported.getStatus())
                 .map(status -> new VmCommand.Report(
-                        said.getRunEpoch(),
+                        reported.getRunEpoch(),
                         status,
-                        text(said.getReasonCode()),
-                        text(said.getDetail()),
-                        said.hasExitCode() ? said.getExitCode() : null));
+                        text(reported.getReasonCode()),
+                        text(reported.getDetail()),
+                        reported.hasExitCode() ? reported.getExitCode() : null));
         if (report.isEmpty()) {
             // Acknowledge it: resending would not help.
-            log.warn("node reported an unknown vm status node={} vm={}", nodeId, said.getVmId());
+            log.warn("node reported an unknown vm status node={} vm={}", nodeId, reported.getVmId());
             return Taken.YES;
         }
         boolean leader = leads.getAsBoolean();
         if (!leader && !again) {
-            return isKnown(nodeId, said.getVmId(), report.get()) ? Taken.YES : Taken.LATER;
+            return isKnown(nodeId, reported.getVmId(), report.get()) ? Taken.YES : Taken.LATER;
         }
-        return switch (append(nodeId, said.getVmId(), report.get())) {
+        return switch (append(nodeId, reported.getVmId(), report.get())) {
             case SystemMutations.Outcome.Applied applied -> {
-                log.info("vm reported vm={} node={} status={}", said.getVmId(), nodeId, said.getStatus());
+                log.info("vm reported vm={} node={} status={}", reported.getVmId(), nodeId, reported.getStatus());
                 yield Taken.YES;
             }
             case SystemMutations.Outcome.Unchanged unchanged -> Taken.YES;
             case SystemMutations.Outcome.Refused(Problem problem) -> {
                 log.warn(
                         "vm report not stored vm={} node={} code={}",
-                        said.getVmId(),
+                        reported.getVmId(),
                         nodeId,
                         problem.code().code());
                 yield leader ? Taken.FAILED : Taken.LATER;
@@ -70,18 +70,18 @@ public final class VmReports implements Sources.VmIntake {
     }
 
     /** Records the result of an operation. Ignores reports from nodes that are not responsible for it. */
-    public Taken operation(String nodeId, JobStatus said, boolean again) {
+    public Taken operation(String nodeId, JobStatus reported, boolean again) {
         if (!leads.getAsBoolean() && !again) {
             return Taken.LATER;
         }
-        boolean succeeded = said.getStatus().equals("succeeded");
-        String reason = text(said.getReasonCode());
+        boolean succeeded = reported.getStatus().equals("succeeded");
+        String reason = text(reported.getReasonCode());
         VmEvent.OperationEnded how = new VmEvent.OperationEnded(
-                said.getJobId(),
+                reported.getJobId(),
                 succeeded ? null : reason == null ? "driver_error" : reason.substring(0, Math.min(64, reason.length())),
-                text(said.getDetail()),
-                Math.max(0, said.getSizeBytes()),
-                said.getConsistency().matches("application|crash") ? said.getConsistency() : null);
+                text(reported.getDetail()),
+                Math.max(0, reported.getSizeBytes()),
+                reported.getConsistency().matches("application|crash") ? reported.getConsistency() : null);
         return switch (mutations.run(new Actor("node", nodeId), draft -> {
             if (operations.busyWith(how.operationId()).stream().anyMatch(vm -> mayEnd(vm, nodeId, succeeded))) {
                 operations.end(draft, how);
@@ -108,7 +108,7 @@ public final class VmReports implements Sources.VmIntake {
     }
 
     private boolean isKnown(String nodeId, String vmId, VmCommand.Report report) {
-        return !hasLeft(vmId, nodeId)
+        return !mustFreeDisk(vmId, nodeId)
                 && vms.find(vmId)
                         .filter(vm -> isOn(vm, nodeId))
                         .filter(vm -> VmDecider.decide(vm.state(), report).equals(Decision.unchanged()))
@@ -117,7 +117,7 @@ public final class VmReports implements Sources.VmIntake {
 
     private SystemMutations.Outcome append(String nodeId, String vmId, VmCommand.Report report) {
         return mutations.run(new Actor("node", nodeId), draft -> {
-            if (report.status() == dev.vt.control.compute.vm.VmStatus.DELETED && hasLeft(vmId, nodeId)) {
+            if (report.status() == dev.vt.control.compute.vm.VmStatus.DELETED && mustFreeDisk(vmId, nodeId)) {
                 vms.find(vmId).ifPresent(vm -> {
                     draft.expect(vm.key(), vm.row().resourceVersion());
                     Vm.decide(draft, vm.id(), vm.state(), new VmCommand.Free(nodeId));
@@ -128,8 +128,9 @@ public final class VmReports implements Sources.VmIntake {
             Optional<Vm> known = vms.find(vmId).filter(vm -> isOn(vm, nodeId));
             known.ifPresent(vm -> {
                 draft.expect(vm.key(), vm.row().resourceVersion());
-                boolean news = draft.decided(VmDecider.decide(vm.state(), report), event -> Vm.encode(vm.id(), event));
-                if (news && report.status() == dev.vt.control.compute.vm.VmStatus.DELETED) {
+                boolean isChange =
+                        draft.decided(VmDecider.decide(vm.state(), report), event -> Vm.encode(vm.id(), event));
+                if (isChange && report.status() == dev.vt.control.compute.vm.VmStatus.DELETED) {
                     draft.require(new Precondition.ReleaseAll(vm.key()));
                 }
             });
@@ -137,21 +138,23 @@ public final class VmReports implements Sources.VmIntake {
     }
 
     /** Whether the node must free its copy of the disk of a VM that is on another node. */
-    private boolean hasLeft(String vmId, String nodeId) {
-        return operations.isComing(vmId, nodeId).filter(coming -> !coming).isPresent();
+    private boolean mustFreeDisk(String vmId, String nodeId) {
+        return operations.isIncoming(vmId, nodeId).filter(coming -> !coming).isPresent();
     }
 
     /** The VM's own node reports the result, except that only the target node can report a successful migration. */
     private static boolean mayEnd(Vm vm, String nodeId, boolean succeeded) {
-        String goesTo = vm.operation() == null ? null : vm.operation().nodeId();
-        return goesTo == null ? isOn(vm, nodeId) : goesTo.equals(nodeId) || !succeeded && isOn(vm, nodeId);
+        String targetNodeId = vm.operation() == null ? null : vm.operation().nodeId();
+        return targetNodeId == null ? isOn(vm, nodeId) : targetNodeId.equals(nodeId) || !succeeded && isOn(vm, nodeId);
     }
 
     private static boolean isOn(Vm vm, String nodeId) {
         return vm.place() != null && vm.place().nodeId().equals(nodeId);
     }
 
-    private static @Nullable String text(String said) {
-        return said.isEmpty() ? null : said.length() > MAX_DETAIL ? said.substring(0, MAX_DETAIL) : said;
+    private static @Nullable String text(String reported) {
+        return reported.isEmpty()
+                ? null
+                : reported.length() > MAX_DETAIL ? reported.substring(0, MAX_DETAIL) : reported;
     }
 }

@@ -89,7 +89,7 @@ final class VmScheduler implements Reconciler {
     }
 
     private static VmPlacements.Wanted wanted(Vm vm) {
-        VmPlace place = vm.place();
+        VmLocation place = vm.place();
         Resources all = vm.definition().resources();
         return new VmPlacements.Wanted(
                 vm.id(),
@@ -113,7 +113,7 @@ final class VmScheduler implements Reconciler {
                 case Placement.Blocked(String reason, String detail) ->
                     decide(draft, vm, new VmCommand.Wait(reason, detail));
                 case Placement.Placed placed -> {
-                    VmPlace home = vm.place();
+                    VmLocation home = vm.place();
                     String address = home == null ? placed.address() : home.overlayIpv6();
                     draft.require(new Precondition.Capacity(
                                     placed.nodeId(), placed.reserved().memoryBytes()))
@@ -125,7 +125,7 @@ final class VmScheduler implements Reconciler {
                             draft,
                             vm,
                             new VmCommand.Place(
-                                    new VmPlace(placed.nodeId(), placed.driver(), address, placed.overheadBytes())));
+                                    new VmLocation(placed.nodeId(), placed.driver(), address, placed.overheadBytes())));
                 }
             }
         });

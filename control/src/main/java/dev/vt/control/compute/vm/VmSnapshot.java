@@ -30,7 +30,7 @@ record VmSnapshot(
                 row.getString("consistency"));
     }
 
-    boolean isMade() {
+    boolean isComplete() {
         return status.equals(VmOperationProjection.SUCCEEDED) && !row.deleted();
     }
 

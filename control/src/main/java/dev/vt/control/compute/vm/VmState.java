@@ -20,7 +20,7 @@ sealed interface VmState {
             VmStatus status,
             @Nullable String reasonCode,
             int runEpoch,
-            @Nullable VmPlace place,
+            @Nullable VmLocation place,
             @Nullable VmOperation operation)
             implements VmState {
         Live define(VmDefinition next) {
@@ -31,7 +31,7 @@ sealed interface VmState {
             return new Live(vm, next, grace, nextStatus, null, runEpoch, place, operation);
         }
 
-        Live begin(VmPlace where, int epoch, VmStatus nextStatus) {
+        Live begin(VmLocation where, int epoch, VmStatus nextStatus) {
             return new Live(vm, desired, stopGraceSeconds, nextStatus, null, epoch, where, operation);
         }
 
@@ -47,7 +47,7 @@ sealed interface VmState {
     }
 
     /** The VM is deleted, and its node has yet to free the disk. */
-    record Deleting(VmDefinition vm, int runEpoch, VmPlace place) implements VmState {}
+    record Deleting(VmDefinition vm, int runEpoch, VmLocation place) implements VmState {}
 
     record Gone() implements VmState {}
 }

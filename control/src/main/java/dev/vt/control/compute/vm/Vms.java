@@ -74,7 +74,7 @@ public final class Vms {
      * Returns the VMs that this node must be able to reach, sorted by id: all VMs with an address if the node has one
      * of them, else none.
      */
-    public static List<Member> beside(Handle handle, String nodeId) {
+    public static List<Member> reachableFrom(Handle handle, String nodeId) {
         return handle.createQuery("""
             SELECT id, name, overlay_ipv6, status = 'running', node_id FROM vms
             WHERE node_id IS NOT NULL AND deleted_at IS NULL AND NOT template

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class VmsOfNode implements NodeWorkloads {
     /** Leaves space in the batch for the other events of the deletion. */
-    private static final int MOST = 40;
+    private static final int MAX_VMS = 40;
 
     private final StateReader state;
 
@@ -24,11 +24,11 @@ public final class VmsOfNode implements NodeWorkloads {
 
     @Override
     public List<String> on(Draft draft, String nodeId) {
-        return there(nodeId).stream().map(Vm::id).toList();
+        return notLost(nodeId).stream().map(Vm::id).toList();
     }
 
     /** Omits VMs that are already marked lost. */
-    private List<Vm> there(String nodeId) {
+    private List<Vm> notLost(String nodeId) {
         return state.read(handle -> Vms.on(handle, nodeId)).stream()
                 .filter(vm -> !VmDecider.NODE_DELETED.equals(vm.reasonCode()))
                 .toList();
@@ -36,9 +36,9 @@ public final class VmsOfNode implements NodeWorkloads {
 
     @Override
     public void lose(Draft draft, String nodeId) {
-        List<Vm> lost = there(nodeId);
-        if (lost.size() > MOST) {
-            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MOST + " VMs")
+        List<Vm> lost = notLost(nodeId);
+        if (lost.size() > MAX_VMS) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MAX_VMS + " VMs")
                     .withHint("delete unneeded VMs first: vt vms delete"));
             return;
         }

@@ -35,10 +35,10 @@ record NetworkDefinition(
         NODE(9000),
         CLUSTER(MTU);
 
-        private final int mostMtu;
+        private final int maxMtu;
 
-        Span(int mostMtu) {
-            this.mostMtu = mostMtu;
+        Span(int maxMtu) {
+            this.maxMtu = maxMtu;
         }
 
         String word() {
@@ -70,10 +70,10 @@ record NetworkDefinition(
         this(name, vni, cidr6, cidr4, MTU, Span.CLUSTER, Gateway.NONE);
     }
 
-    private static final int LONGEST_V6 = 120;
-    private static final int SHORTEST_V6 = 48;
-    private static final int LONGEST_V4 = 29;
-    private static final List<Ipv6Prefix> TAKEN = List.of(
+    private static final int MAX_PREFIX_V6 = 120;
+    private static final int MIN_PREFIX_V6 = 48;
+    private static final int MAX_PREFIX_V4 = 29;
+    private static final List<Ipv6Prefix> RESERVED = List.of(
             Ipv6Prefix.parse("::/8"),
             Ipv6Prefix.parse("64:ff9b::/32"),
             Ipv6Prefix.parse("fe80::/10"),
@@ -97,21 +97,21 @@ record NetworkDefinition(
      * @param cluster the cluster's overlay prefix, which the network must not overlap
      */
     Optional<Problem> problem(Ipv6Prefix cluster) {
-        if (mtu < MIN_MTU || mtu > span.mostMtu) {
-            return invalid("mtu must be from " + MIN_MTU + " to " + span.mostMtu + " in a network that spans the "
+        if (mtu < MIN_MTU || mtu > span.maxMtu) {
+            return invalid("mtu must be from " + MIN_MTU + " to " + span.maxMtu + " in a network that spans the "
                     + span.word());
         }
-        if (cidr6.length() < SHORTEST_V6 || cidr6.length() > LONGEST_V6) {
-            return invalid("cidr6 must be a prefix of /" + SHORTEST_V6 + " to /" + LONGEST_V6);
+        if (cidr6.length() < MIN_PREFIX_V6 || cidr6.length() > MAX_PREFIX_V6) {
+            return invalid("cidr6 must be a prefix of /" + MIN_PREFIX_V6 + " to /" + MAX_PREFIX_V6);
         }
         if (cluster.contains(cidr6) || cidr6.contains(cluster)) {
             return invalid("cidr6 overlaps the cluster's own prefix " + cluster);
         }
-        if (TAKEN.stream().anyMatch(taken -> taken.contains(cidr6))) {
+        if (RESERVED.stream().anyMatch(taken -> taken.contains(cidr6))) {
             return invalid("cidr6 must be a unicast prefix");
         }
-        if (cidr4 != null && (cidr4.length() > LONGEST_V4 || !isPrivate(cidr4.first()))) {
-            return invalid("cidr4 must be a private prefix (RFC 1918) of /16 to /" + LONGEST_V4);
+        if (cidr4 != null && (cidr4.length() > MAX_PREFIX_V4 || !isPrivate(cidr4.first()))) {
+            return invalid("cidr4 must be a private prefix (RFC 1918) of /16 to /" + MAX_PREFIX_V4);
         }
         return Optional.empty();
     }

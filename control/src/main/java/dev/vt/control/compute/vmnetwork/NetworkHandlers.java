@@ -59,7 +59,7 @@ final class NetworkHandlers {
     private static final String NAME_SCOPE = "network_name";
     private static final String VNI_SCOPE = "network_vni";
     /** Limited by the device slots that a VM has left after its disks. */
-    private static final int MAX_OF_A_VM = 3;
+    private static final int MAX_NETWORKS_PER_VM = 3;
 
     private final Mutations mutations;
     private final StateReader state;
@@ -227,8 +227,9 @@ final class NetworkHandlers {
                     .filter(found -> found.status() != VmStatus.DELETED)
                     .orElseThrow(Refusals::notFound);
             stopped(draft, vm);
-            if (networks.countOf(vmId) >= MAX_OF_A_VM) {
-                draft.refuse(Problem.of(ErrorCode.INVALID_STATE, "a VM can join at most " + MAX_OF_A_VM + " networks"));
+            if (networks.countOf(vmId) >= MAX_NETWORKS_PER_VM) {
+                draft.refuse(Problem.of(
+                        ErrorCode.INVALID_STATE, "a VM can join at most " + MAX_NETWORKS_PER_VM + " networks"));
             }
             draft.require(new Precondition.Alive(vm.key()), ErrorCode.NOT_FOUND, "the VM was deleted")
                     .change(Change.update(

@@ -60,10 +60,11 @@ public final class VmNetworks {
         }
         Map<String, String> homes = Vms.nodes(handle);
         // A VM that is live-migrating to this node needs its networks on arrival.
-        Set<String> coming = Vms.migratingTo(handle, nodeId);
+        Set<String> incoming = Vms.migratingTo(handle, nodeId);
         return networks.stream()
                 .filter(network -> network.members().stream()
-                        .anyMatch(member -> nodeId.equals(homes.get(member.vmId())) || coming.contains(member.vmId())))
+                        .anyMatch(
+                                member -> nodeId.equals(homes.get(member.vmId())) || incoming.contains(member.vmId())))
                 .map(network -> segment(network, nodeId, homes, nodes))
                 .toList();
     }

@@ -115,7 +115,7 @@ public final class NodeNetworks implements Sources.Networks {
     }
 
     private NetworkFacts facts(Handle handle, String prefix, String nodeId, List<String> serverHosts) {
-        List<Vms.Member> machines = Vms.beside(handle, nodeId);
+        List<Vms.Member> machines = Vms.reachableFrom(handle, nodeId);
         List<Host> nodes =
                 Nodes.all(handle).stream().map(node -> host(node, machines)).toList();
         List<NetworkFacts.Placed> vms = machines.stream()

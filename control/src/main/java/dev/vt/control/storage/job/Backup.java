@@ -15,7 +15,7 @@ import java.sql.SQLException;
  */
 record Backup(
         AggregateRow row,
-        JobEvent.BackupCreated made,
+        JobEvent.BackupCreated created,
         JobEvent.StatusChanged status,
         long volumeSize,
         String volumeName,
@@ -58,7 +58,7 @@ record Backup(
 
     ObjectNode json() {
         ObjectNode out = row.json();
-        out.setAll(JobEventCodec.payload(made));
+        out.setAll(JobEventCodec.payload(created));
         out.put("volume_name", volumeName).put("volume_size_bytes", volumeSize);
         VolumeJobs.put(out, status);
         out.put("stored_bytes", status.storedBytes() == 0 ? null : status.storedBytes());

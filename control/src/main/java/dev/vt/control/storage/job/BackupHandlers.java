@@ -95,7 +95,7 @@ final class BackupHandlers {
                             .id("backup", id)
                             .resource(id)
                             .started("backup", id);
-                    if (jobs.begin(draft, volume, id, JobEvent.BackupCreated.API)) {
+                    if (jobs.start(draft, volume, id, JobEvent.BackupCreated.API)) {
                         draft.change(Change.create("backup", id, volume.name()));
                     }
                 },
@@ -170,20 +170,20 @@ final class BackupHandlers {
                             : "the backup is " + backup.status().status().word()));
             return;
         }
-        if (!jobs.keys().exists(backup.made().volumeId())) {
+        if (!jobs.keys().exists(backup.created().volumeId())) {
             draft.refuse(Problem.of(ErrorCode.BACKUP_NOT_USABLE, "the backup's key was destroyed"));
             return;
         }
-        Optional<Volumes.Made> made = jobs.restore(draft, backup, id, name, targetNodeId);
-        if (made.isEmpty()) {
+        Optional<Volumes.CreatedVolume> created = jobs.restore(draft, backup, id, name, targetNodeId);
+        if (created.isEmpty()) {
             return;
         }
         draft.id("backup", backup.id())
-                .id("volume", made.get().volumeId())
+                .id("volume", created.get().volumeId())
                 .id("restore", id)
                 .resource(id)
                 .started("restore", id);
-        draft.change(Change.create("volume", made.get().volumeId(), name));
+        draft.change(Change.create("volume", created.get().volumeId(), name));
         Audit.allowed(draft, call, "restores.create", id);
     }
 

@@ -29,7 +29,7 @@ import org.jdbi.v3.core.Handle;
  */
 final class BackupReconciler implements Reconciler {
     private static final Duration PERIOD = Duration.ofMinutes(1);
-    private static final int MOST = 100;
+    private static final int MAX_PER_PASS = 100;
 
     /** The time allowed for a report to arrive after the job's own timeout. */
     private static final Duration REPORT_WITHIN = Duration.ofMinutes(30);
@@ -78,7 +78,7 @@ final class BackupReconciler implements Reconciler {
                             config.backup().volumeEvery(),
                             config.backup().volumesAtOncePerNode(),
                             now)
-                    .forEach(volume -> run.change(volume, draft -> begin(draft, volume)));
+                    .forEach(volume -> run.change(volume, draft -> start(draft, volume)));
             BackupPlanner.drills(
                             state.read(BackupReconciler::good),
                             state.read(BackupReconciler::drills),
@@ -88,14 +88,14 @@ final class BackupReconciler implements Reconciler {
         }
         attempts.values().stream()
                 .flatMap(each -> BackupPlanner.prunable(each, config.backup().volumeKeepLast()).stream())
-                .limit(MOST)
+                .limit(MAX_PER_PASS)
                 .forEach(id -> run.change(id, draft -> prune(draft, id, "keep_last")));
         expired(
                         now.minus(config.storage().snapshotLife()),
                         now.minus(config.storage().backupSnapshotLife()))
                 .forEach(id -> run.change(id, draft -> expire(draft, id)));
         overdue(now.minusSeconds(VolumeJobs.TRANSFER_TIMEOUT_S).minus(REPORT_WITHIN))
-                .forEach(id -> run.change(id, draft -> give(draft, id)));
+                .forEach(id -> run.change(id, draft -> timeOut(draft, id)));
         erasable(now.minus(config.storage().undeleteWithin())
                         .minus(config.retention().deletedBackups()))
                 .forEach(id -> run.change(id, draft -> erase(draft, id)));
@@ -145,9 +145,9 @@ final class BackupReconciler implements Reconciler {
         return out;
     }
 
-    private void begin(Draft draft, String volumeId) {
+    private void start(Draft draft, String volumeId) {
         volumes.find(volumeId)
-                .ifPresent(volume -> jobs.begin(draft, volume, draft.newId("bak"), JobEvent.BackupCreated.SCHEDULE));
+                .ifPresent(volume -> jobs.start(draft, volume, draft.newId("bak"), JobEvent.BackupCreated.SCHEDULE));
     }
 
     private static List<BackupPlanner.Good> good(Handle handle) {
@@ -168,7 +168,7 @@ final class BackupReconciler implements Reconciler {
                 .filter(Restore::isDrill)
                 .map(restore -> new BackupPlanner.Drill(
                         Objects.requireNonNull(restore.row().orgId()),
-                        restore.made().sourceVolumeId(),
+                        restore.created().sourceVolumeId(),
                         restore.status().status(),
                         restore.row().createdAt()))
                 .list();
@@ -177,7 +177,7 @@ final class BackupReconciler implements Reconciler {
     private void drill(Draft draft, String backupId) {
         jobs.backup(backupId)
                 .filter(backup ->
-                        backup.usable() && jobs.keys().exists(backup.made().volumeId()))
+                        backup.usable() && jobs.keys().exists(backup.created().volumeId()))
                 .ifPresent(backup -> {
                     String id = draft.newId("rst");
                     jobs.restore(draft, backup, id, Restore.drillName(id), null);
@@ -201,7 +201,7 @@ final class BackupReconciler implements Reconciler {
                         ORDER BY id LIMIT :most""")
                 .bind("users", users.atOffset(ZoneOffset.UTC))
                 .bind("backups", backups.atOffset(ZoneOffset.UTC))
-                .bind("most", MOST)
+                .bind("most", MAX_PER_PASS)
                 .mapTo(String.class)
                 .list());
     }
@@ -227,18 +227,18 @@ final class BackupReconciler implements Reconciler {
                           AND created_at < :before
                         LIMIT :most""")
                 .bind("before", before.atOffset(ZoneOffset.UTC))
-                .bind("most", MOST)
+                .bind("most", MAX_PER_PASS)
                 .mapTo(String.class)
                 .list());
     }
 
-    private void give(Draft draft, String jobId) {
+    private void timeOut(Draft draft, String jobId) {
         JobEvent.StatusChanged timeout =
                 JobEvent.StatusChanged.failed("timeout", "the node did not report a result before the deadline");
         jobs.backup(jobId).ifPresent(backup -> jobs.report(draft, backup, timeout));
         jobs.restore(jobId).ifPresent(restore -> jobs.report(draft, restore, timeout));
         jobs.snapshot(jobId)
-                .ifPresent(snapshot -> jobs.report(draft, snapshot.made().sourceNodeId(), snapshot.id(), timeout));
+                .ifPresent(snapshot -> jobs.report(draft, snapshot.created().sourceNodeId(), snapshot.id(), timeout));
     }
 
     /**
@@ -251,7 +251,7 @@ final class BackupReconciler implements Reconciler {
                             "SELECT DISTINCT volume_id FROM backups WHERE deleted_at IS NULL AND status IN ('succeeded', 'failed')")
                     .mapTo(String.class)
                     .list();
-            return Volumes.freedAmong(handle, withBackups, deletedBefore, MOST);
+            return Volumes.freedAmong(handle, withBackups, deletedBefore, MAX_PER_PASS);
         });
     }
 

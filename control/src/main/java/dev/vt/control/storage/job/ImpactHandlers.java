@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The HTTP endpoint that lists the volumes that would be lost with a node, each with its latest backup. */
 final class ImpactHandlers {
-    private static final int MOST = 1000;
+    private static final int MAX_VOLUMES = 1000;
 
     private final StateReader state;
     private final Clock clock;
@@ -47,7 +47,7 @@ final class ImpactHandlers {
             }
             ObjectNode out = Json.object().put("node_id", nodeId);
             ArrayNode items = out.putArray("volumes");
-            List<Volume> volumes = Volumes.onNode(handle, nodeId, MOST);
+            List<Volume> volumes = Volumes.onNode(handle, nodeId, MAX_VOLUMES);
             Map<String, Backup> backups = latestBackups(handle, volumes);
             volumes.forEach(volume -> items.add(json(volume, backups.get(volume.id()))));
             return Reply.ok(out);
@@ -65,7 +65,7 @@ final class ImpactHandlers {
                         String.class,
                         volumes.stream().map(Volume::id).toList())
                 .map((row, context) -> Backup.of(row))
-                .collect(Collectors.toMap(backup -> backup.made().volumeId(), backup -> backup));
+                .collect(Collectors.toMap(backup -> backup.created().volumeId(), backup -> backup));
     }
 
     /** A backup holds the data as of its start, so its age is the potential data loss. */

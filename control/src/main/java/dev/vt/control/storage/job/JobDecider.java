@@ -18,20 +18,15 @@ final class JobDecider {
      * @param nodeOnline whether that node is reachable
      * @param poolLow whether its pool is below the free space threshold
      * @param userSnapshots its number of user snapshots, including pending ones
-     * @param mostUserSnapshots the limit on user snapshots
+     * @param maxUserSnapshots the limit on user snapshots
      */
     record SnapshotFacts(
-            boolean live,
-            boolean made,
-            boolean nodeOnline,
-            boolean poolLow,
-            int userSnapshots,
-            int mostUserSnapshots) {}
+            boolean live, boolean made, boolean nodeOnline, boolean poolLow, int userSnapshots, int maxUserSnapshots) {}
 
     private JobDecider() {}
 
     /** Returns the problem that prevents any snapshot, for a user or for a backup. */
-    static Optional<Problem> notNow(SnapshotFacts facts) {
+    static Optional<Problem> snapshotProblem(SnapshotFacts facts) {
         if (!facts.live()) {
             return Optional.of(Refusals.deletedProblem());
         }
@@ -47,23 +42,23 @@ final class JobDecider {
     }
 
     static Decision<JobEvent> snapshot(JobEvent.SnapshotCreated wanted, SnapshotFacts facts) {
-        Optional<Problem> problem = notNow(facts);
+        Optional<Problem> problem = snapshotProblem(facts);
         if (problem.isPresent()) {
             return Decision.refuse(problem.get());
         }
         boolean full = wanted.purpose().equals(JobEvent.SnapshotCreated.USER)
-                && facts.userSnapshots() >= facts.mostUserSnapshots();
+                && facts.userSnapshots() >= facts.maxUserSnapshots();
         return full
                 ? Decision.refuse(Problem.of(
                                 ErrorCode.QUOTA_EXCEEDED,
-                                "a volume can have at most " + facts.mostUserSnapshots() + " snapshots")
+                                "a volume can have at most " + facts.maxUserSnapshots() + " snapshots")
                         .withHint("vt snapshots delete ID"))
                 : Decision.accept(wanted);
     }
 
     /** Accepts only forward transitions. A job that has ended never changes. */
-    static Decision<JobEvent> report(JobState now, StatusChanged said) {
-        return now.mayBecome(said.status()) ? Decision.accept(said) : Decision.unchanged();
+    static Decision<JobEvent> report(JobState now, StatusChanged reported) {
+        return now.mayBecome(reported.status()) ? Decision.accept(reported) : Decision.unchanged();
     }
 
     /** @param readByBackup the id of an unfinished backup that reads the snapshot; null if there is none */

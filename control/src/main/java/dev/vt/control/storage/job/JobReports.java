@@ -33,11 +33,11 @@ public final class JobReports {
     }
 
     /** @param again whether this is a repeated report; a follower leaves the first one to the leader */
-    public Taken report(String nodeId, dev.vt.api.proto.JobStatus said, boolean again) {
-        Optional<JobState> state = JobState.of(said.getStatus()).filter(each -> each != JobState.QUEUED);
+    public Taken report(String nodeId, dev.vt.api.proto.JobStatus reported, boolean again) {
+        Optional<JobState> state = JobState.of(reported.getStatus()).filter(each -> each != JobState.QUEUED);
         if (state.isEmpty()) {
             // Acknowledge it: resending would not help.
-            log.warn("node reported an unknown job status node={} job={}", nodeId, said.getJobId());
+            log.warn("node reported an unknown job status node={} job={}", nodeId, reported.getJobId());
             return Taken.YES;
         }
         if (!leads.getAsBoolean() && !again) {
@@ -45,23 +45,23 @@ public final class JobReports {
         }
         JobEvent.StatusChanged changed = new JobEvent.StatusChanged(
                 state.get(),
-                text(said.getReasonCode(), 64),
-                text(said.getDetail(), MAX_DETAIL),
-                Math.max(0, said.getSizeBytes()),
-                Math.max(0, said.getStoredBytes()),
-                said.getConsistency().matches("application|crash") ? said.getConsistency() : null,
-                said.getPlaintextSha256().matches("[0-9a-f]{64}") ? said.getPlaintextSha256() : null);
+                text(reported.getReasonCode(), 64),
+                text(reported.getDetail(), MAX_DETAIL),
+                Math.max(0, reported.getSizeBytes()),
+                Math.max(0, reported.getStoredBytes()),
+                reported.getConsistency().matches("application|crash") ? reported.getConsistency() : null,
+                reported.getPlaintextSha256().matches("[0-9a-f]{64}") ? reported.getPlaintextSha256() : null);
         return switch (mutations.run(
-                new Actor("node", nodeId), draft -> jobs.report(draft, nodeId, said.getJobId(), changed))) {
+                new Actor("node", nodeId), draft -> jobs.report(draft, nodeId, reported.getJobId(), changed))) {
             case SystemMutations.Outcome.Applied applied -> {
                 log.info(
                         "job reported job={} node={} status={} reason={}",
-                        said.getJobId(),
+                        reported.getJobId(),
                         nodeId,
-                        said.getStatus(),
-                        said.getReasonCode());
+                        reported.getStatus(),
+                        reported.getReasonCode());
                 if (changed.status().ended()) {
-                    measure(said.getJobId(), changed);
+                    measure(reported.getJobId(), changed);
                 }
                 yield Taken.YES;
             }
@@ -69,7 +69,7 @@ public final class JobReports {
             case SystemMutations.Outcome.Refused(Problem problem) -> {
                 log.warn(
                         "job report not stored job={} node={} code={}",
-                        said.getJobId(),
+                        reported.getJobId(),
                         nodeId,
                         problem.code().code());
                 yield leads.getAsBoolean() ? Taken.FAILED : Taken.LATER;

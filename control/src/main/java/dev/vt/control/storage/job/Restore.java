@@ -8,7 +8,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /** A restore, as stored in the view. */
-record Restore(AggregateRow row, JobEvent.RestoreCreated made, JobEvent.StatusChanged status) {
+record Restore(AggregateRow row, JobEvent.RestoreCreated created, JobEvent.StatusChanged status) {
     static Restore of(ResultSet row) throws SQLException {
         return new Restore(
                 AggregateRow.of(row),
@@ -42,7 +42,7 @@ record Restore(AggregateRow row, JobEvent.RestoreCreated made, JobEvent.StatusCh
     }
 
     boolean isDrill() {
-        return made.newVolumeName().equals(drillName(row.id()));
+        return created.newVolumeName().equals(drillName(row.id()));
     }
 
     Owner owner() {
@@ -51,7 +51,7 @@ record Restore(AggregateRow row, JobEvent.RestoreCreated made, JobEvent.StatusCh
 
     ObjectNode json() {
         ObjectNode out = row.json();
-        out.setAll(JobEventCodec.payload(made));
+        out.setAll(JobEventCodec.payload(created));
         VolumeJobs.put(out, status);
         return out;
     }

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 /** A volume snapshot, as stored in the view. It is local to the volume's node and is lost with that node. */
-record Snapshot(AggregateRow row, JobEvent.SnapshotCreated made, JobEvent.StatusChanged status) {
+record Snapshot(AggregateRow row, JobEvent.SnapshotCreated created, JobEvent.StatusChanged status) {
     static Snapshot of(ResultSet row) throws SQLException {
         return new Snapshot(
                 AggregateRow.of(row),
@@ -39,16 +39,16 @@ record Snapshot(AggregateRow row, JobEvent.SnapshotCreated made, JobEvent.Status
     }
 
     boolean users() {
-        return made.purpose().equals(JobEvent.SnapshotCreated.USER);
+        return created.purpose().equals(JobEvent.SnapshotCreated.USER);
     }
 
     /** @param life the lifetime of a snapshot that is not kept */
     ObjectNode json(Duration life) {
         ObjectNode out = row.json();
-        out.setAll(JobEventCodec.payload(made));
+        out.setAll(JobEventCodec.payload(created));
         VolumeJobs.put(out, status);
         out.put("consistency", status.consistency());
-        out.put("expires_at", made.kept() ? null : row.createdAt().plus(life).toString());
+        out.put("expires_at", created.kept() ? null : row.createdAt().plus(life).toString());
         return out;
     }
 }

@@ -85,7 +85,7 @@ final class SnapshotHandlers {
                             JobEvent.SnapshotCreated.USER,
                             Objects.requireNonNullElse(body.kept(), false),
                             body.note());
-                    if (jobs.begin(draft, volume, id, wanted)) {
+                    if (jobs.start(draft, volume, id, wanted)) {
                         draft.change(Change.create("snapshot", id, volume.name()));
                     }
                 },
@@ -97,7 +97,7 @@ final class SnapshotHandlers {
                 call,
                 draft -> {
                     Snapshot snapshot = find(call);
-                    protection.requireAdmin(call, snapshot.made().volumeId(), "deleting a snapshot");
+                    protection.requireAdmin(call, snapshot.created().volumeId(), "deleting a snapshot");
                     draft.target(snapshot.key(), snapshot.row().resourceVersion())
                             .id("snapshot", snapshot.id())
                             .resource(snapshot.id());

@@ -48,8 +48,8 @@ public final class VolumeJobFeature implements Feature {
 
     @Override
     public void registerEvents(EventSchemas.Builder schemas) {
-        for (String noun : List.of("snapshot", "backup", "restore")) {
-            schemas.resource(VolumeJobFeature.class, noun + ".events.json");
+        for (String type : List.of("snapshot", "backup", "restore")) {
+            schemas.resource(VolumeJobFeature.class, type + ".events.json");
         }
     }
 

@@ -129,33 +129,33 @@ public final class VolumeJobs {
                 .bind("volume", volume.id())
                 .mapTo(Integer.class)
                 .one());
-        Volumes.Condition standing = volumes.condition(volume);
+        Volumes.Condition condition = volumes.condition(volume);
         return new JobDecider.SnapshotFacts(
                 !volume.row().deleted(),
                 volume.made(),
-                standing.nodeOnline(),
-                standing.poolLow(),
+                condition.nodeOnline(),
+                condition.poolLow(),
                 users,
                 config.get().storage().snapshotsPerVolume());
     }
 
     /** Starts a snapshot. Returns false if the draft is refused. */
-    boolean begin(Draft draft, Volume volume, String id, JobEvent.SnapshotCreated wanted) {
+    boolean start(Draft draft, Volume volume, String id, JobEvent.SnapshotCreated wanted) {
         AggregateKey key = Snapshot.key(id);
         draft.expect(key, 0).expect(volume.key(), volume.row().resourceVersion());
-        boolean begun = draft.decided(
+        boolean started = draft.decided(
                 JobDecider.snapshot(wanted, facts(volume)), event -> event(key, volume.owner(), event, null));
-        if (begun) {
+        if (started) {
             draft.require(
                     new Precondition.Claim(RUNNING, volume.id(), key),
                     ErrorCode.SNAPSHOT_IN_PROGRESS,
                     "another snapshot of the volume is in progress");
         }
-        return begun;
+        return started;
     }
 
     /** Starts a backup and the snapshot that it reads. Returns false if the draft is refused. */
-    boolean begin(Draft draft, Volume volume, String backupId, String cause) {
+    boolean start(Draft draft, Volume volume, String backupId, String cause) {
         Optional<String> store = stores.first();
         if (store.isEmpty()) {
             draft.refuse(Problem.of(ErrorCode.NOT_SUPPORTED, "the cluster has no backup store")
@@ -165,7 +165,7 @@ public final class VolumeJobs {
         String snapshotId = draft.newId("snap");
         JobEvent.SnapshotCreated snapshot = new JobEvent.SnapshotCreated(
                 volume.id(), volume.definition().homeNodeId(), JobEvent.SnapshotCreated.BACKUP, false, null);
-        if (!begin(draft, volume, snapshotId, snapshot)) {
+        if (!start(draft, volume, snapshotId, snapshot)) {
             return false;
         }
         AggregateKey key = Backup.key(backupId);
@@ -184,14 +184,15 @@ public final class VolumeJobs {
      *
      * @param nodeId the node for the new volume; null for the one with the most free space
      */
-    Optional<Volumes.Made> restore(Draft draft, Backup backup, String restoreId, String name, @Nullable String nodeId) {
-        Optional<Volumes.Made> made = volumes.forRestore(
+    Optional<Volumes.CreatedVolume> restore(
+            Draft draft, Backup backup, String restoreId, String name, @Nullable String nodeId) {
+        Optional<Volumes.CreatedVolume> made = volumes.forRestore(
                 draft, backup.owner(), name, backup.volumeSize(), backup.fsUuid(), restoreId, nodeId);
         made.ifPresent(volume -> {
             AggregateKey key = Restore.key(restoreId);
             draft.expect(key, 0).expect(backup.key(), backup.row().resourceVersion());
             JobEvent.RestoreCreated created = new JobEvent.RestoreCreated(
-                    backup.id(), backup.made().volumeId(), volume.volumeId(), name, volume.nodeId());
+                    backup.id(), backup.created().volumeId(), volume.volumeId(), name, volume.nodeId());
             draft.append(event(key, backup.owner(), created, restoreId));
         });
         return made;
@@ -222,11 +223,12 @@ public final class VolumeJobs {
 
     /** Starts a backup for a volume move. Returns false if the draft is refused. */
     public boolean backUp(Draft draft, Volume volume, String backupId) {
-        return begin(draft, volume, backupId, JobEvent.BackupCreated.API);
+        return start(draft, volume, backupId, JobEvent.BackupCreated.API);
     }
 
     /** Starts a restore for a volume move. The backup must have succeeded. */
-    public Optional<Volumes.Made> restore(Draft draft, String backupId, String restoreId, String name, String nodeId) {
+    public Optional<Volumes.CreatedVolume> restore(
+            Draft draft, String backupId, String restoreId, String name, String nodeId) {
         return backup(backupId).flatMap(backup -> restore(draft, backup, restoreId, name, nodeId));
     }
 
@@ -234,7 +236,7 @@ public final class VolumeJobs {
     public void abandon(Draft draft, String restoreId) {
         restore(restoreId).ifPresent(restore -> {
             if (restore.status().status().ended()) {
-                volumes.free(draft, restore.made().newVolumeId(), restore.id());
+                volumes.free(draft, restore.created().newVolumeId(), restore.id());
             } else {
                 report(draft, restore, JobEvent.StatusChanged.failed("cancelled", null));
             }
@@ -247,52 +249,52 @@ public final class VolumeJobs {
     }
 
     /** Adds a node's report and its consequences to the draft. Ignores unknown jobs and the jobs of other nodes. */
-    void report(Draft draft, String nodeId, String jobId, JobEvent.StatusChanged said) {
+    void report(Draft draft, String nodeId, String jobId, JobEvent.StatusChanged reported) {
         switch (jobId.substring(0, Math.max(0, jobId.indexOf('_')))) {
             case "snap" ->
                 snapshot(jobId)
-                        .filter(snapshot -> snapshot.made().sourceNodeId().equals(nodeId))
-                        .ifPresent(snapshot -> report(draft, snapshot, said));
+                        .filter(snapshot -> snapshot.created().sourceNodeId().equals(nodeId))
+                        .ifPresent(snapshot -> report(draft, snapshot, reported));
             case "bak" ->
                 backup(jobId)
                         .filter(backup -> backup.nodeId().equals(nodeId))
-                        .ifPresent(backup -> report(draft, backup, said));
+                        .ifPresent(backup -> report(draft, backup, reported));
             case "rst" ->
                 restore(jobId)
-                        .filter(restore -> restore.made().targetNodeId().equals(nodeId))
-                        .ifPresent(restore -> report(draft, restore, said));
+                        .filter(restore -> restore.created().targetNodeId().equals(nodeId))
+                        .ifPresent(restore -> report(draft, restore, reported));
             default -> {}
         }
     }
 
-    private void report(Draft draft, Snapshot snapshot, JobEvent.StatusChanged said) {
+    private void report(Draft draft, Snapshot snapshot, JobEvent.StatusChanged reported) {
         draft.expect(snapshot.key(), snapshot.row().resourceVersion());
-        boolean news = draft.decided(
-                JobDecider.report(snapshot.status().status(), said),
+        boolean changed = draft.decided(
+                JobDecider.report(snapshot.status().status(), reported),
                 event -> event(snapshot.key(), snapshot.owner(), event, null));
-        if (!news || !said.status().ended()) {
+        if (!changed || !reported.status().ended()) {
             return;
         }
-        draft.require(new Precondition.Release(RUNNING, snapshot.made().volumeId(), snapshot.key()));
-        if (said.status() == JobState.FAILED) {
+        draft.require(new Precondition.Release(RUNNING, snapshot.created().volumeId(), snapshot.key()));
+        if (reported.status() == JobState.FAILED) {
             reading(snapshot.id()).ifPresent(backup -> {
                 draft.expect(backup.key(), backup.row().resourceVersion());
                 draft.append(event(
                         backup.key(),
                         backup.owner(),
-                        JobEvent.StatusChanged.failed("snapshot_missing", said.reasonCode()),
+                        JobEvent.StatusChanged.failed("snapshot_missing", reported.reasonCode()),
                         backup.id()));
             });
         }
     }
 
-    void report(Draft draft, Backup backup, JobEvent.StatusChanged said) {
+    void report(Draft draft, Backup backup, JobEvent.StatusChanged reported) {
         draft.expect(backup.key(), backup.row().resourceVersion());
-        boolean news = draft.decided(
-                JobDecider.report(backup.status().status(), said),
+        boolean changed = draft.decided(
+                JobDecider.report(backup.status().status(), reported),
                 event -> event(backup.key(), backup.owner(), event, backup.id()));
-        if (news && said.status().ended()) {
-            snapshot(backup.made().snapshotId()).ifPresent(snapshot -> end(draft, snapshot));
+        if (changed && reported.status().ended()) {
+            snapshot(backup.created().snapshotId()).ifPresent(snapshot -> end(draft, snapshot));
         }
     }
 
@@ -305,26 +307,26 @@ public final class VolumeJobs {
         if (!snapshot.status().status().ended()) {
             draft.append(
                     event(snapshot.key(), snapshot.owner(), JobEvent.StatusChanged.failed("cancelled", null), null));
-            draft.require(new Precondition.Release(RUNNING, snapshot.made().volumeId(), snapshot.key()));
+            draft.require(new Precondition.Release(RUNNING, snapshot.created().volumeId(), snapshot.key()));
         }
         draft.append(event(snapshot.key(), snapshot.owner(), new JobEvent.SnapshotDeleted(), null));
     }
 
     /** A successful restore makes its verified volume available. A drill or a failed restore leaves no volume. */
-    void report(Draft draft, Restore restore, JobEvent.StatusChanged said) {
+    void report(Draft draft, Restore restore, JobEvent.StatusChanged reported) {
         draft.expect(restore.key(), restore.row().resourceVersion());
-        boolean news = draft.decided(
-                JobDecider.report(restore.status().status(), said),
+        boolean changed = draft.decided(
+                JobDecider.report(restore.status().status(), reported),
                 event -> event(restore.key(), restore.owner(), event, restore.id()));
-        if (news && said.status() == JobState.SUCCEEDED) {
+        if (changed && reported.status() == JobState.SUCCEEDED) {
             if (restore.isDrill()) {
-                volumes.free(draft, restore.made().newVolumeId(), restore.id());
+                volumes.free(draft, restore.created().newVolumeId(), restore.id());
             } else {
-                volumes.filled(draft, restore.made().newVolumeId(), restore.id());
+                volumes.filled(draft, restore.created().newVolumeId(), restore.id());
             }
         }
-        if (news && said.status() == JobState.FAILED) {
-            volumes.discard(draft, restore.made().newVolumeId(), restore.id());
+        if (changed && reported.status() == JobState.FAILED) {
+            volumes.discard(draft, restore.created().newVolumeId(), restore.id());
         }
     }
 
@@ -356,7 +358,7 @@ public final class VolumeJobs {
     }
 
     /** Returns the ids of the completed snapshots that a node must retain, by volume id. */
-    public static Map<String, List<String>> staying(Handle handle, String nodeId) {
+    public static Map<String, List<String>> retainedSnapshots(Handle handle, String nodeId) {
         Map<String, List<String>> out = new HashMap<>();
         handle.createQuery("SELECT id, volume_id FROM snapshots WHERE source_node_id = :node"
                         + " AND deleted_at IS NULL AND status = 'succeeded' ORDER BY id")
@@ -377,7 +379,7 @@ public final class VolumeJobs {
                 .forEach(snapshot -> out.add(new VolumeJob(
                         snapshot.id(),
                         VolumeJob.Kind.SNAPSHOT,
-                        snapshot.made().volumeId(),
+                        snapshot.created().volumeId(),
                         null,
                         null,
                         null,
@@ -392,12 +394,12 @@ public final class VolumeJobs {
                 .forEach(backup -> out.add(new VolumeJob(
                         backup.id(),
                         VolumeJob.Kind.BACKUP,
-                        backup.made().volumeId(),
-                        backup.made().snapshotId(),
+                        backup.created().volumeId(),
+                        backup.created().snapshotId(),
                         repository(backup),
                         null,
                         null,
-                        backup.made().cause().equals(JobEvent.BackupCreated.SCHEDULE)
+                        backup.created().cause().equals(JobEvent.BackupCreated.SCHEDULE)
                                 ? obsolete(handle, backup)
                                 : List.of(),
                         TRANSFER_TIMEOUT_S)));
@@ -431,7 +433,7 @@ public final class VolumeJobs {
                         SELECT id FROM backups b WHERE volume_id = :volume AND (status = 'failed' OR deleted_at IS NOT NULL)
                           AND NOT EXISTS (SELECT 1 FROM restores r WHERE r.backup_id = b.id AND r.status IN ('queued', 'running'))
                         ORDER BY id DESC LIMIT 1000""")
-                .bind("volume", backup.made().volumeId())
+                .bind("volume", backup.created().volumeId())
                 .mapTo(String.class)
                 .list();
     }
@@ -439,7 +441,7 @@ public final class VolumeJobs {
     private String repository(Backup backup) {
         return clusters.require().id() + "/"
                 + Objects.requireNonNull(backup.row().orgId()) + "/"
-                + backup.made().volumeId();
+                + backup.created().volumeId();
     }
 
     /**
@@ -466,10 +468,10 @@ public final class VolumeJobs {
             return Optional.empty();
         }
         Optional<Backup> backup = backup(jobId)
-                .or(() ->
-                        restore(jobId).flatMap(restore -> backup(restore.made().backupId())));
-        return backup.flatMap(found -> stores.open(found.made().storeKey())
-                .flatMap(store -> keys.open(found.made().volumeId())
+                .or(() -> restore(jobId)
+                        .flatMap(restore -> backup(restore.created().backupId())));
+        return backup.flatMap(found -> stores.open(found.created().storeKey())
+                .flatMap(store -> keys.open(found.created().volumeId())
                         .map(password -> new Credentials(found.owner(), password, store))));
     }
 }

@@ -84,7 +84,7 @@ final class MoveHandlers {
                         return;
                     }
                     String id = draft.newId("mov");
-                    if (moves.begin(draft, volume, id, target)) {
+                    if (moves.start(draft, volume, id, target)) {
                         draft.id("move", id).resource(id).started("move", id);
                         draft.change(Change.create("move", id, volume.name() + " -> " + target));
                         Audit.allowed(draft, call, "volumes.move", volume.id());

@@ -7,22 +7,22 @@ import org.jspecify.annotations.Nullable;
 /** Decides the next action of a move. Pure. */
 final class MovePlanner {
     /** The timeout for the process to stop, or for its node to be fenced. */
-    static final Duration STOPS_WITHIN = Duration.ofHours(1);
+    static final Duration STOP_TIMEOUT = Duration.ofHours(1);
 
     /** The timeout for the process to become ready with the new volume. The old volume is retained until it is. */
-    static final Duration STARTS_WITHIN = Duration.ofMinutes(15);
+    static final Duration START_TIMEOUT = Duration.ofMinutes(15);
 
     /**
      * The state that the next action depends on.
      *
-     * @param asItWas whether the old volume exists and its attachment, or lack of one, is unchanged since the move
+     * @param unchanged whether the old volume exists and its attachment, or lack of one, is unchanged since the move
      *     started
      * @param used whether an instance may still write to it
      * @param job the backup or restore of this step
      * @param ready whether the process is ready with the new volume, or is scaled to zero
      */
     record Facts(
-            boolean asItWas,
+            boolean unchanged,
             boolean used,
             VolumeJobs.Outcome job,
             boolean ready,
@@ -49,7 +49,7 @@ final class MovePlanner {
     private MovePlanner() {}
 
     static Next next(MoveStep step, boolean attached, Facts facts) {
-        if (step != MoveStep.STARTING && !facts.asItWas()) {
+        if (step != MoveStep.STARTING && !facts.unchanged()) {
             return new Next.Fail("volume_changed", "the volume was deleted, attached or detached during the move");
         }
         if (step != MoveStep.STARTING && !facts.targetOnline()) {
@@ -63,7 +63,7 @@ final class MovePlanner {
             case COPYING -> after(facts, attached ? Next.Act.STOP : Next.Act.RESTORE);
             case STOPPING ->
                 facts.used()
-                        ? waiting(facts, STOPS_WITHIN, "stop_timeout", "an instance may still use the volume")
+                        ? waiting(facts, STOP_TIMEOUT, "stop_timeout", "an instance may still use the volume")
                         : Next.Act.SAVE;
             case SAVING -> after(facts, Next.Act.RESTORE);
             case RESTORING -> after(facts, Next.Act.REPLACE);
@@ -72,7 +72,7 @@ final class MovePlanner {
                         ? Next.Act.FINISH
                         : waiting(
                                 facts,
-                                STARTS_WITHIN,
+                                START_TIMEOUT,
                                 "not_ready",
                                 "the new volume is in place, but the process is not ready; the old volume is kept");
         };

@@ -70,9 +70,9 @@ final class MoveProjection implements Projection {
             case MoveEvent.Advanced advanced -> {
                 row.put("step", advanced.step().word());
                 row.put("step_since", event.occurredAt());
-                putIfSaid(row, "backup_id", advanced.backupId());
-                putIfSaid(row, "restore_id", advanced.restoreId());
-                putIfSaid(row, "new_volume_id", advanced.newVolumeId());
+                putIfPresent(row, "backup_id", advanced.backupId());
+                putIfPresent(row, "restore_id", advanced.restoreId());
+                putIfPresent(row, "new_volume_id", advanced.newVolumeId());
                 MOVES.update(tx, event, row);
             }
             case MoveEvent.Ended ended -> {
@@ -84,7 +84,7 @@ final class MoveProjection implements Projection {
         }
     }
 
-    private static void putIfSaid(Map<String, @Nullable Object> row, String column, @Nullable String value) {
+    private static void putIfPresent(Map<String, @Nullable Object> row, String column, @Nullable String value) {
         if (value != null) {
             row.put(column, value);
         }

@@ -12,7 +12,7 @@ import java.util.Set;
 /** Advances each running move to its next step. Runs on its reconciler thread only. */
 final class MoveReconciler implements Reconciler {
     private static final Duration PERIOD = Duration.ofSeconds(5);
-    private static final Set<String> NEWS =
+    private static final Set<String> WAKE_EVENTS =
             Set.of("backup.status_changed", "restore.status_changed", "instance.status_changed", "node.state_changed");
 
     private final Moves moves;
@@ -35,7 +35,7 @@ final class MoveReconciler implements Reconciler {
 
     @Override
     public boolean wakesOn(String eventType) {
-        return eventType.startsWith("volume_move.") || NEWS.contains(eventType);
+        return eventType.startsWith("volume_move.") || WAKE_EVENTS.contains(eventType);
     }
 
     @Override

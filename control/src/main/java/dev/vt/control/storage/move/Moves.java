@@ -8,8 +8,8 @@ import dev.vt.control.storage.job.VolumeJobs;
 import dev.vt.control.storage.move.MovePlanner.Facts;
 import dev.vt.control.storage.move.MovePlanner.Next;
 import dev.vt.control.storage.volume.Attachment;
-import dev.vt.control.storage.volume.Handover;
 import dev.vt.control.storage.volume.Volume;
+import dev.vt.control.storage.volume.VolumeReplacement;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Owner;
@@ -32,7 +32,7 @@ final class Moves {
     private final StateReader state;
     private final Volumes volumes;
     private final VolumeJobs jobs;
-    private final Handover handover;
+    private final VolumeReplacement replacement;
     private final GroupStatuses processes;
     private final Clock clock;
 
@@ -40,13 +40,13 @@ final class Moves {
             StateReader state,
             Volumes volumes,
             VolumeJobs jobs,
-            Handover handover,
+            VolumeReplacement replacement,
             GroupStatuses processes,
             Clock clock) {
         this.state = state;
         this.volumes = volumes;
         this.jobs = jobs;
-        this.handover = handover;
+        this.replacement = replacement;
         this.processes = processes;
         this.clock = clock;
     }
@@ -67,8 +67,8 @@ final class Moves {
     }
 
     /** Starts a move with a backup, while the process keeps running. Returns false if the draft is refused. */
-    boolean begin(Draft draft, Volume volume, String id, String targetNodeId) {
-        Optional<Problem> problem = handover.problem(volume, targetNodeId);
+    boolean start(Draft draft, Volume volume, String id, String targetNodeId) {
+        Optional<Problem> problem = replacement.problem(volume, targetNodeId);
         if (problem.isPresent()) {
             draft.refuse(problem.get());
             return false;
@@ -83,7 +83,7 @@ final class Moves {
                         new Precondition.Claim(MOVING, volume.id(), key),
                         ErrorCode.INVALID_STATE,
                         "the volume is already being moved: vt moves list");
-        handover.begin(draft, volume, key);
+        replacement.start(draft, volume, key);
         Attachment attachment = volume.attachment();
         append(
                 draft,
@@ -128,8 +128,8 @@ final class Moves {
         VolumeJobs.Outcome job = jobs.outcome(restoreId == null ? move.created().backupId() : restoreId);
         Set<String> online = volumes.onlineHomes();
         return new Facts(
-                volume.filter(found -> isAsItWas(move, found)).isPresent(),
-                volume.map(handover::isUsed).orElse(false),
+                volume.filter(found -> isUnchanged(move, found)).isPresent(),
+                volume.map(replacement::isUsed).orElse(false),
                 job,
                 move.step() == MoveStep.STARTING && isReady(move),
                 Duration.between(move.stepSince(), clock.instant()),
@@ -137,7 +137,7 @@ final class Moves {
                 online.contains(move.created().targetNodeId()));
     }
 
-    private static boolean isAsItWas(Move move, Volume volume) {
+    private static boolean isUnchanged(Move move, Volume volume) {
         Attachment attachment = volume.attachment();
         boolean same = Objects.equals(
                 attachment == null ? null : attachment.id(), move.created().attachmentId());
@@ -163,7 +163,7 @@ final class Moves {
         switch (act) {
             case WAIT -> {}
             case STOP -> {
-                handover.hold(draft, Objects.requireNonNull(volume.attachment()));
+                replacement.hold(draft, Objects.requireNonNull(volume.attachment()));
                 append(draft, move, MoveEvent.Advanced.to(MoveStep.STOPPING));
             }
             case SAVE -> {
@@ -187,13 +187,13 @@ final class Moves {
             }
             case REPLACE -> {
                 Volume next = volumes.find(String.valueOf(move.newVolumeId())).orElseThrow();
-                handover.replace(draft, volume, next, name(volume, "moved", move));
+                replacement.replace(draft, volume, next, name(volume, "moved", move));
                 append(draft, move, MoveEvent.Advanced.to(MoveStep.STARTING));
             }
             case FINISH -> {
                 // The order matters: the deletion takes a claim that the move may hold.
                 ended(draft, move, new MoveEvent.Ended(MoveStatus.SUCCEEDED, null, null));
-                handover.retire(draft, volume);
+                replacement.retire(draft, volume);
             }
         }
     }
@@ -212,7 +212,7 @@ final class Moves {
             volumes.find(move.created().volumeId())
                     .map(Volume::attachment)
                     .filter(attachment -> attachment.id().equals(move.created().attachmentId()))
-                    .ifPresent(attachment -> handover.release(draft, attachment));
+                    .ifPresent(attachment -> replacement.release(draft, attachment));
             String restoreId = move.restoreId();
             if (restoreId != null) {
                 jobs.abandon(draft, restoreId);

@@ -9,7 +9,7 @@ import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.framework.resource.SystemMutations;
 import dev.vt.control.storage.job.VolumeJobs;
-import dev.vt.control.storage.volume.Handover;
+import dev.vt.control.storage.volume.VolumeReplacement;
 import dev.vt.control.storage.volume.Volumes;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
@@ -28,10 +28,10 @@ public final class VolumeMoveFeature implements Feature {
             Envs envs,
             Volumes volumes,
             VolumeJobs jobs,
-            Handover handover,
+            VolumeReplacement replacement,
             GroupStatuses processes,
             Clock clock) {
-        Moves moves = new Moves(state, volumes, jobs, handover, processes, clock);
+        Moves moves = new Moves(state, volumes, jobs, replacement, processes, clock);
         this.handlers = new MoveHandlers(mutations, state, envs, volumes, moves);
         this.reconciler = new MoveReconciler(moves, system);
     }

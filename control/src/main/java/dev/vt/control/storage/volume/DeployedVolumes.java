@@ -147,7 +147,7 @@ final class DeployedVolumes {
                 .map(Attachment::id)
                 .findFirst()
                 .orElseGet(() -> elsewhere(volume));
-        List<AttachmentDecider.Neighbour> beside =
+        List<AttachmentDecider.Neighbour> others =
                 neighbours.computeIfAbsent(attach.processType(), process -> new ArrayList<>());
         boolean attached = writer.attach(
                 draft.newId("att"),
@@ -165,9 +165,9 @@ final class DeployedVolumes {
                         deployed.replicas().getOrDefault(attach.processType(), 1),
                         volume.state(),
                         holder,
-                        beside));
+                        others));
         if (attached) {
-            beside.add(new AttachmentDecider.Neighbour(
+            others.add(new AttachmentDecider.Neighbour(
                     volume.id(),
                     volume.definition().homeNodeId(),
                     volume.definition().fsUuid(),

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  */
 final class HoldReconciler implements Reconciler {
     private static final Duration PERIOD = Duration.ofMinutes(5);
-    private static final int MOST = 100;
+    private static final int MAX_PER_PASS = 100;
 
     private final Volumes volumes;
     private final StateReader state;
@@ -63,7 +63,7 @@ final class HoldReconciler implements Reconciler {
                 .bind(
                         "until",
                         clock.instant().minus(config.get().undeleteWithin()).atOffset(ZoneOffset.UTC))
-                .bind("most", MOST)
+                .bind("most", MAX_PER_PASS)
                 .mapTo(String.class)
                 .list());
         List<String> problems = new ArrayList<>();

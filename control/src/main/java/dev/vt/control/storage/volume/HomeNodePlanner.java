@@ -124,7 +124,7 @@ final class HomeNodePlanner {
         for (Candidate node : fitting) {
             for (Pool pool : node.pools()) {
                 if (takes(pool, wanted.sizeBytes(), limits)
-                        && (best == null || room(pool, limits) > room(best.pool(), limits))) {
+                        && (best == null || unallocated(pool, limits) > unallocated(best.pool(), limits))) {
                     best = new Choice.Home(node.nodeId(), pool);
                 }
             }
@@ -148,7 +148,7 @@ final class HomeNodePlanner {
 
     /** Whether the pool can allocate this many more bytes. */
     static boolean takes(Pool pool, long bytes, Limits limits) {
-        return !pool.degraded() && !isLow(pool, limits) && room(pool, limits) >= bytes;
+        return !pool.degraded() && !isLow(pool, limits) && unallocated(pool, limits) >= bytes;
     }
 
     /** Whether the last reported free space is too low for new volumes and snapshots. */
@@ -162,7 +162,7 @@ final class HomeNodePlanner {
         return free != null && free / Math.max(1, percent) < pool.capacityBytes() / 100;
     }
 
-    private static long room(Pool pool, Limits limits) {
+    private static long unallocated(Pool pool, Limits limits) {
         return pool.capacityBytes() / 100 * limits.overcommitPercent() - pool.allocatedBytes();
     }
 }

@@ -37,24 +37,24 @@ final class PoolHandlers {
         ObjectNode out = Json.object();
         ArrayNode items = out.putArray("items");
         for (Node node : state.read(Nodes::all)) {
-            for (Inventory.Pool said : node.inventory().pools()) {
+            for (Inventory.Pool reported : node.inventory().pools()) {
                 usage.getOrDefault(node.id(), List.of()).stream()
-                        .filter(pool -> pool.name().equals(said.name()))
-                        .forEach(pool -> items.add(json(node, said, pool)));
+                        .filter(pool -> pool.name().equals(reported.name()))
+                        .forEach(pool -> items.add(json(node, reported, pool)));
             }
         }
         return Reply.ok(out);
     }
 
-    private ObjectNode json(Node node, Inventory.Pool said, Pool pool) {
+    private ObjectNode json(Node node, Inventory.Pool reported, Pool pool) {
         return Json.object()
                 .put("node_id", node.id())
                 .put("node_name", node.name())
-                .put("name", said.name())
-                .put("kind", said.kind())
-                .put("method", said.method())
+                .put("name", reported.name())
+                .put("kind", reported.kind())
+                .put("method", reported.method())
                 .put("state", PoolGauges.state(pool, volumes.settings()))
-                .put("detail", said.degraded())
+                .put("detail", reported.degraded())
                 .put("capacity_bytes", pool.capacityBytes())
                 .put("allocated_bytes", pool.allocatedBytes())
                 .put("free_bytes", pool.freeBytes());

@@ -16,9 +16,9 @@ sealed interface VolumeCommand {
     /**
      * Deletes the volume.
      *
-     * @param atOnce whether to skip the undelete period and delete the backups too
+     * @param immediately whether to skip the undelete period and delete the backups too
      */
-    record Delete(boolean atOnce) implements VolumeCommand {}
+    record Delete(boolean immediately) implements VolumeCommand {}
 
     record Undelete() implements VolumeCommand {}
 

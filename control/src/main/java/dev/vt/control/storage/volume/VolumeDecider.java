@@ -52,7 +52,7 @@ final class VolumeDecider {
                 state instanceof Live live ? resize(live.volume(), size) : Decision.refuse(absent(state));
             case VolumeCommand.Adopt(String nodeId, String pool) ->
                 state instanceof Live live ? adopt(live, nodeId, pool) : Decision.refuse(absent(state));
-            case VolumeCommand.Delete(boolean atOnce) -> delete(state, atOnce, facts);
+            case VolumeCommand.Delete(boolean immediately) -> delete(state, immediately, facts);
             case VolumeCommand.Undelete() -> undelete(state);
             case VolumeCommand.EndHold() ->
                 state instanceof Held
@@ -151,7 +151,7 @@ final class VolumeDecider {
                 .withHint("copy what you need to a new, smaller volume");
     }
 
-    private static Decision<VolumeEvent> delete(VolumeState state, boolean atOnce, Facts facts) {
+    private static Decision<VolumeEvent> delete(VolumeState state, boolean immediately, Facts facts) {
         List<VolumeEvent> events = new ArrayList<>();
         switch (state) {
             case VolumeState.Absent() -> {
@@ -166,7 +166,7 @@ final class VolumeDecider {
                 }
                 events.add(new VolumeEvent.Deleted());
                 if (isLost(live)) {
-                    events.addAll(gone(atOnce ? WITH_BACKUPS : null));
+                    events.addAll(gone(immediately ? WITH_BACKUPS : null));
                     return Decision.accept(events);
                 }
             }
@@ -178,7 +178,7 @@ final class VolumeDecider {
                 return Decision.unchanged();
             }
         }
-        if (atOnce) {
+        if (immediately) {
             events.add(new VolumeEvent.StatusChanged(VolumeStatus.DELETING, WITH_BACKUPS, null));
         }
         return Decision.accept(events);

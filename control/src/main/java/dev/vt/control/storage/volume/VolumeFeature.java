@@ -24,7 +24,7 @@ public final class VolumeFeature implements Feature {
     private final AttachmentHandlers attachments;
     private final PoolHandlers pools;
     private final HoldReconciler hold;
-    private final Handover handover;
+    private final VolumeReplacement replacement;
 
     /**
      * @param config the committed configuration; a cached one could be older than the event that woke the reconciler
@@ -43,13 +43,13 @@ public final class VolumeFeature implements Feature {
         this.handlers = new VolumeHandlers(mutations, state, envs, volumes, desired, scales);
         AttachmentChanges changes = new AttachmentChanges(volumes, instances, handlers::facts);
         this.attachments = new AttachmentHandlers(mutations, state, envs, volumes, changes);
-        this.handover = new Handover(volumes, envs, changes, handlers::wanted);
+        this.replacement = new VolumeReplacement(volumes, envs, changes, handlers::wanted);
         this.pools = new PoolHandlers(state, volumes);
         this.hold = new HoldReconciler(volumes, state, system, config, clock);
     }
 
-    public Handover handover() {
-        return handover;
+    public VolumeReplacement replacement() {
+        return replacement;
     }
 
     @Override

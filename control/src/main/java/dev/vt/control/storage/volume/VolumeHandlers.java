@@ -318,7 +318,7 @@ final class VolumeHandlers {
     }
 
     private Reply delete(Call call) {
-        boolean atOnce = call.flag("with_backups");
+        boolean immediately = call.flag("with_backups");
         return mutations.run(
                 call,
                 draft -> {
@@ -327,8 +327,8 @@ final class VolumeHandlers {
                     target(draft, volume);
                     VolumeWriter writer =
                             new VolumeWriter(volumes, draft, call.org().orgId(), null);
-                    if (writer.delete(volume, atOnce)) {
-                        String hold = atOnce
+                    if (writer.delete(volume, immediately)) {
+                        String hold = immediately
                                 ? "deleted immediately"
                                 : "deleted; held for "
                                         + volumes.settings().undeleteWithin().toHours() + " hours";

@@ -147,11 +147,11 @@ final class VolumeWriter {
         return changed;
     }
 
-    boolean delete(Volume volume, boolean atOnce) {
+    boolean delete(Volume volume, boolean immediately) {
         Attachment attachment = volume.attachment();
         boolean changed = decided(
                 volume,
-                new VolumeCommand.Delete(atOnce),
+                new VolumeCommand.Delete(immediately),
                 new VolumeDecider.Facts(attachment == null ? null : attachment.id()));
         if (changed) {
             releases.add(() -> draft.require(new Precondition.ReleaseAll(volume.key())));

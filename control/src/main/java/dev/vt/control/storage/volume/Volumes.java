@@ -305,7 +305,7 @@ public final class Volumes {
     }
 
     /** A volume that the batch creates. */
-    public record Made(String volumeId, String nodeId) {}
+    public record CreatedVolume(String volumeId, String nodeId) {}
 
     /**
      * Adds a new volume for a restore to the draft. Returns empty if the draft is refused.
@@ -313,7 +313,7 @@ public final class Volumes {
      * @param fsUuid the UUID of the restored file system
      * @param nodeId the required node; null to choose as for a blank volume
      */
-    public Optional<Made> forRestore(
+    public Optional<CreatedVolume> forRestore(
             Draft draft,
             Owner owner,
             String name,
@@ -325,7 +325,7 @@ public final class Volumes {
         VolumeWriter writer = new VolumeWriter(this, draft, Objects.requireNonNull(owner.orgId()), restoreId);
         Optional<HomeNodePlanner.Choice.Home> home =
                 writer.place(new HomeNodePlanner.Wanted(sizeBytes, nodeId, List.of(), 0, List.of()));
-        Optional<Made> made = home.filter(found -> writer.create(
+        Optional<CreatedVolume> made = home.filter(found -> writer.create(
                         id,
                         owner,
                         new VolumeDefinition(
@@ -339,7 +339,7 @@ public final class Volumes {
                                 restoreId,
                                 VolumeDefinition.API,
                                 null)))
-                .map(found -> new Made(id, found.nodeId()));
+                .map(found -> new CreatedVolume(id, found.nodeId()));
         writer.finish();
         return made;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 /** Lists the volumes of a node that is being deleted, and marks them lost. Thread-safe. */
 public final class VolumesOfNode implements NodeWorkloads {
     /** With up to two events per volume, this leaves space in the batch for the other events of the deletion. */
-    private static final int MOST = 50;
+    private static final int MAX_VOLUMES = 50;
 
     private final Volumes volumes;
     private final StateReader state;
@@ -29,27 +29,27 @@ public final class VolumesOfNode implements NodeWorkloads {
                 .flatMap(node -> node.pools().stream())
                 .forEach(pool -> draft.require(
                         new Precondition.Row("pool_usage", nodeId + "/" + pool.name(), pool.lastEventId())));
-        return there(nodeId);
+        return notLost(nodeId);
     }
 
     /** Omits volumes that are already marked lost. */
-    private List<String> there(String nodeId) {
+    private List<String> notLost(String nodeId) {
         return state.read(handle -> handle.createQuery("""
                         SELECT id FROM volumes WHERE home_node_id = :node AND status <> 'deleted'
                           AND reason_code IS DISTINCT FROM :lost
                         ORDER BY id LIMIT :limit""")
                 .bind("node", nodeId)
                 .bind("lost", VolumeDecider.NODE_DELETED)
-                .bind("limit", MOST + 1)
+                .bind("limit", MAX_VOLUMES + 1)
                 .mapTo(String.class)
                 .list());
     }
 
     @Override
     public void lose(Draft draft, String nodeId) {
-        List<String> lost = there(nodeId);
-        if (lost.size() > MOST) {
-            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MOST + " volumes")
+        List<String> lost = notLost(nodeId);
+        if (lost.size() > MAX_VOLUMES) {
+            draft.refuse(Problem.of(ErrorCode.IN_USE, "the node has more than " + MAX_VOLUMES + " volumes")
                     .withHint("delete unneeded volumes first; to list them: vt nodes impact"));
             return;
         }

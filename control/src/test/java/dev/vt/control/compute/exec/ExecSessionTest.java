@@ -119,7 +119,7 @@ class ExecSessionTest {
     }
 
     @Test
-    void bytesAndTheExitCodeGoThroughUnchangedEx6() {
+    void bytesAndTheExitCodeGoThroughUnchanged() {
         TestReply grant = grant(command("cat", "--password", "hunter2"));
         assertThat(grant.status()).as(grant.toString()).isEqualTo(201);
         try (TestSocket socket = connect(grant)) {
@@ -157,7 +157,7 @@ class ExecSessionTest {
 
     /** The behaviour of a server whose state has diverged; {@code RaftServersTest} covers the detection. */
     @Test
-    void aSessionEndsAtAServerThatMustNotServe_S13() {
+    void aSessionEndsAtAServerThatMustNotServe() {
         TestReply grant = grant(command("cat"));
         try (TestSocket socket = connect(grant)) {
             socket.send(CONTROL, hello(token(grant)));
@@ -179,7 +179,7 @@ class ExecSessionTest {
     }
 
     @Test
-    void aGrantWorksOnceAndOnlyWithItsTokenEx2() {
+    void aGrantWorksOnceAndOnlyWithItsToken() {
         TestReply grant = grant(command("true"));
         try (TestSocket wrong = connect(grant)) {
             wrong.send(CONTROL, hello("vt_xg_" + "A".repeat(43)));
@@ -197,7 +197,7 @@ class ExecSessionTest {
 
     /** The token is shown once and stored only as a hash. An expired grant is refused. */
     @Test
-    void aGrantIsASecretOfAMinuteEx1Ex4() {
+    void aGrantIsShownOnceAndExpiresAfterAMinute() {
         ObjectNode body = command("cat", "--password", "hunter2");
         String path = shop.org() + "/instances/" + instance + "/exec";
         TestReply grant = shop.client().key("exec-once").post(path, body);
@@ -222,14 +222,14 @@ class ExecSessionTest {
 
     @Test
     @Tag("slow")
-    void whoSaysNothingIsNotKeptEx3() {
+    void aClientThatSendsNoHelloIsDisconnected() {
         try (TestSocket silent = connect(grant(command("true")))) {
             assertThat(silent.closeCode()).isEqualTo(4400);
         }
     }
 
     @Test
-    void framesThatBreakTheProtocolCloseTheSocketEx5() {
+    void framesThatBreakTheProtocolCloseTheSocket() {
         TestReply grant = grant(command("true"));
         try (TestSocket text = connect(grant);
                 TestSocket early = connect(grant);
@@ -251,7 +251,7 @@ class ExecSessionTest {
     }
 
     @Test
-    void aClientThatGoesAwayEndsTheCommandEx11() {
+    void aClientThatGoesAwayEndsTheCommand() {
         TestReply grant = grant(command("sleep", "9"));
         try (TestSocket socket = connect(grant)) {
             socket.send(CONTROL, hello(token(grant)));
@@ -266,7 +266,7 @@ class ExecSessionTest {
 
     /** Resuming requires the same principal, a new token and a session that is still running. */
     @Test
-    void aClientThatWasCutOffGoesOnWithTheSessionEx10() {
+    void aDisconnectedClientResumesTheSession() {
         TestReply grant = grant(command("sh").put("resume_grace_s", 60).put("tty", true));
         String resume = shop.org() + "/exec-sessions/" + grant.id() + "/resume";
         try (TestSocket socket = connect(grant)) {
@@ -322,7 +322,7 @@ class ExecSessionTest {
     }
 
     @Test
-    void aSessionEndsWithTheRightsOfWhoBeganItEx12() {
+    void aSessionEndsWhenItsHolderLosesPermission() {
         People.Person admin = People.member(server, "leaving@example.com", "admin");
         TestReply grant = admin.token(List.of("exec:write"), null)
                 .post(shop.org() + "/instances/" + instance + "/exec", command("sleep", "9"));
@@ -461,7 +461,7 @@ class ExecSessionTest {
     }
 
     @Test
-    void revokingTellsTheAgentAndEndsTheSessionEx12() {
+    void revokingTellsTheAgentAndEndsTheSession() {
         TestReply grant = grant(command("sleep", "9"));
         try (TestSocket socket = connect(grant)) {
             socket.send(CONTROL, hello(token(grant)));
@@ -474,7 +474,7 @@ class ExecSessionTest {
     }
 
     @Test
-    void whatCannotBeGrantedIsRefused() {
+    void invalidRequestsAreRefused() {
         assertThat(grant(command()).code()).isEqualTo("invalid_argument");
         assertThat(shop.client()
                         .post(shop.org() + "/instances/inst_00000000000000000000000000/exec", command("true"))

@@ -120,7 +120,7 @@ class LogReadTest {
     }
 
     @Test
-    void aSilentNodeIsAHoleThatIsSaidLg11() {
+    void aSilentNodeIsReportedAsPartial() {
         JsonNode page = shop.client().get(shop.env() + "/logs").json();
         assertThat(page.at("/items/0/type").asText()).isEqualTo("partial");
         assertThat(page.at("/items/0/node_id").asText()).isEqualTo(node.id());
@@ -128,7 +128,7 @@ class LogReadTest {
 
     /** A long search may exceed the node timeout. The node sends keep-alives, which extend it up to a limit. */
     @Test
-    void aNodeThatSearchesIsWaitedForWithinBoundsLg13() {
+    void aNodeThatSearchesIsWaitedForWithinBounds() {
         String path = shop.env() + "/logs?contains=rare";
         CompletableFuture<JsonNode> found =
                 CompletableFuture.supplyAsync(() -> shop.client().get(path).json());
@@ -154,7 +154,7 @@ class LogReadTest {
 
     /** A connected node that does not answer is reported as partial, and so is its recovery. */
     @Test
-    void aFollowerIsToldOfANodeThatFallsSilentAndOfItsReturnLg11() throws IOException {
+    void aFollowerIsToldOfANodeThatFallsSilentAndOfItsReturn() throws IOException {
         try (InputStream body = shop.client().stream(shop.env() + "/logs/stream", "application/x-ndjson")
                         .body();
                 BufferedReader lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
@@ -171,7 +171,7 @@ class LogReadTest {
 
     /** Records that a follower has not read stay on the node, and later arrive in order. */
     @Test
-    void aFollowerThatDoesNotReadStopsTheNodeAndLosesNothingHereLg12() throws IOException {
+    void aFollowerThatDoesNotReadStopsTheNodeAndLosesNothingHere() throws IOException {
         String text = "x".repeat(16_000);
         int most = 4000;
         try (InputStream body = shop.client().stream(shop.env() + "/logs/stream", "application/x-ndjson")
@@ -206,7 +206,7 @@ class LogReadTest {
     }
 
     @Test
-    void pagesFollowTheCursorAndACursorOfAnotherQueryIsRefusedLg9() {
+    void pagesFollowTheCursorAndACursorOfAnotherQueryIsRefused() {
         String path = shop.env() + "/logs?since=2026-01-01T00:00:00Z&limit=2";
         CompletableFuture<JsonNode> first =
                 CompletableFuture.supplyAsync(() -> shop.client().get(path).json());
@@ -230,7 +230,7 @@ class LogReadTest {
     }
 
     @Test
-    void aFollowerGoesOnAfterTheNodeWasCutWithoutLossOrRepeatLg9() throws IOException {
+    void aFollowerResumesAfterANodeReconnectsWithoutLossOrDuplicates() throws IOException {
         try (InputStream body = shop.client().stream(shop.env() + "/logs/stream", "application/x-ndjson")
                         .body();
                 BufferedReader lines = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {

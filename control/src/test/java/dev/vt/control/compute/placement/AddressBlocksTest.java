@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class AddressBlocksTest {
     @Test
-    void aNodesOrdinalGivesItsBlock_A2() {
+    void aNodesOrdinalGivesItsBlock() {
         assertThat(AddressBlocks.from("fd12:3456:789a::1", 1).address(1)).isEqualTo("fd12:3456:789a:0:101::1");
         assertThat(AddressBlocks.from("fd12:3456:789a::ff", 1).address(1)).isEqualTo("fd12:3456:789a:0:1ff::1");
         assertThat(AddressBlocks.from("fd12:3456:789a:7::2", 1).address(0x1_0000_0001L))
@@ -31,7 +31,7 @@ class AddressBlocksTest {
     }
 
     @Test
-    void thereAreBlocksForSoManyNodesOnly() {
+    void theNumberOfBlocksIsLimited() {
         assertThatThrownBy(() -> AddressBlocks.ofNode("fd00::fe00")).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -27,7 +27,7 @@ class InstanceEventCodecTest {
     }
 
     @Test
-    void everyFormIsWrittenAndReadAsEver() {
+    void everyFormMatchesItsGoldenAndRoundTrips() {
         check(
                 new InstanceEvent.Allocated(
                         "web",
@@ -93,7 +93,7 @@ class InstanceEventCodecTest {
     }
 
     @Test
-    void noticesOfTheSchedulerAreWrittenAsEver() {
+    void schedulerNoticesMatchTheirGoldens() {
         goldens.check(
                 "env.scheduling_blocked",
                 "",

@@ -26,7 +26,7 @@ class IpamHandlersTest {
     final TestServer server = new TestServer();
 
     @Test
-    void anAddressSaysWhoseItIsAndWasUntilItIsFree_A9() {
+    void anAddressListsItsOwnerUntilItsCooldownEnds() {
         Shop shop = Shop.on(server);
         try (TestNode node = TestNode.on(server, "worker")) {
             shop.deployed("one", Shop.MANIFEST);
@@ -62,7 +62,7 @@ class IpamHandlersTest {
     }
 
     @Test
-    void whatANodeHasWithoutAllocationIsAStrayAndWhatIsInUseIsNotReclaimed_A8() {
+    void anUnallocatedAddressIsAStrayAndOneInUseIsNotReclaimed() {
         EventGoldens.check(
                 PlacementFeature.class,
                 "placement",
@@ -86,7 +86,7 @@ class IpamHandlersTest {
     }
 
     @Test
-    void theAddressOfAnInstanceThatEndedWithoutAWordIsReclaimed_A8() {
+    void theAddressOfAnInstanceThatWasNeverReportedStoppedIsReclaimed() {
         Shop shop = Shop.on(server);
         try (TestNode node = TestNode.on(server, "worker")) {
             shop.deployed("one", Shop.MANIFEST);
@@ -112,7 +112,7 @@ class IpamHandlersTest {
 
     /** The instance failed and its node was then lost, so it was never reported stopped. */
     @Test
-    void anAddressWhoseOwnerIsLostIsReclaimedAndFreeAfterItsCooldown_A8_A6() {
+    void anAddressWhoseOwnerIsLostIsReclaimedAndFreeAfterItsCooldown() {
         Shop shop = Shop.on(server);
         try (TestNode node = TestNode.on(server, "worker")) {
             shop.deployed("one", Shop.MANIFEST);

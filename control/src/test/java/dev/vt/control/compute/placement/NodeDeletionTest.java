@@ -48,7 +48,7 @@ class NodeDeletionTest {
     }
 
     @Test
-    void aNodeWithInstancesStaysUnlessItIsForcedAndSilent_D5() throws InterruptedException {
+    void aNodeWithInstancesStaysUnlessItIsForcedAndSilent() throws InterruptedException {
         Shop shop = Shop.on(server);
         FakeNode lost = FakeNode.join(server, 1, 4_096);
         shop.deployed("one", Shop.MANIFEST);
@@ -77,7 +77,7 @@ class NodeDeletionTest {
     }
 
     @Test
-    void aDeletedNodeIsNotShownAndDeletingItAgainChangesNothing_D5_A9() {
+    void aDeletedNodeIsNotShownAndDeletingItAgainChangesNothing() {
         FakeNode node = FakeNode.join(server, 1, 4_096);
 
         assertThat(server.operator().delete("/v1/nodes/" + node.id()).receiptStatus())
@@ -94,7 +94,7 @@ class NodeDeletionTest {
     }
 
     @Test
-    void itsStreamIsCutItsNameIsFreeAndItsAddressIsNot_D5_SC8() {
+    void itsStreamIsCutItsNameIsFreeAndItsAddressIsNot() {
         try (TestMember first = TestMember.enrolled(server, "node", "n1")) {
             var link = first.hello();
             link.next();

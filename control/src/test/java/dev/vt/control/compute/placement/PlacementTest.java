@@ -133,7 +133,7 @@ class PlacementTest {
     }
 
     @Test
-    void theNodePlanSaysEverythingThatIsToRun() {
+    void theNodePlanDescribesTheWholeWorkload() {
         FakeNode node = join(4_096);
         shop.deployed("one", Shop.MANIFEST);
         until("assigned", () -> !node.plan().isEmpty());
@@ -196,12 +196,12 @@ class PlacementTest {
     }
 
     @Test
-    void whatCannotBePlacedSaysWhy_I9() {
+    void aBlockedGroupReportsItsReason() {
         String deploy = shop.deployed("one", Shop.MANIFEST);
         until("blocked", () -> process().path("blocked").asBoolean());
         assertThat(process().path("reason_code").asText()).isEqualTo("no_nodes_active");
         // The reason is computed when it is read; the event comes with the scheduler's next pass.
-        until("told", () -> eventTypes().contains("env.scheduling_blocked"));
+        until("the event", () -> eventTypes().contains("env.scheduling_blocked"));
 
         join(700);
         until("another reason", () -> process().path("reason_code").asText().equals("no_capacity_memory"));
@@ -293,7 +293,7 @@ class PlacementTest {
     }
 
     @Test
-    void aReportIsAppendedOncePerChange_S21() {
+    void aReportIsAppendedOncePerChange() {
         FakeNode node = join(4_096);
         shop.deployed("one", Shop.MANIFEST);
         until("ready", () -> instances("ready").size() == 1);
@@ -317,7 +317,7 @@ class PlacementTest {
 
     /** The scheduler and the capacity precondition use the same configuration revision, without delay. */
     @Test
-    void theReserveInTheConfigurationDecidesWhatFits_C4() {
+    void theReserveInTheConfigurationDecidesWhatFits() {
         configure(0, "{\"document\": {\"scheduler\": {\"reserved_memory_bytes\": 4294967296}}}");
         shop.deployed("one", Shop.MANIFEST);
         join(4_096);
@@ -334,7 +334,7 @@ class PlacementTest {
     }
 
     @Test
-    void aFailedInstanceIsReplacedAndItsNodeAvoided_K9() {
+    void aFailedInstanceIsReplacedAndItsNodeAvoided() {
         join(4_096);
         join(4_096);
         untilDeploy(shop.deployed("one", Shop.MANIFEST), "succeeded");
@@ -364,7 +364,7 @@ class PlacementTest {
     }
 
     @Test
-    void aDrainingNodeIsEmptied_K12() {
+    void aDrainingNodeIsEmptied() {
         FakeNode old = join(4_096);
         untilDeploy(shop.deployed("one", Shop.MANIFEST), "succeeded");
         FakeNode next = join(4_096);
@@ -382,7 +382,7 @@ class PlacementTest {
     }
 
     @Test
-    void anOfflineNodeIsReplacedAndStopsItsInstancesWhenItReturns_K13() {
+    void anOfflineNodeIsReplacedAndStopsItsInstancesWhenItReturns() {
         FakeNode lost = join(4_096);
         untilDeploy(shop.deployed("one", Shop.MANIFEST), "succeeded");
         join(4_096);

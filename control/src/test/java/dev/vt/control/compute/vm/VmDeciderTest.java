@@ -19,7 +19,7 @@ class VmDeciderTest {
     private static final VmState NEW = after(new VmState.Absent(), new VmCommand.Create(VmSamples.definition(false)));
     private static final VmState STARTING =
             after(after(NEW, new VmCommand.Start()), new VmCommand.Place(VmSamples.PLACE));
-    private static final VmState RUNNING = after(STARTING, said(1, VmStatus.RUNNING));
+    private static final VmState RUNNING = after(STARTING, reported(1, VmStatus.RUNNING));
 
     private static VmState after(VmState state, VmCommand command) {
         VmState next = state;
@@ -43,7 +43,7 @@ class VmDeciderTest {
         throw new AssertionError(command + " is not refused in " + state);
     }
 
-    private static VmCommand.Report said(int runEpoch, VmStatus status) {
+    private static VmCommand.Report reported(int runEpoch, VmStatus status) {
         return new VmCommand.Report(runEpoch, status, null, null, null);
     }
 
@@ -52,18 +52,18 @@ class VmDeciderTest {
     }
 
     @Test
-    void eachStartHasAHigherEpoch_H1() {
-        VmState stopped = after(after(RUNNING, new VmCommand.Stop(null)), said(1, VmStatus.STOPPED));
+    void eachStartHasAHigherEpoch() {
+        VmState stopped = after(after(RUNNING, new VmCommand.Stop(null)), reported(1, VmStatus.STOPPED));
         VmState again = after(after(stopped, new VmCommand.Start()), new VmCommand.Place(VmSamples.PLACE));
         assertThat(((Live) again).runEpoch()).isEqualTo(2);
-        assertThat(events(after(again, said(2, VmStatus.RUNNING)), new VmCommand.Reboot()))
+        assertThat(events(after(again, reported(2, VmStatus.RUNNING)), new VmCommand.Reboot()))
                 .containsExactly(new VmEvent.Placed(VmSamples.PLACE, 3, "reboot"));
         // A report on the previous run does not apply to this one.
-        assertThat(events(again, said(1, VmStatus.ERROR))).isEmpty();
+        assertThat(events(again, reported(1, VmStatus.ERROR))).isEmpty();
     }
 
     @Test
-    void aRefusalSaysWhatIsAllowed_L1() {
+    void aRefusalSaysWhatIsAllowed() {
         Problem refused = problem(NEW, new VmCommand.Pause());
         assertThat(refused.code()).isEqualTo(ErrorCode.VM_STATE);
         assertThat(refused.detail()).isEqualTo("a VM that is stopped cannot pause; it can: start, update, delete");
@@ -73,7 +73,7 @@ class VmDeciderTest {
 
     /** The decider agrees with the table of allowed commands. */
     @Test
-    void whatIsSaidToBeAllowedIs() {
+    void theCommandsListedAsAllowedAreAccepted() {
         Map<String, VmCommand> commands = new HashMap<>(Map.of(
                 "start", new VmCommand.Start(),
                 "stop", new VmCommand.Stop(null),
@@ -105,7 +105,7 @@ class VmDeciderTest {
     }
 
     @Test
-    void oneThingAtATimeIsDoneWithADisk_L1() {
+    void onlyOneDiskOperationRunsAtATime() {
         VmState busy = after(RUNNING, new VmCommand.Begin(VmOperation.snapshot("op_1", "snap_1"), "before"));
         for (VmCommand command : List.of(
                 new VmCommand.Stop(null),
@@ -123,7 +123,7 @@ class VmDeciderTest {
         assertThat(events(busy, new VmCommand.Update(new VmEvent.Updated("db2", null, null, null, null))))
                 .hasSize(1);
         // Node reports are still accepted.
-        assertThat(status(after(busy, said(1, VmStatus.STOPPED)))).isEqualTo(VmStatus.STOPPED);
+        assertThat(status(after(busy, reported(1, VmStatus.STOPPED)))).isEqualTo(VmStatus.STOPPED);
         assertThat(events(busy, new VmCommand.End(ended("op_0")))).isEmpty();
         assertThat(after(busy, new VmCommand.End(ended("op_1")))).isEqualTo(RUNNING);
     }
@@ -137,17 +137,18 @@ class VmDeciderTest {
         VmCommand revert = new VmCommand.Begin(VmOperation.revert("op_1", "snap_1"), null);
         assertThat(problem(RUNNING, revert).code()).isEqualTo(ErrorCode.VM_MUST_STOP);
         assertThat(problem(NEW, revert).detail()).as("it has no disk yet").endsWith("it can: start, update, delete");
-        assertThat(events(after(RUNNING, said(1, VmStatus.STOPPED)), revert)).hasSize(1);
+        assertThat(events(after(RUNNING, reported(1, VmStatus.STOPPED)), revert))
+                .hasSize(1);
     }
 
     /** A migrated VM retains its status, epoch and address. */
     @Test
     void aVmMovesWithItsAddressAndItsRun() {
-        for (VmState before : List.of(RUNNING, after(RUNNING, said(1, VmStatus.STOPPED)))) {
+        for (VmState before : List.of(RUNNING, after(RUNNING, reported(1, VmStatus.STOPPED)))) {
             VmState moving = after(before, new VmCommand.Begin(VmOperation.migrate("op_1", "node_2"), null));
             Live moved = (Live) after(moving, new VmCommand.End(ended("op_1")));
             assertThat(moved.place())
-                    .isEqualTo(new VmPlace(
+                    .isEqualTo(new VmLocation(
                             "node_2",
                             VmSamples.PLACE.driver(),
                             VmSamples.PLACE.overlayIpv6(),
@@ -166,7 +167,7 @@ class VmDeciderTest {
         VmState off = after(NEW, new VmCommand.Copy(VmSamples.PLACE, made, false));
         assertThat(status(off)).isEqualTo(VmStatus.CREATING);
         assertThat(problem(off, new VmCommand.Start()).code()).isEqualTo(ErrorCode.VM_BUSY);
-        assertThat(events(off, said(1, VmStatus.STOPPED))).isEmpty();
+        assertThat(events(off, reported(1, VmStatus.STOPPED))).isEmpty();
         assertThat(status(after(off, new VmCommand.End(ended("op_1"))))).isEqualTo(VmStatus.STOPPED);
         VmState on = after(NEW, new VmCommand.Copy(VmSamples.PLACE, made, true));
         VmState starting = after(on, new VmCommand.End(ended("op_1")));
@@ -178,7 +179,7 @@ class VmDeciderTest {
     }
 
     @Test
-    void whatEndsByItselfIsOffAndStaysOff() {
+    void aGuestThatShutsDownStaysOff() {
         VmState off = after(RUNNING, new VmCommand.Report(1, VmStatus.STOPPED, "exited", "code_0", 0));
         assertThat(((Live) off).desired()).isEqualTo(VmDesired.STOPPED);
         assertThat(status(after(off, new VmCommand.Start()))).isEqualTo(VmStatus.SCHEDULING);
@@ -205,14 +206,14 @@ class VmDeciderTest {
     void itsDiskIsFreedBeforeItIsGone() {
         VmState deleting = after(RUNNING, new VmCommand.Delete(true));
         assertThat(deleting).isInstanceOf(VmState.Deleting.class);
-        assertThat(events(deleting, said(1, VmStatus.STOPPED))).isEmpty();
-        assertThat(after(deleting, said(1, VmStatus.DELETED))).isEqualTo(new VmState.Gone());
+        assertThat(events(deleting, reported(1, VmStatus.STOPPED))).isEmpty();
+        assertThat(after(deleting, reported(1, VmStatus.DELETED))).isEqualTo(new VmState.Gone());
         // A node report alone cannot delete a VM.
-        assertThat(events(RUNNING, said(1, VmStatus.DELETED))).isEmpty();
+        assertThat(events(RUNNING, reported(1, VmStatus.DELETED))).isEmpty();
     }
 
     @Test
-    void aVmWhoseNodeIsGoneCanOnlyBeDeleted_D5() {
+    void aVmWhoseNodeIsGoneCanOnlyBeDeleted() {
         VmState lost = after(RUNNING, new VmCommand.Lose());
         assertThat(problem(lost, new VmCommand.Start()).details()).containsEntry("allowed", List.of("delete"));
         assertThat(after(lost, new VmCommand.Delete(false))).isEqualTo(new VmState.Gone());
@@ -285,11 +286,11 @@ class VmDeciderTest {
             case Live live
             when live.runEpoch() > 0 -> {
                 int late = random == null ? 0 : random.nextInt(2);
-                yield said(
+                yield reported(
                         live.runEpoch() - late,
                         VmStatus.of(live.desired().word()).orElseThrow());
             }
-            case VmState.Deleting deleting -> said(deleting.runEpoch(), VmStatus.DELETED);
+            case VmState.Deleting deleting -> reported(deleting.runEpoch(), VmStatus.DELETED);
             default -> null;
         };
     }

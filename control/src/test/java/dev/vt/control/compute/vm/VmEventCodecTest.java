@@ -22,7 +22,7 @@ class VmEventCodecTest {
     }
 
     @Test
-    void everyFormIsWrittenAndReadAsEver() {
+    void everyFormMatchesItsGoldenAndRoundTrips() {
         check(new VmEvent.Created(VmSamples.definition(true)), "");
         check(new VmEvent.Updated("cache", null, null, null, false), "");
         check(

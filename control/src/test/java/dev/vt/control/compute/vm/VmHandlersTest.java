@@ -82,7 +82,7 @@ class VmHandlersTest {
 
     /** ADR 146: a disk image is placed on a node that supports firmware boot. */
     @Test
-    void whoBringsADiskIsBootedByFirmware() {
+    void aDiskImageIsBootedByFirmware() {
         ObjectNode body = Json.object().put("name", "own").put("image", IMAGE).put("start", true);
         body.putArray("ssh_keys").add(VmSamples.SSH_KEY);
         assertThat(server.operator().post("/v1/vms", body).code())
@@ -150,20 +150,20 @@ class VmHandlersTest {
         String first = create("first", 5, true).id();
         awaitStatus(first, "running");
         String second = create("second", 5, true).id();
-        await("told why", () -> !vm(second).path("reason_code").isNull());
+        await("a reason code", () -> !vm(second).path("reason_code").isNull());
         assertThat(vm(second).path("status").asText()).isEqualTo("scheduling");
         ask(first, "stop");
         awaitStatus(first, "stopped");
         awaitStatus(second, "running");
         ask(first, "start");
-        await("told why", () -> !vm(first).path("reason_code").isNull());
+        await("a reason code", () -> !vm(first).path("reason_code").isNull());
         assertThat(vm(first).path("status").asText()).isEqualTo("scheduling");
         ask(first, "stop");
         assertThat(vm(first).path("status").asText()).isEqualTo("stopped");
     }
 
     @Test
-    void changesWhatMayChange() {
+    void updatesOnlyMutableSettings() {
         String id = create("db", 1, true).id();
         awaitStatus(id, "running");
         ObjectNode size = Json.object();
@@ -185,9 +185,9 @@ class VmHandlersTest {
                 .isEqualTo(2 * GIB);
     }
 
-    private String operation(TestReply begun) {
-        assertThat(begun.status()).as(begun.toString()).isIn(201, 202);
-        return begun.json().at("/receipt/ids/operation").asText();
+    private String operation(TestReply started) {
+        assertThat(started.status()).as(started.toString()).isIn(201, 202);
+        return started.json().at("/receipt/ids/operation").asText();
     }
 
     private void awaitOperation(String id, String status) {
@@ -206,9 +206,9 @@ class VmHandlersTest {
         String id = create("db", 1, true).id();
         awaitStatus(id, "running");
         node.holdsOperations(true);
-        TestReply begun = server.operator()
+        TestReply started = server.operator()
                 .post("/v1/vms/" + id + "/snapshots", Json.object().put("note", "before 18"));
-        String operation = operation(begun);
+        String operation = operation(started);
         assertThat(vm(id).at("/operation/kind").asText()).isEqualTo("snapshot");
         TestReply refused = ask(id, "stop");
         assertThat(refused.code()).isEqualTo("vm_busy");
@@ -343,7 +343,7 @@ class VmHandlersTest {
         body.putObject("resources").put("memory_bytes", GIB / 2);
         TestReply first = server.operator().post("/v1/vms", body);
         TestReply second = server.operator().post("/v1/vms", body.deepCopy().put("name", "web2"));
-        assertThat(second.status()).as("any number at once").isEqualTo(201);
+        assertThat(second.status()).as("concurrent copies are allowed").isEqualTo(201);
         assertThat(server.operator().delete("/v1/templates/" + template).code()).isEqualTo("in_use");
         node.holdsOperations(false);
         assertThat(awaitStatus(first.id(), "running")
@@ -372,7 +372,7 @@ class VmHandlersTest {
     }
 
     @Test
-    void aNodeWithVmsIsNotDeleted_D5() {
+    void aNodeWithVmsIsNotDeleted() {
         String id = create("db", 1, true).id();
         awaitStatus(id, "running");
         TestReply used = server.operator().delete("/v1/nodes/" + node.id());

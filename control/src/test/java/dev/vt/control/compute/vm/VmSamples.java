@@ -8,7 +8,7 @@ import java.util.Map;
 /** Sample VMs for tests. */
 final class VmSamples {
     static final long GIB = 1L << 30;
-    static final VmPlace PLACE = new VmPlace("node_1", "qemu", "fd00:7674:1:100::5", 64L << 20);
+    static final VmLocation PLACE = new VmLocation("node_1", "qemu", "fd00:7674:1:100::5", 64L << 20);
 
     static final String SSH_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIB me@example.com";
 

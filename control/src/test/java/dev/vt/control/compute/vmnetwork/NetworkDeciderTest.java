@@ -72,7 +72,7 @@ class NetworkDeciderTest {
     }
 
     @Test
-    void onlyItsNameChangesWhileVmsAreInIt_S3() {
+    void onlyItsNameChangesWhileVmsAreInIt() {
         NetworkState state = new NetworkState.Live(LAN, List.of());
         NetworkState joined = after(state, join(VM));
 
@@ -86,7 +86,7 @@ class NetworkDeciderTest {
 
     @ParameterizedTest
     @CsvSource({"CLUSTER, 1350, true", "CLUSTER, 1351, false", "CLUSTER, 1279, false", "NODE, 9000, true"})
-    void framesFitThroughTheMesh_S1(NetworkDefinition.Span span, int mtu, boolean fits) {
+    void framesFitThroughTheMesh(NetworkDefinition.Span span, int mtu, boolean fits) {
         assertThat(new NetworkDefinition("lan", 7, LAN.cidr6(), null, mtu, span, NetworkDefinition.Gateway.NONE)
                         .problem(Ipv6Prefix.parse("fd00:1:2::/48"))
                         .isEmpty())
@@ -94,7 +94,7 @@ class NetworkDeciderTest {
     }
 
     @Test
-    void everyVmHasAddressesOfItsOwnUntilNoneAreLeft_S2() {
+    void everyVmHasAddressesOfItsOwnUntilNoneAreLeft() {
         NetworkState state = new NetworkState.Live(LAN, List.of());
         Set<String> seen = new HashSet<>();
         for (int n = 1; n <= 6; n++) {
@@ -122,7 +122,7 @@ class NetworkDeciderTest {
         assertThat(refusal(state, new NetworkCommand.Join("vm_2", "fd55:0:0:2::1", null)))
                 .contains(ErrorCode.INVALID_ARGUMENT);
         assertThat(refusal(state, new NetworkCommand.Join("vm_2", null, "10.9.0.7")))
-                .as("everybody's")
+                .as("the broadcast address")
                 .contains(ErrorCode.INVALID_ARGUMENT);
         assertThat(((NetworkState.Live) after(state, join("vm_2"))).members())
                 .contains(new NetworkMember("vm_2", "fd55:0:0:1::1", "10.9.0.2"));
@@ -132,7 +132,7 @@ class NetworkDeciderTest {
     }
 
     @Test
-    void aNetworkEndsWhenNobodyIsInIt_S3() {
+    void onlyAnEmptyNetworkIsDeleted() {
         NetworkState state = after(new NetworkState.Live(LAN, List.of()), join(VM));
 
         assertThat(refusal(state, new NetworkCommand.Delete())).contains(ErrorCode.NETWORK_IN_USE);

@@ -52,7 +52,7 @@ class NetworkHandlersTest {
     }
 
     @Test
-    void vmsOnTwoNodesAreToldOfEachOther_S1() {
+    void vmsOnTwoNodesAreToldOfEachOther() {
         server.images().put(IMAGE, "db");
         try (TestNode one = TestNode.on(server, "worker-1");
                 TestNode two = TestNode.on(server, "worker-2")) {
@@ -116,7 +116,7 @@ class NetworkHandlersTest {
     }
 
     @Test
-    void aNetworkOfOneNodeHasNoWayToOthers_S1() {
+    void aNetworkOfOneNodeHasNoWayToOthers() {
         server.images().put(IMAGE, "db");
         try (TestNode node = TestNode.on(server, "worker-1")) {
             String lan = network("lan", "fd55::/64").id();

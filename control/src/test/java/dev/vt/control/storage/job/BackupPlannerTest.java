@@ -27,7 +27,7 @@ class BackupPlannerTest {
     }
 
     @Test
-    void aVolumeIsBackedUpOnceInItsPeriod_ST16() {
+    void aVolumeIsBackedUpOnceInItsPeriod() {
         Instant slot = BackupPlanner.slot("vol_1", DAY, NOW);
         assertThat(slot).isBeforeOrEqualTo(NOW).isAfter(NOW.minus(DAY));
         assertThat(due(NOW, volume("vol_1"))).containsExactly("vol_1");
@@ -51,7 +51,7 @@ class BackupPlannerTest {
     }
 
     @Test
-    void eachVolumesNewestBackupHasItsTurnInADrill_ST18() {
+    void eachVolumesNewestBackupHasItsTurnInADrill() {
         List<BackupPlanner.Good> backups = List.of(
                 good("vol_1", "bak_1", 3, false),
                 good("vol_1", "bak_2", 2, false),
@@ -67,7 +67,7 @@ class BackupPlannerTest {
     }
 
     @Test
-    void volumesAreSpreadOverThePeriod_ST16() {
+    void volumesAreSpreadOverThePeriod() {
         List<Long> offsets = new ArrayList<>();
         for (int i = 0; i < 240; i++) {
             offsets.add(Duration.between(BackupPlanner.slot("vol_" + i, DAY, NOW), NOW)
@@ -78,7 +78,7 @@ class BackupPlannerTest {
     }
 
     @Test
-    void aFailureIsTriedOnceMoreAfterAWhile_ST16() {
+    void aFailureIsTriedOnceMoreAfterAWhile() {
         Instant slot = BackupPlanner.slot("vol_1", DAY, NOW);
         Instant later = slot.plus(Duration.ofHours(1));
         Attempt failed = attempt("bak_1", JobState.FAILED, slot.plusSeconds(60));
@@ -89,7 +89,7 @@ class BackupPlannerTest {
     }
 
     @Test
-    void oneOfEachVolumeAndTwoOfANode_ST16() {
+    void concurrentBackupsAreLimitedPerVolumeAndNode() {
         Candidate running = volume("vol_0", attempt("bak_0", JobState.RUNNING, NOW.minusSeconds(1)));
         assertThat(due(NOW, running)).isEmpty();
         assertThat(due(NOW, volume("vol_1"), volume("vol_2"), volume("vol_3"))).hasSize(2);
@@ -98,7 +98,7 @@ class BackupPlannerTest {
     }
 
     @Test
-    void theLastOnesAreKeptAndTheNewestGoodOneAlways_ST17() {
+    void theLastOnesAreKeptAndTheNewestGoodOneAlways() {
         List<Attempt> attempts = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             attempts.add(attempt("bak_" + i, i == 4 ? JobState.FAILED : JobState.SUCCEEDED, NOW.plusSeconds(i)));

@@ -18,7 +18,7 @@ class JobDeciderTest {
         return decision instanceof Decision.Refused<JobEvent>(Problem problem) ? problem.code() : ErrorCode.INTERNAL;
     }
 
-    private static JobEvent.StatusChanged said(JobState state) {
+    private static JobEvent.StatusChanged reported(JobState state) {
         return new JobEvent.StatusChanged(state, null, null, 0, 0, null, null);
     }
 
@@ -38,7 +38,7 @@ class JobDeciderTest {
     }
 
     @Test
-    void usersHaveThreeAndBackupsAreNotCounted() {
+    void theSnapshotLimitCountsOnlyUserSnapshots() {
         SnapshotFacts full = new SnapshotFacts(true, true, true, false, 3, 3);
         assertThat(code(JobDecider.snapshot(USER, full))).isEqualTo(ErrorCode.QUOTA_EXCEEDED);
         assertThat(JobDecider.snapshot(BACKUP, full)).isEqualTo(Decision.accept(BACKUP));
@@ -49,9 +49,9 @@ class JobDeciderTest {
         for (JobState now : JobState.values()) {
             for (JobState next : JobState.values()) {
                 boolean forward = !now.ended() && next.compareTo(now) > 0;
-                assertThat(JobDecider.report(now, said(next)))
+                assertThat(JobDecider.report(now, reported(next)))
                         .as("%s to %s", now, next)
-                        .isEqualTo(forward ? Decision.accept(said(next)) : Decision.unchanged());
+                        .isEqualTo(forward ? Decision.accept(reported(next)) : Decision.unchanged());
             }
         }
     }

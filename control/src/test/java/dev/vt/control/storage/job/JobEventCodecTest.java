@@ -16,21 +16,21 @@ class JobEventCodecTest {
     private final Map<String, GoldenEvents> goldens = new TreeMap<>();
 
     JobEventCodecTest() {
-        for (String noun : new String[] {"snapshot", "backup", "restore"}) {
-            goldens.put(noun, new GoldenEvents(VolumeJobFeature.class, noun));
+        for (String aggregate : new String[] {"snapshot", "backup", "restore"}) {
+            goldens.put(aggregate, new GoldenEvents(VolumeJobFeature.class, aggregate));
         }
     }
 
-    private void check(String noun, JobEvent event, String variant) {
-        String type = JobEventCodec.type(noun, event);
+    private void check(String aggregate, JobEvent event, String variant) {
+        String type = JobEventCodec.type(aggregate, event);
         ObjectNode payload =
                 (ObjectNode) Json.parse(JobEventCodec.payload(event).toString());
-        Objects.requireNonNull(goldens.get(noun)).check(type, variant, payload);
+        Objects.requireNonNull(goldens.get(aggregate)).check(type, variant, payload);
         assertThat(JobEventCodec.parse(type, payload)).isEqualTo(event);
     }
 
     @Test
-    void everyFormIsWrittenAndReadAsEver() {
+    void everyFormMatchesItsGoldenAndRoundTrips() {
         check("snapshot", new JobEvent.SnapshotCreated("vol_1", "node_1", "user", true, "before the change"), "");
         check("snapshot", new JobEvent.SnapshotCreated("vol_1", "node_1", "backup", false, null), "backup");
         check(

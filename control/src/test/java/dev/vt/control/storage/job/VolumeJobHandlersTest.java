@@ -120,20 +120,21 @@ class VolumeJobHandlersTest {
 
     @Test
     void aSnapshotIsAJobOfTheHomeNodeAndStays() {
-        TestReply begun = snapshot();
-        assertThat(begun.status()).as(begun.toString()).isEqualTo(202);
-        VolumeJob job = planned(begun.id());
+        TestReply started = snapshot();
+        assertThat(started.status()).as(started.toString()).isEqualTo(202);
+        VolumeJob job = planned(started.id());
         assertThat(job.kind()).isEqualTo(VolumeJob.Kind.SNAPSHOT);
         assertThat(snapshot().code()).isEqualTo("snapshot_in_progress");
-        finish(begun.id(), "succeeded", "");
-        assertThat(get("/snapshots/" + begun.id()).path("consistency").asText()).isEqualTo("crash");
+        finish(started.id(), "succeeded", "");
+        assertThat(get("/snapshots/" + started.id()).path("consistency").asText())
+                .isEqualTo("crash");
         await(
                 "kept on the node",
                 () -> Objects.requireNonNull(node.plan())
                         .volumes()
                         .getFirst()
                         .snapshots()
-                        .equals(List.of(begun.id())));
+                        .equals(List.of(started.id())));
 
         for (int i = 0; i < 2; i++) {
             String more = snapshot().id();
@@ -141,7 +142,9 @@ class VolumeJobHandlersTest {
             finish(more, "succeeded", "");
         }
         assertThat(snapshot().code()).isEqualTo("quota_exceeded");
-        assertThat(shop.client().delete(shop.org() + "/snapshots/" + begun.id()).status())
+        assertThat(shop.client()
+                        .delete(shop.org() + "/snapshots/" + started.id())
+                        .status())
                 .isEqualTo(200);
         await(
                 "freed",
@@ -149,11 +152,11 @@ class VolumeJobHandlersTest {
                         .volumes()
                         .getFirst()
                         .snapshots()
-                        .contains(begun.id()));
+                        .contains(started.id()));
     }
 
     @Test
-    void aFailedSnapshotFreesTheWay() {
+    void aFailedSnapshotDoesNotBlockTheNext() {
         String first = snapshot().id();
         planned(first);
         finish(first, "failed", "driver_error");
@@ -170,29 +173,29 @@ class VolumeJobHandlersTest {
     @Test
     void aBackupIsRestoredToANewVolume() {
         store();
-        TestReply begun = backup();
-        assertThat(begun.status()).as(begun.toString()).isEqualTo(202);
-        String snapshotId = begun.json().at("/resource/snapshot_id").asText();
+        TestReply started = backup();
+        assertThat(started.status()).as(started.toString()).isEqualTo(202);
+        String snapshotId = started.json().at("/resource/snapshot_id").asText();
         planned(snapshotId);
-        assertThat(job(begun.id())).as("nothing to read yet").isEmpty();
-        assertThatThrownBy(() -> credentials(node, begun.id())).isInstanceOf(StatusRuntimeException.class);
+        assertThat(job(started.id())).as("nothing to read yet").isEmpty();
+        assertThatThrownBy(() -> credentials(node, started.id())).isInstanceOf(StatusRuntimeException.class);
         finish(snapshotId, "succeeded", "");
 
-        VolumeJob transfer = planned(begun.id());
+        VolumeJob transfer = planned(started.id());
         assertThat(transfer.snapshotId()).isEqualTo(snapshotId);
         assertThat(transfer.repository()).endsWith("/" + volume);
-        JobCredentialsResponse key = credentials(node, begun.id());
+        JobCredentialsResponse key = credentials(node, started.id());
         assertThat(key.getRepositoryPassword().size()).isEqualTo(64);
         BackupStore store = Json.read(key.getStoreJson().toByteArray(), BackupStore.class);
         assertThat(store.path()).isEqualTo("/srv/vt-backups");
-        assertThat(restore(begun.id()).code()).isEqualTo("backup_not_usable");
-        finish(begun.id(), "succeeded", "");
-        assertThat(get("/backups/" + begun.id()).path("status").asText()).isEqualTo("succeeded");
+        assertThat(restore(started.id()).code()).isEqualTo("backup_not_usable");
+        finish(started.id(), "succeeded", "");
+        assertThat(get("/backups/" + started.id()).path("status").asText()).isEqualTo("succeeded");
         assertThat(shop.client().get(shop.org() + "/snapshots/" + snapshotId).code())
                 .as("the backup's snapshot goes with it")
                 .isEqualTo("resource_deleted");
 
-        TestReply restoring = restore(begun.id());
+        TestReply restoring = restore(started.id());
         assertThat(restoring.status()).as(restoring.toString()).isEqualTo(202);
         String made = restoring.json().at("/resource/new_volume_id").asText();
         VolumeJob fill = planned(restoring.id());
@@ -239,17 +242,17 @@ class VolumeJobHandlersTest {
     }
 
     private String backedUp() {
-        TestReply begun = backup();
-        String snapshotId = begun.json().at("/resource/snapshot_id").asText();
+        TestReply started = backup();
+        String snapshotId = started.json().at("/resource/snapshot_id").asText();
         planned(snapshotId);
         finish(snapshotId, "succeeded", "");
-        planned(begun.id());
-        finish(begun.id(), "succeeded", "");
-        return begun.id();
+        planned(started.id());
+        finish(started.id(), "succeeded", "");
+        return started.id();
     }
 
     @Test
-    void aFailedRestoreLeavesNoVolume_ST19() {
+    void aFailedRestoreLeavesNoVolume() {
         store();
         TestReply restoring = restore(backedUp());
         String made = restoring.json().at("/resource/new_volume_id").asText();
@@ -263,7 +266,7 @@ class VolumeJobHandlersTest {
     }
 
     @Test
-    void aDrillIsARestoreThatLeavesNoVolume_ST18() {
+    void aDrillIsARestoreThatLeavesNoVolume() {
         store();
         backedUp();
         server.advance(Duration.ofHours(25));
@@ -279,7 +282,7 @@ class VolumeJobHandlersTest {
                     .equals("suspect");
         });
         backedUp();
-        await("begun", () -> get("/restores").path("items").size() == 1);
+        await("started", () -> get("/restores").path("items").size() == 1);
         JsonNode drill = get("/restores").at("/items/0");
         String made = drill.path("new_volume_id").asText();
         assertThat(drill.path("new_volume_name").asText()).startsWith("drill-");
@@ -299,14 +302,14 @@ class VolumeJobHandlersTest {
     }
 
     @Test
-    void whoAsksGetsADrillAtOnce_ST18() {
+    void verifyStartsADrillImmediately() {
         store();
         String backup = backedUp();
-        TestReply begun = shop.client().post(shop.org() + "/backups/" + backup + "/verify", Json.object());
-        assertThat(begun.status()).isEqualTo(202);
-        String made = begun.json().at("/resource/new_volume_id").asText();
-        planned(begun.id());
-        finish(begun.id(), "succeeded", "");
+        TestReply started = shop.client().post(shop.org() + "/backups/" + backup + "/verify", Json.object());
+        assertThat(started.status()).isEqualTo(202);
+        String made = started.json().at("/resource/new_volume_id").asText();
+        planned(started.id());
+        finish(started.id(), "succeeded", "");
         await(
                 "gone",
                 () -> shop.client().get(shop.org() + "/volumes/" + made).code().equals("resource_deleted"));
@@ -315,30 +318,30 @@ class VolumeJobHandlersTest {
     @Test
     void whenItsSnapshotFailsTheBackupHasFailed() {
         store();
-        TestReply begun = backup();
-        String snapshotId = begun.json().at("/resource/snapshot_id").asText();
+        TestReply started = backup();
+        String snapshotId = started.json().at("/resource/snapshot_id").asText();
         planned(snapshotId);
         finish(snapshotId, "failed", "pool_low_space");
-        assertThat(get("/backups/" + begun.id()).path("reason_code").asText()).isEqualTo("snapshot_missing");
+        assertThat(get("/backups/" + started.id()).path("reason_code").asText()).isEqualTo("snapshot_missing");
     }
 
     @Test
-    void volumesAreBackedUpByThemselves_ST16() {
+    void volumesAreBackedUpAutomatically() {
         shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
         store();
         await(
-                "begun",
+                "started",
                 () -> get("/volumes/" + volume + "/backups").path("items").size() == 1);
-        JsonNode begun = get("/volumes/" + volume + "/backups").at("/items/0");
-        assertThat(begun.path("cause").asText()).isEqualTo("schedule");
-        planned(begun.path("snapshot_id").asText());
-        finish(begun.path("snapshot_id").asText(), "succeeded", "");
-        String id = begun.path("id").asText();
+        JsonNode started = get("/volumes/" + volume + "/backups").at("/items/0");
+        assertThat(started.path("cause").asText()).isEqualTo("schedule");
+        planned(started.path("snapshot_id").asText());
+        finish(started.path("snapshot_id").asText(), "succeeded", "");
+        String id = started.path("id").asText();
         assertThat(planned(id).obsolete()).isEmpty();
     }
 
     @Test
-    void theDailyBackupFreesWhatWasPrunedAndNobodyReads_ST17() {
+    void theDailyBackupFreesWhatWasPrunedAndNobodyReads() {
         store();
         String unread = backedUp();
         String read = backedUp();
@@ -364,31 +367,31 @@ class VolumeJobHandlersTest {
     }
 
     @Test
-    void aNodeThatDrainsStillMakesBackups_ST16() {
+    void aNodeThatDrainsStillMakesBackups() {
         assertThat(server.operator()
                         .post("/v1/nodes/" + node.id() + "/drain", Json.object())
                         .status())
                 .isEqualTo(200);
         shop.client().patch(shop.org() + "/volumes/" + volume, Json.object().put("backup_enabled", true));
         store();
-        await("begun", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
+        await("started", () -> job(VolumeJob.Kind.SNAPSHOT).isPresent());
     }
 
     /** Only the node that runs the job receives the password. */
     @Test
-    void thePasswordIsInNoEventAnswerLogOrMetricAndNoOtherNodeGetsIt_ST12() {
+    void thePasswordIsInNoEventAnswerLogOrMetricAndNoOtherNodeGetsIt() {
         store();
         try (LogCapture logs = LogCapture.begin();
                 TestNode other = TestNode.on(server, "worker-" + NAMES.incrementAndGet())) {
-            TestReply begun = backup();
-            String snapshotId = begun.json().at("/resource/snapshot_id").asText();
+            TestReply started = backup();
+            String snapshotId = started.json().at("/resource/snapshot_id").asText();
             planned(snapshotId);
             finish(snapshotId, "succeeded", "");
-            planned(begun.id());
+            planned(started.id());
             byte[] password =
-                    credentials(node, begun.id()).getRepositoryPassword().toByteArray();
-            assertThatThrownBy(() -> credentials(other, begun.id())).isInstanceOf(StatusRuntimeException.class);
-            finish(begun.id(), "succeeded", "");
+                    credentials(node, started.id()).getRepositoryPassword().toByteArray();
+            assertThatThrownBy(() -> credentials(other, started.id())).isInstanceOf(StatusRuntimeException.class);
+            finish(started.id(), "succeeded", "");
             String hex = new String(password, java.nio.charset.StandardCharsets.US_ASCII);
             String raw = Base64.getEncoder()
                     .encodeToString(java.util.HexFormat.of().parseHex(hex))
@@ -396,9 +399,9 @@ class VolumeJobHandlersTest {
             String seen = server.everyColumn()
                     + logs.text()
                     + server.operator().get("/metrics").toString()
-                    + get("/backups/" + begun.id())
-                    + begun;
-            assertThat(seen).doesNotContain(hex).doesNotContain(raw).contains(begun.id());
+                    + get("/backups/" + started.id())
+                    + started;
+            assertThat(seen).doesNotContain(hex).doesNotContain(raw).contains(started.id());
         }
     }
 

@@ -19,7 +19,7 @@ class MoveEventCodecTest {
     }
 
     @Test
-    void everyFormIsWrittenAndReadAsEver() {
+    void everyFormMatchesItsGoldenAndRoundTrips() {
         check(new MoveEvent.Created("vol_1", "node_1", "node_2", "att_1", "bak_1"), "");
         check(new MoveEvent.Created("vol_1", "node_1", "node_2", null, "bak_1"), "detached");
         check(MoveEvent.Advanced.to(MoveStep.STOPPING), "");

@@ -170,25 +170,25 @@ class MoveHandlersTest {
     @Test
     void aVolumeAndItsProcessGoToAnotherNode() {
         String old = volume().path("id").asText();
-        TestReply begun = move(old);
-        assertThat(begun.status()).as(begun.toString()).isEqualTo(202);
+        TestReply started = move(old);
+        assertThat(started.status()).as(started.toString()).isEqualTo(202);
         assertThat(move(old).code()).as("once at a time").isIn("invalid_state", "snapshot_in_progress");
         assertThat(from.running()).as("it runs during the first backup").hasSize(1);
         backUp(from);
         await("stopped", () -> from.running().isEmpty());
-        await("said why", () -> process().path("reason_code").asText().equals("volume_moving"));
+        await("a reason code", () -> process().path("reason_code").asText().equals("volume_moving"));
         assertThat(process().path("wanted").asInt()).isEqualTo(1);
         assertThat(move(old).code()).as("once at a time").isIn("invalid_state", "snapshot_in_progress");
         backUp(from);
-        await("restoring", () -> step(begun.id()).equals("restoring"));
+        await("restoring", () -> step(started.id()).equals("restoring"));
         assertThat(from.running()).isEmpty();
         finish(to, VolumeJob.Kind.RESTORE, "succeeded");
 
         await("running there", () -> to.running().size() == 1);
-        await("succeeded", () -> step(begun.id()).startsWith("succeeded"));
+        await("succeeded", () -> step(started.id()).startsWith("succeeded"));
         JsonNode now = volume();
         assertThat(now.path("id").asText())
-                .isEqualTo(get("/moves/" + begun.id()).path("new_volume_id").asText());
+                .isEqualTo(get("/moves/" + started.id()).path("new_volume_id").asText());
         assertThat(now.path("home_node_id").asText()).isEqualTo(to.id());
         assertThat(now.at("/attachment/mount_path").asText()).isEqualTo("/var/lib/shop");
         assertThat(get("/volumes/" + old).path("status").asText())
@@ -204,7 +204,7 @@ class MoveHandlersTest {
     }
 
     @Test
-    void whatFailsLeavesEverythingAsItWas() {
+    void aFailedMoveLeavesTheOldVolumeInUse() {
         String old = volume().path("id").asText();
         String move = move(old).id();
         backUp(from);
@@ -237,12 +237,12 @@ class MoveHandlersTest {
     @Test
     void aVolumeLeavesANodeThatDrains() {
         admit(from, "drain");
-        TestReply begun = move(volume().path("id").asText());
-        assertThat(begun.status()).as(begun.toString()).isEqualTo(202);
+        TestReply started = move(volume().path("id").asText());
+        assertThat(started.status()).as(started.toString()).isEqualTo(202);
         backUp(from);
         backUp(from);
         finish(to, VolumeJob.Kind.RESTORE, "succeeded");
-        await("succeeded", () -> step(begun.id()).startsWith("succeeded"));
+        await("succeeded", () -> step(started.id()).startsWith("succeeded"));
     }
 
     @Test
@@ -275,7 +275,7 @@ class MoveHandlersTest {
 
     /** What a process wrote to it would not be in the copy. */
     @Test
-    void nobodyAttachesAVolumeThatMoves() {
+    void aMovingVolumeCannotBeAttached() {
         String id = blank("spare");
         String move = move(id).id();
         assertThat(attach(id).code()).isEqualTo("volume_in_use");
@@ -287,7 +287,7 @@ class MoveHandlersTest {
     }
 
     @Test
-    void aCopyThatSomebodyTookIsLeftToThem() {
+    void aCopyThatAUserAttachedIsNotFreed() {
         String attachment = volume().at("/attachment/id").asText();
         assertThat(shop.client()
                         .delete(shop.org() + "/attachments/" + attachment + "?drain=true")
@@ -345,7 +345,7 @@ class MoveHandlersTest {
         assertThat(Objects.requireNonNull(to.plan()).volumes().getFirst().desired())
                 .as("looked for, never made")
                 .isEqualTo(PlannedVolume.Desired.PRESENT);
-        assertThat(to.running()).as("nobody has seen it there").isEmpty();
+        assertThat(to.running()).as("the new node has not reported the volume").isEmpty();
         to.reportVolume(id, "available", "");
         await("running there", () -> to.running().size() == 1);
         assertThat(volume().path("home_node_id").asText()).isEqualTo(to.id());

@@ -32,7 +32,7 @@ class MovePlannerTest {
     }
 
     @Test
-    void whatNobodyUsesNeedsOneBackup() {
+    void anUnattachedVolumeNeedsOneBackup() {
         Facts facts = new Facts(true, false, DONE, false, Duration.ZERO, true, true);
         assertThat(MovePlanner.next(MoveStep.COPYING, false, facts)).isEqualTo(Act.RESTORE);
     }
@@ -47,7 +47,7 @@ class MovePlannerTest {
 
     /** What was written between the last backup and the exchange would be lost. */
     @Test
-    void aVolumeThatSomebodyElseChangedDoesNotMoveOn() {
+    void aConcurrentChangeOfTheVolumeFailsTheMove() {
         Facts changed = new Facts(false, false, DONE, false, Duration.ZERO, true, true);
         for (MoveStep step : MoveStep.values()) {
             boolean replaced = step == MoveStep.STARTING;
@@ -58,12 +58,12 @@ class MovePlannerTest {
     }
 
     @Test
-    void nothingWaitsForEver() {
-        Facts silent = new Facts(true, true, DONE, false, MovePlanner.STOPS_WITHIN, true, true);
+    void waitingStepsTimeOut() {
+        Facts silent = new Facts(true, true, DONE, false, MovePlanner.STOP_TIMEOUT, true, true);
         assertThat(MovePlanner.next(MoveStep.STOPPING, true, silent))
                 .isInstanceOfSatisfying(
                         Next.Fail.class, fail -> assertThat(fail.reasonCode()).isEqualTo("stop_timeout"));
-        Facts broken = new Facts(true, true, DONE, false, MovePlanner.STARTS_WITHIN, true, true);
+        Facts broken = new Facts(true, true, DONE, false, MovePlanner.START_TIMEOUT, true, true);
         assertThat(MovePlanner.next(MoveStep.STARTING, true, broken))
                 .isInstanceOfSatisfying(
                         Next.Fail.class, fail -> assertThat(fail.reasonCode()).isEqualTo("not_ready"));

@@ -26,13 +26,13 @@ class AttachmentDeciderTest {
                 : ErrorCode.INTERNAL;
     }
 
-    private static AttachmentDecider.Facts beside(String home, String fsUuid) {
+    private static AttachmentDecider.Facts others(String home, String fsUuid) {
         return new AttachmentDecider.Facts(
                 true, 1, LIVE, null, List.of(new AttachmentDecider.Neighbour("vol_other", home, fsUuid, "/other")));
     }
 
     @Test
-    void aFreeVolumeGoesToAProcessWithOneInstance_ST5() {
+    void aFreeVolumeGoesToAProcessWithOneInstance() {
         assertThat(AttachmentDecider.create(at("/data"), FREE))
                 .isEqualTo(Decision.accept(new AttachmentEvent.Created(at("/data"))));
         assertThat(refused(at("/data"), new AttachmentDecider.Facts(true, 2, LIVE, null, List.of())))
@@ -46,12 +46,12 @@ class AttachmentDeciderTest {
     }
 
     @Test
-    void allVolumesOfAProcessHaveOneHome_ST5() {
-        assertThat(refused(at("/data"), beside("node_b", "x"))).isEqualTo(ErrorCode.VOLUME_CONSTRAINTS_INVALID);
-        assertThat(refused(at("/data"), beside("node_a", VolumeWriter.fsUuid("vol_data"))))
+    void allVolumesOfAProcessHaveOneHome() {
+        assertThat(refused(at("/data"), others("node_b", "x"))).isEqualTo(ErrorCode.VOLUME_CONSTRAINTS_INVALID);
+        assertThat(refused(at("/data"), others("node_a", VolumeWriter.fsUuid("vol_data"))))
                 .as("a clone beside its origin")
                 .isEqualTo(ErrorCode.VOLUME_CONSTRAINTS_INVALID);
-        assertThat(AttachmentDecider.create(at("/data"), beside("node_a", "x"))).isInstanceOf(Decision.Accepted.class);
+        assertThat(AttachmentDecider.create(at("/data"), others("node_a", "x"))).isInstanceOf(Decision.Accepted.class);
     }
 
     @Test
@@ -64,12 +64,12 @@ class AttachmentDeciderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"data", "/", "/proc/x", "/run", "/a/../b", "/other", "/other/below"})
-    void aMountPathIsOneThatInitTakes_RT20(String path) {
-        assertThat(refused(at(path), beside("node_a", "x"))).isEqualTo(ErrorCode.INVALID_ARGUMENT);
+    void aMountPathMustBeOneThatInitAccepts(String path) {
+        assertThat(refused(at(path), others("node_a", "x"))).isEqualTo(ErrorCode.INVALID_ARGUMENT);
     }
 
     @Test
-    void whatIsInUseIsDetachedByDrainingOnly_ST7() {
+    void aVolumeInUseIsDetachedOnlyWithDrain() {
         assertThat(AttachmentDecider.delete(false, "inst_1", false)).isInstanceOf(Decision.Refused.class);
         assertThat(AttachmentDecider.delete(false, "inst_1", true))
                 .isEqualTo(Decision.accept(new AttachmentEvent.Deleted()));
@@ -79,7 +79,7 @@ class AttachmentDeciderTest {
     }
 
     @Test
-    void nothingIsReplacedUnderARunningInstance_ST9() {
+    void nothingIsReplacedUnderARunningInstance() {
         assertThat(AttachmentDecider.replacing("db", "inst_1"))
                 .hasValueSatisfying(problem -> assertThat(problem.code()).isEqualTo(ErrorCode.VOLUME_IN_USE));
         assertThat(AttachmentDecider.replacing("db", null)).isEmpty();

@@ -47,7 +47,7 @@ class HomeNodePlannerTest {
     }
 
     @Test
-    void theSumOfSizesStaysWithinTheCapacityTimesOvercommit_ST3() {
+    void theSumOfSizesStaysWithinTheCapacityTimesOvercommit() {
         Candidate full = node("node_a", pool(95, null));
         assertThat(home(choose(Wanted.anywhere(10 * GIB), full))).isEqualTo("pool_low_space");
         assertThat(home(HomeNodePlanner.choose(List.of(full), Wanted.anywhere(10 * GIB), new Limits(150, 10))))
@@ -55,7 +55,7 @@ class HomeNodePlannerTest {
     }
 
     @Test
-    void aPoolWithLittleFreeSpaceTakesNothing_ST3() {
+    void aPoolWithLittleFreeSpaceTakesNothing() {
         assertThat(home(choose(Wanted.anywhere(GIB), node("node_a", pool(0, 9L)))))
                 .isEqualTo("pool_low_space");
         assertThat(home(choose(Wanted.anywhere(GIB), node("node_a", pool(0, 10L)))))
@@ -63,7 +63,7 @@ class HomeNodePlannerTest {
     }
 
     @Test
-    void aDegradedPoolAndANodeThatTakesNoWorkAreNoHome_ST2() {
+    void aDegradedPoolAndANodeThatTakesNoWorkAreNoHome() {
         Pool degraded = new Pool("default", 100 * GIB, 0, null, true, 0);
         Candidate silent = new Candidate("node_b", false, "amd64", Map.of(), 8 * GIB, List.of(pool(0, null)));
         assertThat(home(choose(Wanted.anywhere(GIB), node("node_a", degraded), silent, node("node_c"))))

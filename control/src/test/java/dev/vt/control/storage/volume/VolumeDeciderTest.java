@@ -48,7 +48,7 @@ class VolumeDeciderTest {
     }
 
     @Test
-    void aVolumeGrowsAndNeverShrinks_M3() {
+    void aVolumeGrowsAndNeverShrinks() {
         assertThat(events(LIVE, new VolumeCommand.Resize(30 * VolumeSamples.GIB)))
                 .containsExactly(new VolumeEvent.Resized(30 * VolumeSamples.GIB));
         assertThat(events(LIVE, new VolumeCommand.Resize(20 * VolumeSamples.GIB)))
@@ -58,13 +58,13 @@ class VolumeDeciderTest {
     }
 
     @Test
-    void anAttachedVolumeIsNotDeleted_ST8() {
+    void anAttachedVolumeIsNotDeleted() {
         assertThat(code(VolumeDecider.decide(LIVE, new VolumeCommand.Delete(true), new VolumeDecider.Facts("att_1"))))
                 .isEqualTo(ErrorCode.VOLUME_IN_USE);
     }
 
     @Test
-    void aVolumeWhoseNodeIsGoneKeepsItsPlaceAndIsDeletedAtOnce_D5() {
+    void aVolumeWhoseNodeIsGoneKeepsItsPlaceAndIsDeletedAtOnce() {
         assertThat(events(LIVE, new VolumeCommand.Lose()))
                 .singleElement()
                 .isInstanceOfSatisfying(VolumeEvent.StatusChanged.class, changed -> {
@@ -83,7 +83,7 @@ class VolumeDeciderTest {
     }
 
     @Test
-    void deletedBytesAreHeldUntilTheHoldEndsOrNobodyWantsThem_ST8() {
+    void deletedDataIsRetainedUntilTheHoldEndsOrIsSkipped() {
         assertThat(events(LIVE, new VolumeCommand.Delete(false))).containsExactly(new VolumeEvent.Deleted());
         assertThat(events(HELD, new VolumeCommand.Undelete())).containsExactly(new VolumeEvent.Undeleted());
         assertThat(events(HELD, new VolumeCommand.EndHold())).containsExactly(status(VolumeStatus.DELETING));
@@ -100,7 +100,7 @@ class VolumeDeciderTest {
     }
 
     @Test
-    void aNodeFreesNothingByItself_ST8() {
+    void aNodeReportCannotDeleteALiveVolume() {
         VolumeCommand freed = new VolumeCommand.Report(VolumeStatus.DELETED, null, null);
         assertThat(events(LIVE, freed)).isEmpty();
         assertThat(events(HELD, freed)).isEmpty();
@@ -108,7 +108,7 @@ class VolumeDeciderTest {
     }
 
     @Test
-    void aReportIsAnEventOnlyIfItIsNews() {
+    void aReportIsAnEventOnlyIfItChangesTheStatus() {
         assertThat(events(LIVE, new VolumeCommand.Report(VolumeStatus.AVAILABLE, null, null)))
                 .isEmpty();
         assertThat(events(LIVE, new VolumeCommand.Report(VolumeStatus.ERROR, "io_error", "x")))

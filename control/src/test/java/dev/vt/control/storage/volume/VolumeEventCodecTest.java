@@ -28,7 +28,7 @@ class VolumeEventCodecTest {
     }
 
     @Test
-    void everyFormIsWrittenAndReadAsEver() {
+    void everyFormMatchesItsGoldenAndRoundTrips() {
         check(new VolumeEvent.Created(VolumeSamples.definition("data", 20 * VolumeSamples.GIB)), "");
         check(
                 new VolumeEvent.Created(new VolumeDefinition(

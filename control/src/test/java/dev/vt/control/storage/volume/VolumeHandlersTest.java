@@ -113,7 +113,7 @@ class VolumeHandlersTest {
     }
 
     @Test
-    void aNodeWithVolumesIsDeletedByForceAndTheyAreLost_D5() {
+    void aNodeWithVolumesIsDeletedByForceAndTheyAreLost() {
         String id = create("data", 1).id();
         awaitStatus(id, "available");
         TestReply used = server.operator().delete("/v1/nodes/" + node.id());
@@ -167,14 +167,14 @@ class VolumeHandlersTest {
     }
 
     @Test
-    void aPoolIsNotOverfilled_ST3() {
+    void aPoolIsNotOverfilled() {
         assertThat(create("large", 90).status()).isEqualTo(201);
         assertThat(create("more", 20).code()).isEqualTo("pool_low_space");
         assertThat(create("rest", 10).status()).isEqualTo(201);
     }
 
     @Test
-    void aPoolWarnsBeforeItRefuses_ST3() {
+    void aPoolWarnsBeforeItRefuses() {
         awaitPool(21, "ok");
         awaitPool(19, "filling");
         assertThat(create("last", 1).status()).isEqualTo(201);
@@ -195,7 +195,7 @@ class VolumeHandlersTest {
     }
 
     @Test
-    void bytesOfADeletedVolumeAreHeldAndThenFreed_ST8() {
+    void bytesOfADeletedVolumeAreHeldAndThenFreed() {
         String id = create("data", 2).id();
         awaitStatus(id, "available");
         TestReply deleted = shop.client().delete(shop.org() + "/volumes/" + id);
@@ -229,7 +229,7 @@ class VolumeHandlersTest {
     }
 
     @Test
-    void deletedAtOnceTheBytesGoAtOnce_ST8() {
+    void deletingWithBackupsFreesTheDataImmediately() {
         String id = create("data", 2).id();
         awaitStatus(id, "available");
         shop.client().delete(shop.org() + "/volumes/" + id + "?with_backups=true");
@@ -240,7 +240,7 @@ class VolumeHandlersTest {
     }
 
     @Test
-    void aDeployMakesItsVolumeAndTheInstanceMountsIt_M3() {
+    void aDeployMakesItsVolumeAndTheInstanceMountsIt() {
         String deploy = shop.deployed("one", MANIFEST);
         awaitDeployed(deploy);
         JsonNode volume = items(shop.org() + "/volumes").getFirst();
@@ -313,7 +313,7 @@ class VolumeHandlersTest {
     }
 
     @Test
-    void attachDetachAndReplaceByHand_ST7_ST9() {
+    void attachDetachAndReplaceByHand() {
         awaitDeployed(shop.deployed("one", WITHOUT));
         String first = create("first", 1).id();
         String second = create("second", 1).id();
@@ -388,7 +388,7 @@ class VolumeHandlersTest {
     }
 
     @Test
-    void theOrgsQuotaCountsVolumes_K17() {
+    void theOrgsQuotaCountsVolumes() {
         String org = shop.org();
         String id = create("data", 2).id();
         JsonNode usage = shop.client().get(org + "/usage").json();

@@ -57,7 +57,7 @@ class VolumePlannerTest {
     }
 
     @Test
-    void theFirstDeployMakesTheVolumeAndAttachesIt_M3() {
+    void theFirstDeployMakesTheVolumeAndAttachesIt() {
         VolumePlanner.Result result = VolumePlanner.plan(manifest(DB), Present.nothing(), WHOLE);
         assertThat(lines(result))
                 .containsExactly("create volume data: 20Gi", "create attachment data -> db:/var/lib/shop:");
@@ -75,7 +75,7 @@ class VolumePlannerTest {
     }
 
     @Test
-    void aLargerSizeGrowsAndASmallerOneIsRefused_M3() {
+    void aLargerSizeGrowsAndASmallerOneIsRefused() {
         assertThat(lines(VolumePlanner.plan(manifest(DB), attached(10), WHOLE)))
                 .contains("update volume data: 10Gi -> 20Gi");
         assertThatThrownBy(() -> VolumePlanner.plan(manifest(DB), attached(30), WHOLE))
@@ -92,7 +92,7 @@ class VolumePlannerTest {
     }
 
     @Test
-    void whatTheManifestNoLongerNamesIsDetachedAndKept_M3_M4() {
+    void whatTheManifestNoLongerNamesIsDetachedAndKept() {
         VolumePlanner.Result result = VolumePlanner.plan(manifest(WITHOUT), attached(20), WHOLE);
         assertThat(lines(result)).containsExactly("delete attachment data -> db:/var/lib/shop: !");
         assertThat(result.actions()).singleElement().isInstanceOf(VolumeAction.Detach.class);
@@ -120,7 +120,7 @@ class VolumePlannerTest {
 
     /** The attached volume counts, whatever name it was created under, so a deploy does not undo a replacement. */
     @Test
-    void aReplacedVolumeIsTheManifestsVolume_ST9() {
+    void aReplacedVolumeIsTheManifestsVolume() {
         Volume restored = VolumeSamples.volume("restored", 20 * VolumeSamples.GIB);
         Attachment attachment = new Attachment(
                 VolumeSamples.attachment("restored", "db", "/var/lib/shop", VolumeDefinition.MANIFEST)

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Redeeming a grant on a follower: it asks the leader, and reports an unknown outcome when no leader answers. */
-class ExecAuthorityTest {
+class ExecSessionWriterTest {
     private static final String TOKEN = "vt_xg_" + "A".repeat(43);
     private static final ExecRequest REQUEST = new ExecRequest(
             "inst_1",
@@ -45,10 +45,10 @@ class ExecAuthorityTest {
         Optional<byte[]> give() throws IOException;
     }
 
-    private final ExecAuthority authority = new ExecAuthority(
-            new ExecAuthority.Writer() {
+    private final ExecSessionWriter writer = new ExecSessionWriter(
+            new ExecSessionWriter.Writer() {
                 @Override
-                public ExecConnection spend(String execId, String tokenSha256, String sourceNet, String serverId) {
+                public ExecConnection redeem(String execId, String tokenSha256, String sourceNet, String serverId) {
                     asked.add("here " + serverId);
                     return new ExecConnection.Granted(REQUEST);
                 }
@@ -97,18 +97,18 @@ class ExecAuthorityTest {
     }
 
     private ExecConnection connect() {
-        return authority.connect("exec_1", TOKEN, "10.0.0.0/24");
+        return writer.connect("exec_1", TOKEN, "10.0.0.0/24");
     }
 
     @Test
-    void theLeaderSpendsAndSeesOnlyTheHash() {
+    void theLeaderRedeemsTheGrantAndSeesOnlyTheHash() {
         answers.add(() -> Optional.of(Json.bytes(REQUEST)));
         assertThat(connect()).isEqualTo(new ExecConnection.Granted(REQUEST));
         assertThat(asked).containsExactly("leader " + TokenSecrets.hash(TOKEN));
     }
 
     @Test
-    void whatItRefusesIsRefused() {
+    void aRefusalOfTheLeaderIsPassedOn() {
         answers.add(Optional::empty);
         assertThat(connect()).isEqualTo(new ExecConnection.Refused());
     }
@@ -116,26 +116,26 @@ class ExecAuthorityTest {
     /** The lost request may have consumed the grant, so the token must not be reported as invalid. */
     @Test
     void aRefusalAfterALostAnswerIsNotTheClientsFault() {
-        answers.add(ExecAuthorityTest::lost);
+        answers.add(ExecSessionWriterTest::lost);
         answers.add(Optional::empty);
         assertThat(connect()).isEqualTo(new ExecConnection.Unavailable("commit_unknown"));
     }
 
     @Test
     void aLeaderThatWasLostIsAskedAgain() {
-        answers.add(ExecAuthorityTest::lost);
+        answers.add(ExecSessionWriterTest::lost);
         answers.add(() -> Optional.of(Json.bytes(REQUEST)));
         assertThat(connect()).isInstanceOf(ExecConnection.Granted.class);
     }
 
     @Test
-    void withoutAnyLeaderItSaysSo() {
+    void withoutALeaderTheResultIsUnavailable() {
         assertThat(connect()).isEqualTo(new ExecConnection.Unavailable("no_leader"));
         assertThat(asked).isEmpty();
     }
 
     @Test
-    void oneThatHasBecomeTheLeaderWritesItself() {
+    void aServerThatBecomesLeaderWritesLocally() {
         answers.add(() -> {
             leads = true;
             return lost();
@@ -145,10 +145,10 @@ class ExecAuthorityTest {
     }
 
     @Test
-    void theEndIsToldUntilSomebodyHasIt() {
-        answers.add(ExecAuthorityTest::lost);
+    void theEndIsRetriedUntilItIsStored() {
+        answers.add(ExecSessionWriterTest::lost);
         answers.add(Optional::empty);
-        authority.end("exec_1", new ExecEnd(3, "exited", 0L, 0L));
+        writer.end("exec_1", new ExecEnd(3, "exited", 0L, 0L));
         assertThat(asked).containsExactly("end leader 3", "end leader 3");
     }
 }

@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /** Checks that the holder of a session would still be granted it. Thread-safe. */
-final class ExecRights {
+final class ExecPermissions {
     static final String SCOPE = "exec:write";
 
     /** For commands in VMs, which belong to no org. */
@@ -23,7 +23,7 @@ final class ExecRights {
     private final BiPredicate<String, String> envProtected;
     private final ClusterRole role;
 
-    ExecRights(TokenAuthenticator callers, BiPredicate<String, String> envProtected, ClusterRole role) {
+    ExecPermissions(TokenAuthenticator callers, BiPredicate<String, String> envProtected, ClusterRole role) {
         this.callers = callers;
         this.envProtected = envProtected;
         this.role = role;

@@ -16,18 +16,18 @@ import org.slf4j.LoggerFactory;
  * Stores the state changes of the sessions that this server relays: locally on the leader, otherwise through the
  * leader. While there is no leader, it waits for a bounded time. Thread-safe.
  */
-final class ExecAuthority {
+final class ExecSessionWriter {
     /** The writes that the leader performs locally. */
     interface Writer {
-        ExecConnection spend(String execId, String tokenSha256, String sourceNet, String serverId);
+        ExecConnection redeem(String execId, String tokenSha256, String sourceNet, String serverId);
 
         /** Returns false if the end was not stored. */
         boolean end(String execId, ExecEnd end);
     }
 
-    private static final Logger log = LoggerFactory.getLogger(ExecAuthority.class);
-    static final Duration LEADER_WITHIN = Duration.ofSeconds(10);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+    private static final Logger log = LoggerFactory.getLogger(ExecSessionWriter.class);
+    static final Duration LEADER_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     private final Writer sessions;
     private final ExecServers servers;
@@ -38,7 +38,7 @@ final class ExecAuthority {
      * @param self this server's id
      * @param within how long to wait for a leader
      */
-    ExecAuthority(Writer sessions, ExecServers servers, String self, Duration within) {
+    ExecSessionWriter(Writer sessions, ExecServers servers, String self, Duration within) {
         this.within = within;
         this.sessions = sessions;
         this.servers = servers;
@@ -63,14 +63,14 @@ final class ExecAuthority {
                 log.info("lost the leader while redeeming an exec grant exec={}", execId, e);
                 lost = true;
             }
-        } while (lookAgainBefore(deadline));
+        } while (pauseBeforeRetry(deadline));
         return new ExecConnection.Unavailable((lost ? ErrorCode.COMMIT_UNKNOWN : ErrorCode.NO_LEADER).code());
     }
 
     private ExecConnection attempt(String execId, String hash, String sourceNet) throws IOException {
         Optional<Leader> leader = servers.leader();
         if (servers.leads()) {
-            return sessions.spend(execId, hash, sourceNet, self);
+            return sessions.redeem(execId, hash, sourceNet, self);
         }
         return leader.isPresent()
                 ? ask(leader.get(), execId, hash, sourceNet)
@@ -109,13 +109,13 @@ final class ExecAuthority {
                     log.info("lost the leader while ending an exec session exec={}", execId, e);
                 }
             }
-        } while (lookAgainBefore(deadline));
+        } while (pauseBeforeRetry(deadline));
         log.warn("could not store the end of an exec session exec={} reason={}", execId, end.reason());
     }
 
     /** Pauses before a retry. Returns false if the deadline has passed or the thread is interrupted. */
-    private static boolean lookAgainBefore(long deadline) {
-        LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+    private static boolean pauseBeforeRetry(long deadline) {
+        LockSupport.parkNanos(RETRY_DELAY.toNanos());
         return System.nanoTime() < deadline && !Thread.currentThread().isInterrupted();
     }
 }

@@ -20,21 +20,21 @@ import java.util.function.Predicate;
  * The gRPC service between servers. A relaying server asks the leader to connect and end sessions, and the leader asks
  * which sessions a server still relays.
  */
-final class ExecPlaneService extends ExecPlaneGrpc.ExecPlaneImplBase {
-    static final int MAX_ASKED = 100;
+final class ExecPeerService extends ExecPlaneGrpc.ExecPlaneImplBase {
+    static final int MAX_SESSIONS_PER_QUERY = 100;
 
     private final ExecSessions sessions;
     private final Predicate<String> relayed;
 
     /** @param relayed whether a session is connected through this server */
-    ExecPlaneService(ExecSessions sessions, Predicate<String> relayed) {
+    ExecPeerService(ExecSessions sessions, Predicate<String> relayed) {
         this.sessions = sessions;
         this.relayed = relayed;
     }
 
     @Override
     public void connect(ExecConnectRequest request, StreamObserver<ExecConnectResponse> out) {
-        switch (sessions.spend(
+        switch (sessions.redeem(
                 request.getExecId(), request.getTokenSha256(), request.getSourceNet(), PeerAuthenticator.currentId())) {
             case ExecConnection.Granted(ExecRequest granted) ->
                 answer(
@@ -70,7 +70,7 @@ final class ExecPlaneService extends ExecPlaneGrpc.ExecPlaneImplBase {
                 out,
                 ExecRelayedResponse.newBuilder()
                         .addAllExecId(request.getExecIdList().stream()
-                                .limit(MAX_ASKED)
+                                .limit(MAX_SESSIONS_PER_QUERY)
                                 .filter(relayed)
                                 .toList())
                         .build());

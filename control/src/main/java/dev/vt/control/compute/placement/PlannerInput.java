@@ -11,8 +11,8 @@ import java.util.Map;
  * @param logTime the running maximum of proposed event times
  * @param eventId the newest event that the snapshot reflects
  */
-record Reading(Snapshot snapshot, Map<GroupKey, GroupFacts> groups, Instant logTime, long eventId) {
-    Reading {
+record PlannerInput(Snapshot snapshot, Map<GroupKey, GroupFacts> groups, Instant logTime, long eventId) {
+    PlannerInput {
         groups = Map.copyOf(groups);
     }
 }

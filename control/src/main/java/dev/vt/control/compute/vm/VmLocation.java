@@ -11,7 +11,7 @@ import dev.vt.control.framework.json.Schema.Text;
  * @param overlayIpv6 its address, retained until it is deleted; empty for a template
  * @param overheadBytes memory that the driver needs in addition to the VM's own
  */
-public record VmPlace(
+public record VmLocation(
         @Text(max = 64) String nodeId,
         @Text(max = 32) String driver,
         @Text(max = 45) String overlayIpv6,

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The changes to volumes and attachments that replace one volume with another during a move. Thread-safe. */
-public final class Handover {
+public final class VolumeReplacement {
     private final Volumes volumes;
     private final Envs envs;
     private final AttachmentChanges changes;
@@ -29,7 +29,7 @@ public final class Handover {
         Wanted of(Env env, String processType, long sizeBytes, String nodeId);
     }
 
-    Handover(Volumes volumes, Envs envs, AttachmentChanges changes, Place wanted) {
+    VolumeReplacement(Volumes volumes, Envs envs, AttachmentChanges changes, Place wanted) {
         this.volumes = volumes;
         this.envs = envs;
         this.changes = changes;
@@ -47,7 +47,7 @@ public final class Handover {
         }
         if (attachment == null) {
             return volume.definition().manifestName() == null
-                    ? noRoom(new Wanted(size, nodeId, List.of(), 0, List.of()))
+                    ? placementProblem(new Wanted(size, nodeId, List.of(), 0, List.of()))
                     : Optional.of(Problem.of(
                                     ErrorCode.INVALID_STATE,
                                     "a volume of a manifest can be moved only while it is attached")
@@ -64,7 +64,7 @@ public final class Handover {
                             "process " + process + " has " + together + " volumes, which must be on one node")
                     .withHint("stop it and restore each to the other node: vt restores create --node"));
         }
-        return noRoom(wanted.of(env(volume, envId), process, size, nodeId));
+        return placementProblem(wanted.of(env(volume, envId), process, size, nodeId));
     }
 
     /**
@@ -72,7 +72,7 @@ public final class Handover {
      * unattached volume cannot be attached until {@code by} releases its claims, because later writes would be missing
      * from the copy.
      */
-    public void begin(Draft draft, Volume volume, AggregateKey by) {
+    public void start(Draft draft, Volume volume, AggregateKey by) {
         draft.require(Quotas.more(
                 Objects.requireNonNull(volume.row().orgId()),
                 Map.of(
@@ -88,7 +88,7 @@ public final class Handover {
         }
     }
 
-    private Optional<Problem> noRoom(Wanted place) {
+    private Optional<Problem> placementProblem(Wanted place) {
         return switch (HomeNodePlanner.choose(volumes.candidates(), place, volumes.limits())) {
             case HomeNodePlanner.Choice.Home home -> Optional.empty();
             case HomeNodePlanner.Choice.None(Problem problem) -> Optional.of(problem);
