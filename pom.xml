@@ -49,11 +49,11 @@
     <vt.groups></vt.groups>
     <vt.golden.write>false</vt.golden.write>
     <vt.testHeap>1g</vt.testHeap>
-    <!-- JVMs side by side that a module's tests run in. -->
+    <!-- The number of JVMs that run a module's tests in parallel. -->
     <vt.testForks>1</vt.testForks>
-    <!-- Most tests end before the second compiler (4) would pay. -->
+    <!-- The highest JIT tier. Most tests end before the optimizing compiler (4) pays off. -->
     <vt.testCompiler>1</vt.testCompiler>
-    <vt.argLine>-XX:TieredStopAtLevel=${vt.testCompiler} -XX:+UseSerialGC -Xmx${vt.testHeap} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading</vt.argLine>
+    <vt.argLine>-XX:TieredStopAtLevel=${vt.testCompiler} -XX:+UseSerialGC -Xmx${vt.testHeap} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -XX:ReservedCodeCacheSize=160m -XX:MetaspaceSize=160m</vt.argLine>
   </properties>
 
   <dependencyManagement>
@@ -93,7 +93,6 @@
       <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId><version>3.54.0</version></dependency>
       <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-postgres</artifactId><version>3.54.0</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
-      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><version>77.1</version></dependency>
       <dependency><groupId>org.tomlj</groupId><artifactId>tomlj</artifactId><version>1.1.1</version></dependency>
@@ -173,15 +172,7 @@
             <arg>-Xlint:all,-path,-processing,-classfile,-serial,-requires-automatic,-requires-transitive-automatic,-options</arg>
             <arg>-Werror</arg>
             <arg>-parameters</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:MissingSummary:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:JavaLangClash:OFF -Xep:EmptyBlockTag:OFF -Xep:InvalidParam:OFF -Xep:UnrecognisedJavadocTag:OFF -Xep:EscapedEntity:OFF -Xep:ImmutableEnumChecker:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:CanIgnoreReturnValueSuggester:OFF -Xep:UnnecessaryParentheses:OFF -Xep:OperatorPrecedence:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ArrayRecordComponent:OFF -Xep:BadInstanceof:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:AddressSelection:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:EffectivelyPrivate:OFF -Xep:LabelledBreakTarget:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:IfChainToSwitch:OFF</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -197,6 +188,8 @@
             <vt.root>${maven.multiModuleProjectDirectory}</vt.root>
             <vt.golden.write>${vt.golden.write}</vt.golden.write>
             <java.awt.headless>true</java.awt.headless>
+            <!-- Netty passes each private key through an in-memory key store, which would stretch an empty password 10,000 times. -->
+            <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
             <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
           </systemPropertyVariables>
         </configuration>
@@ -213,4 +206,77 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- ./dev lint. Error Prone makes the compiler five times slower, so it compiles into a directory of its own. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:MissingSummary:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:JavaLangClash:OFF -Xep:EmptyBlockTag:OFF -Xep:InvalidParam:OFF -Xep:UnrecognisedJavadocTag:OFF -Xep:EscapedEntity:OFF -Xep:ImmutableEnumChecker:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:CanIgnoreReturnValueSuggester:OFF -Xep:UnnecessaryParentheses:OFF -Xep:OperatorPrecedence:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ArrayRecordComponent:OFF -Xep:BadInstanceof:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:AddressSelection:OFF -Xep:PatternMatchingInstanceof:OFF -Xep:EffectivelyPrivate:OFF -Xep:LabelledBreakTarget:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:IfChainToSwitch:OFF</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>declared</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>analyze-only</goal></goals>
+                <configuration>
+                  <failOnWarning>true</failOnWarning>
+                  <ignoreUnusedRuntime>true</ignoreUnusedRuntime>
+                  <!-- A library that is split into many jars is declared by its main one; these are the other parts. -->
+                  <ignoredUsedUndeclaredDependencies>
+                    <part>com.fasterxml.jackson.core:jackson-core</part>
+                    <part>com.fasterxml.jackson.core:jackson-annotations</part>
+                    <part>io.helidon.common</part>
+                    <part>io.helidon.http*</part>
+                    <part>io.helidon.websocket</part>
+                    <part>io.netty</part>
+                    <part>io.prometheus</part>
+                    <part>io.micrometer:micrometer-core</part>
+                    <part>org.apache.ratis</part>
+                    <part>ch.qos.logback:logback-core</part>
+                    <part>org.junit.jupiter</part>
+                    <part>net.jqwik:jqwik-api</part>
+                    <!-- Part of the API of grpc-java. -->
+                    <part>com.google.guava:guava</part>
+                    <part>com.google.api.grpc:proto-google-common-protos</part>
+                  </ignoredUsedUndeclaredDependencies>
+                  <ignoredUnusedDeclaredDependencies>
+                    <!-- This file gives them to every module. -->
+                    <dependency>org.jspecify:jspecify</dependency>
+                    <dependency>com.google.errorprone:error_prone_annotations</dependency>
+                    <dependency>org.junit.jupiter:junit-jupiter</dependency>
+                    <dependency>org.assertj:assertj-core</dependency>
+                    <dependency>net.jqwik:jqwik</dependency>
+                    <!-- Found at run time, by SLF4J. -->
+                    <dependency>ch.qos.logback:logback-classic</dependency>
+                    <!-- Only the compiler reads them. -->
+                    <dependency>org.checkerframework:checker-qual</dependency>
+                    <!-- ModuleArrowsTest reads its class files. -->
+                    <dependency>dev.vt:simulation</dependency>
+                  </ignoredUnusedDeclaredDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

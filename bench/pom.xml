@@ -8,7 +8,20 @@
   <description>benches beside a rival; SPECIFICATION.md's numbers</description>
 
   <dependencies>
-    <dependency><groupId>dev.vt</groupId><artifactId>distribution</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>distribution</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>eventlog-raft</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>native</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>eventlog</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>scheduler</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>images</artifactId></dependency>
+    <dependency><groupId>dev.vt</groupId><artifactId>edge</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
+    <dependency><groupId>io.grpc</groupId><artifactId>grpc-api</artifactId></dependency>
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
+    <dependency><groupId>org.jdbi</groupId><artifactId>jdbi3-core</artifactId></dependency>
   </dependencies>
 </project>

@@ -11,6 +11,7 @@
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>runtime</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>

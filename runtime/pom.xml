@@ -14,8 +14,8 @@
 
   <dependencies>
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
-    <dependency><groupId>dev.vt</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>native</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.vt</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>

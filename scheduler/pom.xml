@@ -14,5 +14,6 @@
 
   <dependencies>
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# ./dev test [STAGE]: fast, slow, e2e and servers (all, the default, and what CI runs), or one of them.
-#   fast     formatter, compiler checks, unit, property, golden and PostgreSQL tests
+# ./dev test [STAGE]: lint, fast, slow, e2e and servers (all, the default, and what CI runs), or one of them.
+#   lint     formatter, Error Prone, NullAway, declared dependencies, and the linters of scripts and the console
+#   fast     unit, property, golden and PostgreSQL tests
 #   slow     the guest's tests under sanitizers and fuzzers, real VM boots, roles as processes
 #   e2e      the whole scenario on the real program
 #   servers  three servers as hosts of their own, their leader killed under clients whose histories are checked; then each replays its log, and all have the same
@@ -20,11 +21,11 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 case "${1:-all}" in
-  all) stages=(fast slow e2e servers) ;;
-  fast | slow | e2e | servers | stock | upgrade | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
-  *) die "./dev test takes all, fast, slow, e2e, servers, stock, upgrade, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
+  all) stages=(fast slow e2e servers lint_result) ;;
+  lint | fast | slow | e2e | servers | stock | upgrade | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
+  *) die "./dev test takes all, lint, fast, slow, e2e, servers, stock, upgrade, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
 esac
-if [ "$(id -u)" != 0 ] && [ "${stages[*]}" != fast ]; then
+if [ "$(id -u)" != 0 ] && [ "${stages[*]}" != fast ] && [ "${stages[*]}" != lint ]; then
   say "some tests make VMs and network devices: going on with sudo"
   exec sudo -E "$0" "$@"
 fi
@@ -32,9 +33,26 @@ need_packages build run test
 
 # Two modules at a time, for most tests wait more than they compute; how many JVMs a module's tests have, its pom.xml says.
 stage_fast() {
-  scripts/lint-scripts.sh
   build_guest
-  maven -T 2 spotless:check test
+  maven -T 2 test
+}
+
+stage_lint() { scripts/lint.sh; }
+
+# The stages after fast spend much of their time waiting. The linters get the CPU time that they leave idle.
+lint_log=target/lint.log
+start_lint() {
+  need_packages lint
+  mkdir -p target
+  set -m
+  chrt --idle 0 scripts/lint.sh > $lint_log 2>&1 < /dev/null &
+  lint_pid=$!
+  set +m
+  trap 'kill -- "-$lint_pid" 2>/dev/null' EXIT
+}
+stage_lint_result() {
+  trap - EXIT
+  wait "$lint_pid" || { cat $lint_log >&2; die "lint failed; ./dev lint runs it alone"; }
 }
 
 stage_slow() {
@@ -121,4 +139,5 @@ for stage in "${stages[@]}"; do
   began=$SECONDS
   "stage_$stage" "${@:2}"
   say "== $stage ok, $((SECONDS - began)) s"
+  [ "$stage/${1:-all}" != fast/all ] || start_lint
 done

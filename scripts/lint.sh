@@ -1,0 +1,10 @@
+#!/usr/bin/env bash
+# ./dev lint: every static check. It writes to target/lint of each module, so it can run beside a build or the tests.
+set -euo pipefail
+cd "$(dirname "$(readlink -f "$0")")/.."
+source scripts/common.sh
+need_packages build
+
+scripts/lint-scripts.sh
+scripts/console.sh check
+maven -q -T 2 -P lint spotless:check process-test-classes
