@@ -164,7 +164,7 @@ step_forward() {
 step_keys() {
   expect_exit 0 ./vt admin keys split --data-dir "$state_dir/server" --to "$work/share-1" --to "$work/share-2" --to "$work/share-3"
   expect_exit 0 ./vt admin keys combine --data-dir "$state_dir/server" --from "$work/share-3" --from "$work/share-1"
-  expect_text "$work/out" 'the shares give the keys of'
+  expect_text "$work/out" 'match the keys of'
 }
 
 keeper=(--org dev --project sample --app keeper --env prod)

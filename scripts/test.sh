@@ -44,10 +44,9 @@ lint_log=target/lint.log
 start_lint() {
   need_packages lint
   mkdir -p target
-  set -m
-  chrt --idle 0 scripts/lint.sh > $lint_log 2>&1 < /dev/null &
+  # Where the kernel schedules each session as a group, only the priority of the group counts against other sessions.
+  setsid sh -c '[ ! -w /proc/self/autogroup ] || echo 19 > /proc/self/autogroup; exec chrt --idle 0 scripts/lint.sh' > $lint_log 2>&1 < /dev/null &
   lint_pid=$!
-  set +m
   trap 'kill -- "-$lint_pid" 2>/dev/null' EXIT
 }
 stage_lint_result() {

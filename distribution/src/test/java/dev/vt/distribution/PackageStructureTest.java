@@ -27,7 +27,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PackageStructureTest {
     /** The domains of the server, lowest first. */
     private static final List<String> DOMAINS = List.of(
-            "framework", "crypto", "iam", "cluster", "fleet", "transport", "apps", "compute", "storage", "network", "deploy", "server");
+            "framework",
+            "crypto",
+            "iam",
+            "cluster",
+            "fleet",
+            "transport",
+            "apps",
+            "compute",
+            "storage",
+            "network",
+            "deploy",
+            "server");
 
     private static final Pattern COMMENT = Pattern.compile("/\\*.*?\\*/", Pattern.DOTALL);
     private static final Pattern TYPE = Pattern.compile("\\b(dev\\.vt(?:\\.[a-z][a-z0-9]*)+)\\.[A-Z]");
@@ -50,9 +61,10 @@ class PackageStructureTest {
     @Test
     void aDomainUsesOnlyLowerDomains() throws IOException {
         List<String> upward = new ArrayList<>();
-        dependencies("control").forEach((user, used) -> used.stream()
-                .filter(name -> name.startsWith("dev.vt.control.") && level(name) > level(user))
-                .forEach(name -> upward.add(user + " uses " + name)));
+        dependencies("control")
+                .forEach((user, used) -> used.stream()
+                        .filter(name -> name.startsWith("dev.vt.control.") && level(name) > level(user))
+                        .forEach(name -> upward.add(user + " uses " + name)));
 
         assertThat(upward).isEmpty();
     }
@@ -89,7 +101,8 @@ class PackageStructureTest {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 String user = sources.relativize(file.getParent()).toString().replace('/', '.');
                 Set<String> used = uses.computeIfAbsent(user, name -> new TreeSet<>());
-                Matcher type = TYPE.matcher(COMMENT.matcher(Files.readString(file)).replaceAll(""));
+                Matcher type =
+                        TYPE.matcher(COMMENT.matcher(Files.readString(file)).replaceAll(""));
                 while (type.find()) {
                     used.add(type.group(1));
                 }

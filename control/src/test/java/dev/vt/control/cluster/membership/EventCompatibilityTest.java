@@ -91,12 +91,13 @@ class EventCompatibilityTest {
     @Test
     void whatIsClosedGoesOnSayingTheSame() throws IOException {
         Set<String> now = lines();
-        if (Boolean.getBoolean("vt.golden.write")) {
-            Files.write(LOCK, now);
-        }
         assertThat(misread(new TreeSet<>(Files.readAllLines(LOCK)), now))
                 .as("add a new version of the event")
                 .isEmpty();
+        // After the checks, so that the switch can only add to the lock.
+        if (Boolean.getBoolean("vt.golden.write")) {
+            Files.write(LOCK, now);
+        }
     }
 
     @Test

@@ -83,9 +83,6 @@ class ApiCompatibilityTest {
     @Test
     void nothingIsRemovedWithinV1() throws IOException {
         Set<String> now = lines();
-        if (Boolean.getBoolean("vt.golden.write")) {
-            Files.write(LOCK, now);
-        }
         Set<String> before = new TreeSet<>(Files.readAllLines(LOCK));
         Set<String> gone = new TreeSet<>(before);
         gone.removeAll(now);
@@ -96,5 +93,9 @@ class ApiCompatibilityTest {
         more.removeAll(before);
         more.removeIf(line -> !line.contains(NEEDS) || !before.contains(line.substring(0, line.indexOf(" <"))));
         assertThat(more).as("new required fields that old clients do not send").isEmpty();
+        // After the checks, so that the switch can only add to the lock.
+        if (Boolean.getBoolean("vt.golden.write")) {
+            Files.write(LOCK, now);
+        }
     }
 }

@@ -1,0 +1,81 @@
+package dev.vt.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.cli.CommandTree;
+import dev.vt.kernel.Json;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/** Checks that the released client commands, flags and manifest keys still exist. The fixtures were taken from the released build. */
+class ReleasedInterfacesTest {
+    private static final Path ROOT = Path.of(System.getProperty("vt.root"));
+    private static final String GLOBAL_FLAGS = "*";
+
+    @Test
+    void everyReleasedCommandAndFlagExists() throws IOException {
+        List<String> lines = fixture("commands.txt");
+        String globalFlags = lines.getFirst().substring(GLOBAL_FLAGS.length() + 1);
+        CommandLine root = CommandTree.full();
+
+        List<String> missing = new ArrayList<>();
+        for (String line : lines.subList(1, lines.size())) {
+            CommandLine command = root;
+            for (String word : line.replace(GLOBAL_FLAGS, globalFlags).split(" ")) {
+                if (word.startsWith("-")) {
+                    if (!command.getCommandSpec().optionsMap().containsKey(word)) {
+                        missing.add(word + " of: " + line);
+                    }
+                } else if (command.getSubcommands().containsKey(word)) {
+                    command = command.getSubcommands().get(word);
+                } else {
+                    missing.add(line);
+                    break;
+                }
+            }
+        }
+
+        assertThat(lines).hasSizeGreaterThan(400);
+        assertThat(missing).isEmpty();
+    }
+
+    @Test
+    void everyReleasedManifestKeyExists() throws IOException {
+        Set<String> keys = new HashSet<>();
+        // JsonSchemaTest checks that this file is what the validator accepts.
+        collectKeys("", Json.parse(Files.readAllBytes(ROOT.resolve("api/schemas/manifest.json"))), keys);
+
+        assertThat(keys).containsAll(fixture("manifest-keys.txt"));
+    }
+
+    private static void collectKeys(String prefix, JsonNode schema, Set<String> keys) {
+        schema.path("properties").properties().forEach(property -> {
+            keys.add(prefix + property.getKey());
+            collectKeys(prefix + property.getKey() + ".", property.getValue(), keys);
+        });
+        for (String member : List.of("additionalProperties", "items")) {
+            if (schema.path(member).isObject()) {
+                collectKeys(prefix + "*.", schema.get(member), keys);
+            }
+        }
+        for (String choice : List.of("oneOf", "anyOf")) {
+            schema.path(choice).forEach(alternative -> collectKeys(prefix, alternative, keys));
+        }
+    }
+
+    private static List<String> fixture(String name) throws IOException {
+        return Files.readAllLines(
+                        ROOT.resolve("distribution/src/test/resources/released").resolve(name))
+                .stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList();
+    }
+}
