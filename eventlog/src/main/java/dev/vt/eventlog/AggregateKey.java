@@ -1,4 +1,4 @@
 package dev.vt.eventlog;
 
-/** One aggregate: its type of state.md §2, for example {@code env}, and its id. */
+/** Identifies an aggregate by its type, for example {@code env}, and its id. */
 public record AggregateKey(String type, String id) {}

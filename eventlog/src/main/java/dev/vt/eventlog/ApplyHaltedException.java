@@ -1,8 +1,8 @@
 package dev.vt.eventlog;
 
 /**
- * Apply met an event it does not know, or a projection failed (S12). Nothing was skipped and nothing more is applied until a
- * fixed server starts; readiness reports {@code apply_halted}.
+ * Thrown when apply encounters an unknown event or a projection fails. No event is skipped, and nothing more is applied
+ * until a fixed server starts. Readiness reports {@code apply_halted}.
  */
 public final class ApplyHaltedException extends RuntimeException {
     private static final long serialVersionUID = 1L;

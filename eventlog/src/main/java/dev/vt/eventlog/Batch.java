@@ -5,12 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one command appends: all of it or nothing (S5). At most 256 events, 512 preconditions, 64 side operations, 4 MiB.
+ * The changes of one command, which are applied atomically. At most 256 events, 512 preconditions, 64 side operations
+ * and 4 MiB.
  *
- * @param batchId {@code bat_…}; appending the same id again answers as the first time (S7)
- * @param proposedAt the proposer's clock; apply never reads one
- * @param requestId of the call
- * @param idempotencyKey of the call
+ * @param batchId {@code bat_…}; appending the same id again returns the first result
+ * @param proposedAt the proposer's time; apply never reads a clock
+ * @param requestId the id of the API request
+ * @param idempotencyKey the idempotency key of the API request
  */
 public record Batch(
         String batchId,

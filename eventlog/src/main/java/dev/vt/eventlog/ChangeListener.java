@@ -1,9 +1,9 @@
 package dev.vt.eventlog;
 
 /**
- * Is told of what this server's database took, side records too, which no cursor shows. For whoever keeps a copy of rows in memory:
- * it hears of a change after the commit and before anybody is told that the change was made. Called on the thread that applies;
- * implementations only count.
+ * Receives the changes to this server's database, including those to side records, which no cursor shows. It is meant
+ * for in-memory caches, and is called after the commit but before the change is acknowledged. Runs on the apply thread,
+ * so implementations must be fast.
  */
 public interface ChangeListener {
     ChangeListener NONE = new ChangeListener() {
@@ -14,9 +14,12 @@ public interface ChangeListener {
         public void everything() {}
     };
 
-    /** Perhaps applied: also called for a batch that was rejected, and for one of which the commit's outcome is unknown. */
+    /**
+     * Reports a batch that may have been applied. Also called for a rejected batch, and when the outcome of the commit
+     * is unknown.
+     */
     void changed(Batch batch);
 
-    /** All rows may be others: a snapshot was installed, or another server changes the database. */
+    /** Reports that any row may have changed: a snapshot was installed, or another server writes to the database. */
     void everything();
 }

@@ -3,7 +3,7 @@ package dev.vt.eventlog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which events a reader wants; null components do not filter (S26).
+ * A filter for reading events. Null components match everything.
  *
  * @param typePrefix for example {@code env.} or {@code env.created}
  */

@@ -9,18 +9,21 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The envelope as JSON (state.md §1): what is hashed, streamed and served. Absent fields are left out, never null. */
+/**
+ * Converts events to and from the JSON envelope that is hashed, streamed and served. Absent fields are omitted, never
+ * null.
+ */
 public final class EventJson {
     private EventJson() {}
 
-    /** With {@code chain_hash}; the event of gRPC, SSE and HTTP. */
+    /** Returns the envelope with {@code chain_hash}, as gRPC, SSE and HTTP serve it. */
     public static ObjectNode write(StoredEvent event) {
         ObjectNode json = writeWithoutHash(event);
         json.put("chain_hash", event.chainHash());
         return json;
     }
 
-    /** What {@code chain_hash} covers, together with the hash before it. */
+    /** Returns the envelope that {@code chain_hash} covers, together with the previous hash. */
     public static ObjectNode writeWithoutHash(StoredEvent event) {
         ObjectNode json = Json.object();
         json.put("event_id", event.eventId());

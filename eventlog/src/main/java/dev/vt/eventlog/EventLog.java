@@ -1,6 +1,9 @@
 package dev.vt.eventlog;
 
-/** The only way to change state. Thread-safe; blocks until the outcome is known or its own deadline passed (10 s). */
+/**
+ * Appends batches, which is the only way to change state. Thread-safe. An append blocks until its outcome is known, or
+ * for at most 10 s.
+ */
 public interface EventLog {
     AppendResult append(Batch batch);
 }

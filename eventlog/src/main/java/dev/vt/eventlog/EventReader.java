@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Reads the log by cursor: the event id after which to go on (S26, S28). A consumer calls {@link #read}, then
- * {@link #awaitBeyond} with its cursor, and starts over; a wake-up is only a hint. Thread-safe.
+ * Reads the log by cursor, which is the id of the last event seen. A consumer alternates between {@link #read} and
+ * {@link #awaitBeyond}; a wake-up does not guarantee a matching event. Thread-safe.
  */
 public interface EventReader {
     int MAX_LIMIT = 1000;
@@ -25,6 +25,8 @@ public interface EventReader {
     long awaitBeyond(long eventId, Duration timeout) throws InterruptedException;
 
     /**
+     * A page of events.
+     *
      * @param scannedTo every matching event up to and including this id is in {@code events} or before the cursor
      */
     record Page(List<StoredEvent> events, long scannedTo) {

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Every event type and version this program knows, with the closed JSON Schema of its payload (S2) and the steps that lift old
- * versions (S24). Features fill it at start; immutable afterwards.
+ * The registry of event types and versions, with the closed JSON Schema of each payload and the upcasts from old
+ * versions.
+ * Features fill it at start-up; it is immutable afterwards.
  *
  * <pre>
  * EventSchemas schemas = EventSchemas.builder()
@@ -42,20 +43,23 @@ public final class EventSchemas {
         return new Builder();
     }
 
-    /** Whether this program can read the version, itself or by lifting it. */
+    /** Whether this program can read the version, directly or by upcasting it. */
     public boolean knows(String type, int version) {
         SortedMap<Integer, PayloadSchema> versions = byType.get(type);
         return versions != null && versions.containsKey(version);
     }
 
-    /** The feature level from which the version may be written (S25): as {@code $levels} says, else 1, or the open one if it is new. */
+    /**
+     * Returns the lowest feature level at which the version may be written: its entry in {@code $levels} or 1, and at
+     * least the open level for a new event.
+     */
     public int level(String type, int version) {
         String event = type + "@" + version;
         int least = closed.contains(event) ? 1 : openLevel;
         return Math.max(least, levels.getOrDefault(event, 1));
     }
 
-    /** What keeps the event out of the log; empty if nothing does. Names the place, never the value. */
+    /** Returns why the event is invalid; empty if it is valid. The message names the path, never the value. */
     public Optional<String> problem(NewEvent event) {
         SortedMap<Integer, PayloadSchema> versions = byType.get(event.type());
         PayloadSchema schema = versions == null ? null : versions.get(event.version());
@@ -69,7 +73,7 @@ public final class EventSchemas {
         return problem == null ? Optional.empty() : Optional.of(event.type() + ": payload" + problem);
     }
 
-    /** The event in the newest version of its type, as projections see it; itself if it is. */
+    /** Upcasts the event to the latest version of its type, which is the one that projections see. */
     public StoredEvent lift(StoredEvent event) {
         SortedMap<Integer, UnaryOperator<ObjectNode>> steps = upcasts.get(event.type());
         if (steps == null || event.version() > steps.lastKey()) {
@@ -111,7 +115,7 @@ public final class EventSchemas {
         return all;
     }
 
-    /** Not thread-safe. Anything given twice is refused. */
+    /** Collects schemas and upcasts, and rejects duplicates. Not thread-safe. */
     public static final class Builder {
         private final Map<String, SortedMap<Integer, PayloadSchema>> byType = new TreeMap<>();
         private final Map<String, SortedMap<Integer, UnaryOperator<ObjectNode>>> upcasts = new TreeMap<>();
@@ -121,7 +125,9 @@ public final class EventSchemas {
 
         private Builder() {}
 
-        /** Whatever is not among these {@code <type>@<version>} may be written from this level on. */
+        /**
+         * Sets the feature level that is required to write any {@code <type>@<version>} that is not in {@code before}.
+         */
         public Builder openLevel(int level, Set<String> before) {
             openLevel = level;
             closed = Set.copyOf(before);
@@ -129,8 +135,9 @@ public final class EventSchemas {
         }
 
         /**
-         * Reads a resource beside {@code anchor}: an object whose members are {@code <type>@<version>} with a schema each, and
-         * perhaps {@code $defs} that they share, and {@code $levels}: {@code {"env.created@2": 3}} may be written from level 3 on.
+         * Reads a resource in the package of {@code anchor}. It is a JSON object that maps {@code <type>@<version>} to
+         * a schema, with optional shared {@code $defs} and {@code $levels}: {@code {"env.created@2": 3}} means that the
+         * version requires feature level 3.
          */
         public Builder resource(Class<?> anchor, String name) {
             try (InputStream in = anchor.getResourceAsStream(name)) {
@@ -143,12 +150,12 @@ public final class EventSchemas {
             }
         }
 
-        /** As {@link #resource}, from a parsed document. */
+        /** Like {@link #resource}, from a parsed document. */
         public Builder document(JsonNode document) {
             document.path("$levels").properties().forEach(entry -> {
                 int level = entry.getValue().asInt();
                 if (level < 1 || !document.has(entry.getKey()) || levels.put(entry.getKey(), level) != null) {
-                    throw new IllegalArgumentException("not the level of a schema here: " + entry.getKey());
+                    throw new IllegalArgumentException("invalid or duplicate entry in $levels: " + entry.getKey());
                 }
             });
             document.properties().forEach(entry -> {
@@ -186,7 +193,10 @@ public final class EventSchemas {
             return this;
         }
 
-        /** A pure step from {@code version} to the next; it gets a copy and may change it. Kept for ever (S24). */
+        /**
+         * Adds a pure function from {@code version} to the next. It receives a copy and may modify it. Upcasts are
+         * never removed, because old events stay in the log.
+         */
         public Builder upcast(String type, int version, UnaryOperator<ObjectNode> step) {
             if (upcasts.computeIfAbsent(type, t -> new TreeMap<>()).put(version, step) != null) {
                 throw new IllegalArgumentException("two upcasts of " + type + "@" + version);

@@ -1,6 +1,9 @@
 package dev.vt.eventlog;
 
-/** A batch that no log may take: an unknown type, a payload its schema refuses, a size over the limit. A bug of the caller. */
+/**
+ * Thrown for an invalid batch: an unknown event type, a payload that violates its schema, or an exceeded size limit. It
+ * indicates a bug in the caller.
+ */
 public final class InvalidEventException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * What the log tells about itself (state.md §13). Called on the hot path by many threads: implementations only count. The
- * gauges (head, lag, sizes) are asked of the store instead.
+ * Receives the metrics of the log. Called on the hot path by many threads, so implementations should only update
+ * counters. Gauges (head, lag, sizes) are read from the store instead.
  */
 public interface LogMetrics {
     LogMetrics NONE = new LogMetrics() {};
@@ -17,7 +17,7 @@ public interface LogMetrics {
      */
     default void appended(Duration took, String result) {}
 
-    /** Runs an append and tells of its time and outcome. */
+    /** Runs an append and records its duration and outcome. */
     default AppendResult measured(Supplier<AppendResult> append) {
         long start = System.nanoTime();
         AppendResult result = append.get();

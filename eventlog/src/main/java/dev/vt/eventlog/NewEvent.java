@@ -4,15 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event to be appended; apply gives it its {@code event_id} and {@code aggregate_seq}.
+ * An event to append. Apply assigns its {@code event_id} and {@code aggregate_seq}.
  *
- * @param aggregate exactly one
+ * @param aggregate the aggregate that it belongs to
  * @param type {@code <aggregate type>.<past verb>}
- * @param version of the payload's schema, from 1
+ * @param version the version of the payload's schema, from 1
  * @param owner tenant ids
- * @param payload at most 64 KiB (256 KiB for {@code release.created} and {@code config.*}); no secret, no fraction
+ * @param payload at most 64 KiB (256 KiB for {@code release.created} and {@code config.*}); must contain no secrets and
+ *     no fractional numbers
  * @param correlationId deploy, restore, migration or job id
- * @param causationId the event that made this one happen
+ * @param causationId the event that caused this one
  */
 public record NewEvent(
         AggregateKey aggregate,

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A compiled JSON Schema (2020-12) of the part that event payloads need: objects are closed, numbers are integers (S2). A
- * keyword outside of this part is refused when the schema is compiled, so that none is silently without effect. Immutable.
+ * A compiled JSON Schema (2020-12), limited to the subset that event payloads need: objects are closed and numbers are
+ * integers. Compilation rejects other keywords, so that none is silently ignored. Immutable.
  *
- * <p>Own code and not a library: it runs for every event appended, and takes 1–2 µs for a usual payload.
+ * <p>It does not use a library because it runs for every appended event; a typical payload takes 1–2 µs.
  */
 final class PayloadSchema {
     private static final Set<String> ANNOTATIONS =
@@ -42,12 +42,12 @@ final class PayloadSchema {
     static PayloadSchema compile(JsonNode schema, JsonNode root) {
         Check compiled = new Compiler(root).compile(schema);
         if (!"object".equals(schema.path("type").asText())) {
-            throw new IllegalArgumentException("the payload of an event is an object");
+            throw new IllegalArgumentException("an event payload must be an object");
         }
         return new PayloadSchema(compiled);
     }
 
-    /** What the payload does wrong, with its place but never its value; null if it fits. */
+    /** Returns the first violation, with its path but never its value; null if the payload is valid. */
     @Nullable
     String problem(ObjectNode payload) {
         return check.test(payload, "");
@@ -227,7 +227,7 @@ final class PayloadSchema {
                 references.put(pointer, holder);
                 JsonNode target = root.at(pointer.substring(1));
                 if (target.isMissingNode()) {
-                    throw new IllegalArgumentException("reference to nothing: " + pointer);
+                    throw new IllegalArgumentException("unresolved reference: " + pointer);
                 }
                 holder[0] = new PayloadSchema(compile(target));
             }
@@ -241,7 +241,7 @@ final class PayloadSchema {
             List<String> required = new ArrayList<>();
             schema.path("required").forEach(name -> required.add(name.textValue()));
             JsonNode additional = schema.path("additionalProperties");
-            // Closed unless it says what other members look like: a map.
+            // An object is closed unless it has a schema for additional properties, which makes it a map.
             Check others = additional.isObject() ? compile(additional) : null;
             JsonNode propertyNames = schema.path("propertyNames");
             Check names = propertyNames.isObject() ? compile(propertyNames) : null;

@@ -2,7 +2,10 @@ package dev.vt.eventlog;
 
 import java.util.Map;
 
-/** What must hold when a batch is applied (state.md §4); checked in the order listed, the first failure rejects all. */
+/**
+ * A condition that must hold when a batch is applied. Conditions are checked in order, and the first failure rejects
+ * the batch.
+ */
 public sealed interface Precondition {
     /** The aggregate's head is {@code seq}; 0: it never existed. */
     record Seq(AggregateKey aggregate, int seq) implements Precondition {}
@@ -13,13 +16,13 @@ public sealed interface Precondition {
     /** No live aggregate of {@code childType} names this one as parent. */
     record NoChildren(AggregateKey parent, String childType) implements Precondition {}
 
-    /** The key is free in its scope or already has this owner; then it is the owner's. */
+    /** Claims a unique key for an owner. Holds if the key is free in its scope or already has this owner. */
     record Claim(String scope, String key, AggregateKey owner) implements Precondition {}
 
-    /** Gives a claim up; holds whether or not the owner had it. */
+    /** Releases a claim. Holds even if the owner did not have it. */
     record Release(String scope, String key, AggregateKey owner) implements Precondition {}
 
-    /** Gives up every claim of an owner (on its deletion). */
+    /** Releases every claim of an owner, when it is deleted. */
     record ReleaseAll(AggregateKey owner) implements Precondition {}
 
     /** The core row still carries the event that the proposer read; 0: no such row. */
@@ -38,6 +41,9 @@ public sealed interface Precondition {
     /** The side record has this version; 0: absent. */
     record Side(String kind, String key, int version) implements Precondition {}
 
-    /** Equals the epoch of the newest {@code cluster.leader_changed}; every system batch has one. */
+    /**
+     * The epoch equals that of the latest {@code cluster.leader_changed}. Every system batch has this condition, to
+     * fence off a former leader.
+     */
     record Fence(long epoch) implements Precondition {}
 }

@@ -4,18 +4,18 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Turns events into the rows of some tables. Views are never migrated: a new {@link #codeVersion} drops the tables and
- * replays the log (DECISIONS 3).
+ * Turns events into the rows of one or more tables. Views are never migrated: a new {@link #codeVersion} drops the
+ * tables and replays the log.
  *
- * <p>Implementations write unqualified table names: the connection's search path decides whether that is the live schema, a
- * shadow or the scratch schema of {@code verify} (S18, S19). They read their own tables and those of core projections
- * registered earlier (S14), and nothing else: no clock, no random source, no sequence, no unordered iteration (S11).
+ * <p>Implementations use unqualified table names: the connection's search path selects the live schema, a shadow schema
+ * or the scratch schema of {@code verify}. They must be deterministic, so they read only their own tables and those of
+ * core projections registered earlier, and use no clock, random source, sequence or unordered iteration.
  */
 public interface Projection {
     /** Stable name, snake case; the checkpoint's key. */
     String name();
 
-    /** Raised whenever the tables or what they hold change. */
+    /** Must be increased whenever the tables or their content change. */
     int codeVersion();
 
     /** {@code CREATE TABLE} and {@code CREATE INDEX} statements, unqualified; text columns {@code COLLATE "C"}. */
@@ -28,12 +28,16 @@ public interface Projection {
     boolean handles(String eventType);
 
     /**
-     * Runs inside the batch's transaction (core) or the follower's (derived); must be idempotent by event id (S14). Writes whose
-     * result it does not need go through {@link ViewWrites}.
+     * Applies an event inside the batch's transaction (core) or the follower's (derived). Must be idempotent by event
+     * id. Writes whose result is not needed should use {@link ViewWrites}.
      */
     void apply(StoredEvent event, Handle tx);
 
-    /** @param keyColumns in the order that makes rows unique and digests deterministic */
+    /**
+     * A table of a view.
+     *
+     * @param keyColumns in an order that makes rows unique and digests deterministic
+     */
     record ViewTable(String name, List<String> keyColumns) {
         public ViewTable {
             keyColumns = List.copyOf(keyColumns);

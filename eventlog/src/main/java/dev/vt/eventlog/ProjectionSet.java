@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * All projections of a server. Core ones run in this order inside the batch's transaction, event by event; derived ones
- * follow by checkpoint, a virtual thread each, and may read core rows (S14, S15). Because a derived projection meets core rows
- * that may be newer than its event, its rows must depend on the newest state only, never on the moment it looked.
+ * All projections of a server. Core projections run in this order inside the batch's transaction, event by event.
+ * Derived projections follow by checkpoint, each on a virtual thread, and may read core rows. Those rows may be newer
+ * than the event, so a derived projection's rows must depend only on the latest state, never on when it read them.
  */
 public record ProjectionSet(List<Projection> core, List<Projection> derived) {
     public static final ProjectionSet EMPTY = new ProjectionSet(List.of(), List.of());

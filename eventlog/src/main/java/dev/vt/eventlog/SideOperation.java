@@ -3,9 +3,12 @@ package dev.vt.eventlog;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A change of a replicated record that is not an event (state.md §5). */
+/** A change to a side record, which is replicated but is not an event. */
 public sealed interface SideOperation {
-    /** Inserts or replaces; the version rises by one from 0. {@code expiresAt} is compared with log time (S10). */
+    /**
+     * Inserts or replaces a record, and increments its version, which is 0 when absent. {@code expiresAt} is compared
+     * with log time.
+     */
     record Put(
             String kind,
             String key,

@@ -4,11 +4,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated record that is not an event (state.md §5). The content may be ciphertext or a hash; it never appears in
+ * A replicated record that is not an event. The content may be ciphertext or a hash; it never appears in
  * {@link #toString}.
  *
- * @param version from 1, raised by each put
- * @param expiresAt removed once log time has passed it (S10); a reader that must be exact compares it with its own clock
+ * @param version starts at 1 and increases with each put
+ * @param expiresAt the record is removed once log time has passed this; a reader that must be exact compares it with
+ *     its own clock
  */
 public record SideRecord(
         String kind,

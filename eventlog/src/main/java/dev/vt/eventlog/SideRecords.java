@@ -8,9 +8,12 @@ import java.util.Optional;
 public interface SideRecords {
     Optional<SideRecord> find(String kind, String key);
 
-    /** In key order, the keys after {@code afterKey} (empty: from the first), at most {@code limit} (1 to 1000). */
+    /**
+     * Returns at most {@code limit} (1 to 1000) records with keys after {@code afterKey}, in key order. An empty key
+     * starts at the first.
+     */
     List<SideRecord> list(String kind, String afterKey, int limit);
 
-    /** How many there are of each kind ({@code vt_side_records}). */
+    /** Returns the number of records of each kind ({@code vt_side_records}). */
     Map<String, Long> counts();
 }

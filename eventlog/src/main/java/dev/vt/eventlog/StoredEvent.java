@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** An event as it stands in the log (state.md §1). */
+/** An event as it is stored in the log. */
 public record StoredEvent(
         long eventId,
         Instant occurredAt,

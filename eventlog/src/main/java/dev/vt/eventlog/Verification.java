@@ -5,13 +5,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What replaying the whole log into a scratch schema showed (S19).
+ * The result of replaying the whole log into a scratch schema and comparing it with the live views.
  *
- * @param head the event up to which was compared
- * @param chainHash of that event
- * @param digests of each live table, by name
- * @param chainIntact whether ids, sequences and hashes follow from each other without a gap
- * @param differences what does not agree, in words; empty means that the views are the log
+ * @param head the last event that was compared
+ * @param chainHash the chain hash of that event
+ * @param digests the digest of each live table, by name
+ * @param chainIntact whether ids, sequences and hashes are consistent and have no gaps
+ * @param differences descriptions of the mismatches; empty if the views match the log
  */
 public record Verification(
         long head, String chainHash, SortedMap<String, String> digests, boolean chainIntact, List<String> differences) {

@@ -6,9 +6,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a server's core views were right after one event (S13).
+ * The digests of a server's core views immediately after one event, for comparison between servers.
  *
- * @param digests 64 hexadecimal digits (S19) by {@code <table>@<code version>}: other code may rightly make other rows
+ * @param digests 64 hexadecimal digits by {@code <table>@<code version>}; the version is in the key because another
+ *     version may produce other rows
  */
 public record ViewDigests(long eventId, SortedMap<String, String> digests) {
     public ViewDigests(long eventId, Map<String, String> digests) {

@@ -26,21 +26,22 @@ import org.jdbi.v3.core.transaction.TransactionHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes of views whose result nobody reads: they wait and go to the database together, so that a view costs no round trip per
- * event. They are sent before any other statement of the handle, before its commit, and when {@value #MOST} wait; nobody can
- * tell that they waited. A rollback forgets them. One per handle; used by the handle's thread.
+ * Buffers view writes whose result is not needed and sends them together, so that a view does not cost a round trip per
+ * event. The buffer is flushed before any other statement on the handle, before its commit, and when it holds
+ * {@value #MOST} writes, so buffering is not observable. A rollback discards it. One per handle; used by the handle's
+ * thread.
  *
- * <p><b>Architecture Invariant:</b> the same rows whatever was sent with what. Only writes to different tables that read no
- * other change places ({@link WriteText}).
+ * <p><b>Architecture Invariant:</b> the resulting rows do not depend on how writes are grouped. Only writes to
+ * different tables that read no other table are reordered ({@link WriteText}).
  */
 public final class ViewWrites implements StatementBuilder {
-    /** How many may wait. */
+    /** The maximum number of buffered writes. */
     public static final int MOST = 1000;
 
-    /** So many are one statement with all of them in their order: one trip whatever they are. */
+    /** Up to this many writes are sent in order as one multi-statement, in one round trip. */
     private static final int FEW = 8;
 
-    /** More texts than a program has. */
+    /** The limit of the statement cache, which is well above the number of statements in the program. */
     private static final int TEXTS = 2000;
 
     private record Author(String projection, StoredEvent event) {}
@@ -63,35 +64,35 @@ public final class ViewWrites implements StatementBuilder {
         this.statements = statements;
     }
 
-    /** @throws IllegalStateException if the handle is not one that writes views */
+    /** @throws IllegalStateException if the handle does not have the {@link #plugin} */
     public static ViewWrites of(Handle tx) {
         if (tx.getStatementBuilder() instanceof ViewWrites writes) {
             return writes;
         }
-        throw new IllegalStateException("views are not written with this handle");
+        throw new IllegalStateException("this handle cannot write views");
     }
 
-    /** Makes every handle one that writes views. */
+    /** Returns the Jdbi plugin that gives every handle a write buffer. */
     public static JdbiPlugin plugin() {
         return new Plugin();
     }
 
     /**
-     * Runs the statement before anybody could see that it has not run.
+     * Buffers a statement. It runs before anything could observe the delay.
      *
-     * @param sql from a bounded set of texts, with a question mark per argument
+     * @param sql from a bounded set of statements, with a question mark per argument
      * @param arguments text, numbers, times, bytes, booleans, or an array of one of them
      */
     public void add(String sql, @Nullable Object... arguments) {
         add(text(sql), arguments);
     }
 
-    /** As {@link #add}, with arguments that have names: {@code :name} in the text, each bound, then {@link Named#add}. */
+    /** Like {@link #add}, with named parameters: bind each {@code :name}, then call {@link Named#add}. */
     public Named update(String sql) {
         return new Named(text(sql));
     }
 
-    /** A write that gets its arguments. */
+    /** A write whose named parameters are being bound. */
     public final class Named {
         private final WriteText text;
         private final Map<String, @Nullable Object> values = new HashMap<>();
@@ -127,7 +128,7 @@ public final class ViewWrites implements StatementBuilder {
 
     private void add(WriteText text, @Nullable Object... arguments) {
         if (!handle.isInTransaction()) {
-            throw new IllegalStateException("views are written in a transaction");
+            throw new IllegalStateException("views must be written in a transaction");
         }
         waiting.add(new Write(text, author, arguments));
         if (waiting.size() >= most) {
@@ -136,9 +137,9 @@ public final class ViewWrites implements StatementBuilder {
     }
 
     /**
-     * Lets a projection write what it makes of an event.
+     * Applies an event to a projection.
      *
-     * @throws ApplyHaltedException if it fails, or writes do that were waiting (S12)
+     * @throws ApplyHaltedException if the projection or a buffered write fails
      */
     public void project(Projection projection, StoredEvent event) {
         author = new Author(projection.name(), event);
@@ -154,8 +155,8 @@ public final class ViewWrites implements StatementBuilder {
     }
 
     /**
-     * Runs work that is one or more whole transactions. If writes fail that were sent together, it runs once more with each sent
-     * at once, so that the exception names projection and event.
+     * Runs work that consists of whole transactions. If writes that were sent together fail, it runs the work again
+     * without buffering, so that the exception names the projection and event.
      */
     public static <T> T naming(Handle handle, Supplier<T> work) {
         ViewWrites writes = of(handle);
@@ -180,7 +181,7 @@ public final class ViewWrites implements StatementBuilder {
         }
     }
 
-    /** Runs whole transactions whose writes are sent each when it is added. */
+    /** Runs whole transactions without buffering. */
     public static void each(Handle handle, Runnable work) {
         ViewWrites writes = of(handle);
         writes.most = 1;
@@ -191,7 +192,11 @@ public final class ViewWrites implements StatementBuilder {
         }
     }
 
-    /** Sends what waits. @throws ApplyHaltedException if it fails */
+    /**
+     * Flushes the buffer.
+     *
+     * @throws ApplyHaltedException if a write fails
+     */
     public void send() {
         if (waiting.isEmpty()) {
             return;
@@ -231,7 +236,7 @@ public final class ViewWrites implements StatementBuilder {
         }
     }
 
-    /** Writes to one table, in their order: neighbours with the same text go together. */
+    /** Sends the writes to one table in order, combining consecutive writes with the same statement. */
     private void sendRuns(List<Write> writes) {
         int start = 0;
         for (int end = 1; end <= writes.size(); end++) {
@@ -288,9 +293,9 @@ public final class ViewWrites implements StatementBuilder {
     }
 
     private RuntimeException halted(List<Write> writes, String sql, SQLException e) {
-        // Without what was bound: it may be somebody's data (S3).
+        // Omit the bound values, which may be user data.
         UnableToExecuteStatementException cause =
-                new UnableToExecuteStatementException("view not written [" + sql + "]", e, null);
+                new UnableToExecuteStatementException("cannot write view [" + sql + "]", e, null);
         List<Author> authors = new ArrayList<>();
         for (Write write : writes) {
             if (write.author() != null && !authors.contains(write.author())) {
@@ -322,7 +327,7 @@ public final class ViewWrites implements StatementBuilder {
         waiting.clear();
     }
 
-    // Every statement of Jdbi comes by here before it runs.
+    // Jdbi calls one of these methods before it runs any statement.
 
     @Override
     public Statement create(Connection connection, StatementContext context) throws SQLException {
@@ -365,7 +370,7 @@ public final class ViewWrites implements StatementBuilder {
         }
     }
 
-    /** A transaction ends with nothing left waiting. */
+    /** Flushes or discards the buffer at transaction boundaries. */
     private static final class Transactions extends DelegatingTransactionHandler {
         Transactions(TransactionHandler plain) {
             super(plain);

@@ -10,14 +10,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows of arguments as one array per column: the database binds and plans a handful of values, not thousands. Only of what means
- * the same in an array as by itself; a view's rows do not depend on how they travelled.
+ * Rows of arguments transposed to one array per column, so that the database binds and plans a few values instead of
+ * thousands. It supports only values that are stored identically in an array and as a scalar, so that a view's rows do
+ * not depend on how they were sent.
  *
- * @param types {@code text}, {@code bigint}, {@code integer}, {@code boolean} or {@code timestamptz}; empty: all null
+ * @param types {@code text}, {@code bigint}, {@code integer}, {@code boolean} or {@code timestamptz}; empty if the
+ *     column is all null
  * @param arrays one per column that is not all null
  */
 record WriteColumns(List<String> types, Object[] arrays) {
-    /** Empty if a column holds anything else, or values of two kinds. */
+    /** Returns empty if a column has an unsupported type or mixed types. */
     static Optional<WriteColumns> of(List<@Nullable Object[]> rows) {
         int width = rows.getFirst().length;
         List<String> types = new ArrayList<>(width);
@@ -52,7 +54,7 @@ record WriteColumns(List<String> types, Object[] arrays) {
         return kind == Instant.class ? "timestamptz" : "";
     }
 
-    /** Of the first value that is not null. */
+    /** Returns the class of the column's first non-null value. */
     private static @Nullable Class<?> kind(List<@Nullable Object[]> rows, int column) {
         for (@Nullable Object[] row : rows) {
             Object value = row[column];
@@ -87,7 +89,7 @@ record WriteColumns(List<String> types, Object[] arrays) {
                 case OffsetDateTime utc when utc.getOffset().equals(ZoneOffset.UTC) -> utc;
                 default -> null;
             };
-            // Others are rounded, or written differently, on the way by itself.
+            // The driver rounds or formats such values differently when they are bound as scalars.
             if (time == null || time.getNano() % 1000 != 0 || time.getYear() < 1 || time.getYear() > 9999) {
                 return null;
             }

@@ -9,16 +9,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the text of a write says about how it may travel. Nothing is guessed: a statement that is not understood keeps its place
- * and goes by itself. Used by one thread.
+ * The analysis of a write statement, which determines whether it may be reordered or combined with others. A statement
+ * that is not recognized keeps its position and is sent alone. Not thread-safe.
  */
 final class WriteText {
-    /** How many rows may be in one statement, most first; few numbers, so that the database keeps each prepared. */
+    /**
+     * The allowed numbers of rows per statement, in descending order. There are few, so that each statement stays
+     * prepared.
+     */
     static final List<Integer> SIZES = List.of(64, 8, 1);
 
     private static final List<Integer> ONE = List.of(1);
 
-    /** Which columns may be null in every row: more ways than a view has. */
+    /** The limit of the cache of statements by column types, which is well above what a view needs. */
     private static final int TEXTS = 100;
 
     private static final Pattern TARGET =
@@ -52,20 +55,23 @@ final class WriteText {
         return sql;
     }
 
-    /** Of the arguments in their order; empty if they have none. */
+    /** Returns the parameter names in order; empty if the parameters are positional. */
     List<String> names() {
         return names;
     }
 
-    /** The one table that it reads and writes; null if there may be others. Writes to different ones do not see each other. */
+    /**
+     * Returns the only table that the statement reads and writes; null if there may be others. Writes to different
+     * tables are independent.
+     */
     @Nullable
     String table() {
         return table;
     }
 
     /**
-     * More than one if several such rows may be one statement: an insert of nothing but arguments sees no row, and where the
-     * first of two with the same key wins, it also does within a statement.
+     * Returns the allowed numbers of rows per statement. Rows can be combined only for an insert of plain arguments: it
+     * reads no rows, and on a key conflict the first row wins within a statement too.
      */
     List<Integer> sizes() {
         return row == null ? ONE : SIZES;
@@ -84,14 +90,14 @@ final class WriteText {
     }
 
     /**
-     * The insert of any number of rows, an array per column; they go in in their order.
+     * Returns an insert of any number of rows, with one array per column. Rows are inserted in order.
      *
-     * @param types of the columns' elements, as {@link WriteColumns} names them; empty for one that is null in every row
+     * @param types the element types, as {@link WriteColumns} names them; empty for a column that is null in every row
      */
     String ofColumns(List<String> types) {
         Matcher parts = row;
         if (parts == null) {
-            throw new IllegalStateException("not rows of arguments: " + sql);
+            throw new IllegalStateException("not an insert of plain arguments: " + sql);
         }
         if (columnTexts.size() >= TEXTS) {
             columnTexts.clear();

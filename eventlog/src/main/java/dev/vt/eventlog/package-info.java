@@ -1,12 +1,13 @@
 /**
- * The event log: the one truth of a cluster (DECISIONS 3, 5; state.md).
+ * The event log, which is the single source of truth of a cluster.
  *
  * <pre>
- * handler → Batch → EventLog.append → one transaction { preconditions, events, side records, core views, log_head } → answer
+ * handler → Batch → EventLog.append → one transaction { preconditions, events, side records, core views, log_head } → result
  * </pre>
  *
- * <p><b>Architecture Invariant:</b> apply reads the batch and the database only; ids, times and random values come in the
- * batch (S11). <b>Architecture Invariant:</b> nothing changes state but {@link dev.vt.eventlog.EventLog#append}.
+ * <p><b>Architecture Invariant:</b> apply reads only the batch and the database; ids, times and random values are part
+ * of the
+ * batch. <b>Architecture Invariant:</b> only {@link dev.vt.eventlog.EventLog#append} changes state.
  */
 @NullMarked
 package dev.vt.eventlog;

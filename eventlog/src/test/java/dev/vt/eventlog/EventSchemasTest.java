@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** S2: closed schemas, no fractions; what the log's own validator understands, it understands as JSON Schema says. */
+/** Tests that schemas are closed, that fractions are rejected, and that the supported keywords follow JSON Schema. */
 class EventSchemasTest {
     private static final EventSchemas SCHEMAS =
             EventSchemas.builder().document(Json.parse("""
@@ -103,8 +103,8 @@ class EventSchemasTest {
             value = {
                 "{'type':'object','patternProperties':{}}|no keyword patternProperties",
                 "{'type':'object','properties':{'a':{'type':'number'}}}|no type number",
-                "{'type':'string'}|is an object",
-                "{'type':'object','properties':{'a':{'$ref':'#/$defs/none'}}}|reference to nothing",
+                "{'type':'string'}|must be an object",
+                "{'type':'object','properties':{'a':{'$ref':'#/$defs/none'}}}|unresolved reference",
                 "{'type':'object','properties':{'a':{'$ref':'http://x/y'}}}|into the same document",
                 "{'type':'object','properties':{'a':{'required':['x']}}}|required needs type object",
             })

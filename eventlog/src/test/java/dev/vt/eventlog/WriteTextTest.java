@@ -29,7 +29,10 @@ class WriteTextTest {
                         + " FROM unnest(?::bigint[], ?::timestamptz[]) AS given (c0, c1) ON CONFLICT DO NOTHING");
     }
 
-    /** A row that is written twice in one statement would be an error, and arguments after the rows would move. */
+    /**
+     * These must not be combined: writing a row twice in one statement is an error, and arguments after the rows would
+     * shift.
+     */
     @ParameterizedTest
     @ValueSource(
             strings = {

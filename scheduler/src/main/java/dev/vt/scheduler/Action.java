@@ -5,7 +5,10 @@ import dev.vt.scheduler.view.GroupKey;
 import dev.vt.scheduler.view.Resources;
 import org.jspecify.annotations.Nullable;
 
-/** What a pass wants appended. There are only two verbs for instances (K2); the others tell people why nothing happens. */
+/**
+ * An event that a scheduling pass wants appended. Only two actions affect instances; the others report to users why a
+ * group is blocked.
+ */
 public sealed interface Action {
     GroupKey group();
 

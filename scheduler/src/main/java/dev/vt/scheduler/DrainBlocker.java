@@ -1,4 +1,4 @@
 package dev.vt.scheduler;
 
-/** An instance that keeps a draining node from being drained (K12). */
+/** An instance that prevents a node's drain from completing. */
 public record DrainBlocker(String nodeId, String instanceId, String reason) {}

@@ -3,11 +3,11 @@ package dev.vt.scheduler;
 import dev.vt.scheduler.view.GroupKey;
 
 /**
- * Why a group is not what is wanted (I9).
+ * The reason why a group differs from its desired state.
  *
- * @param reason of {@link dev.vt.scheduler.view.Reasons}
- * @param blocked nothing moves without help: people see it as {@code env.scheduling_blocked}
- * @param ready instances that count as ready, old ones included
- * @param matching instances with the present spec that are not failed
+ * @param reason a code from {@link dev.vt.scheduler.view.Reasons}
+ * @param blocked whether progress requires intervention; users see this as {@code env.scheduling_blocked}
+ * @param ready instances that count as ready, including old ones
+ * @param matching instances with the current spec that have not failed
  */
 public record Gap(GroupKey group, String reason, String detail, boolean blocked, int wanted, int ready, int matching) {}

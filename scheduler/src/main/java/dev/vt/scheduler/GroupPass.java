@@ -18,8 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One group during one pass: {@link #assess}, then {@link #demand}, then placement of {@link #starts} instances, then
- * {@link #settle}. Used by the planning thread only.
+ * Plans one group during one pass: {@link #assess}, then {@link #demand}, then placement of {@link #starts} instances,
+ * then {@link #settle}. Used by the planning thread only.
  */
 abstract sealed class GroupPass permits RollingPass, InPlacePass {
     final Pass pass;
@@ -29,7 +29,7 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
     final Replacements replacements;
     final List<InstanceView> instances;
 
-    /** Wanted, told to drain, not yet reported stopped. */
+    /** Instances that were told to drain and have not been reported stopped. */
     final List<InstanceView> leaving = new ArrayList<>();
 
     final List<String> placedNodes = new ArrayList<>();
@@ -54,16 +54,16 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
         return mounts || mounted ? new InPlacePass(pass, group) : new RollingPass(pass, group);
     }
 
-    /** Judges every instance; decides what goes whatever else happens. */
+    /** Classifies every instance, and stops those that must stop regardless of placement. */
     abstract void assess();
 
     /** Decides how many instances to start, once all groups are assessed. */
     abstract void demand();
 
-    /** Nodes of the instances that will stay. */
+    /** Returns the nodes of the instances that will keep running. */
     abstract List<String> stayingNodes();
 
-    /** After placement: decides which old instances may go now, and says what is missing. */
+    /** After placement, decides which old instances can stop now and reports the remaining gap. */
     abstract void settle();
 
     final Set<String> avoidedNodes() {
@@ -74,7 +74,10 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
         return spec != null && spec.hash().equals(instance.specHash());
     }
 
-    /** Ended as its restart policy allows: not replaced, and counts as ready unless it exited with an error. */
+    /**
+     * Whether the instance exited as its restart policy allows. It is not replaced, and counts as ready unless it
+     * exited with an error.
+     */
     final boolean completed(InstanceView instance) {
         return instance.status() == InstanceStatus.STOPPED
                 && spec != null
@@ -94,7 +97,7 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
         return !counted.isAfter(pass.now);
     }
 
-    /** Whether a matching instance has to be replaced (K9). */
+    /** Whether a matching instance has to be replaced. */
     final boolean failed(InstanceView instance) {
         return switch (instance.status()) {
             case FAILED -> true;
@@ -113,14 +116,14 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
             pass.wake(deadline);
             return false;
         }
-        // In a mass suspicion silence proves nothing (K5).
+        // When most nodes are unresponsive, a missing report is no evidence of failure.
         return !pass.snapshot.massSuspicion()
                 || pass.node(instance)
                         .map(node -> node.health() == NodeHealth.ONLINE)
                         .orElse(true);
     }
 
-    /** Ends an instance that is draining: at once if nothing runs any more, else when its grace is over. */
+    /** Stops a draining instance: immediately if it has failed, otherwise when its grace period ends. */
     final void finishDraining(InstanceView instance) {
         Instant end = graceEnd(instance.desiredSince(), instance.drainGraceSeconds());
         if (instance.status() == InstanceStatus.FAILED || !end.isAfter(pass.now)) {
@@ -132,12 +135,15 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
         }
     }
 
-    /** The stop signal comes when edges had time to turn away, the kill after the grace (scheduler.md §4). */
+    /**
+     * The stop signal is sent after edges have had time to stop routing to the instance, and the kill after the grace
+     * period.
+     */
     private Instant graceEnd(Instant since, int graceSeconds) {
         return since.plus(pass.config.edgeDrainDelay()).plusSeconds(graceSeconds);
     }
 
-    /** Draining where something may be serving, else stopped. */
+    /** Drains an instance that may be serving, and stops any other. */
     final void leave(InstanceView instance, String reason) {
         switch (instance.status()) {
             case FAILED, STOPPED, ALLOCATED -> pass.leave(group.key(), instance, DesiredState.STOPPED, 0, reason);
@@ -158,7 +164,7 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
         placedNodes.add(nodeId);
     }
 
-    /** Tells what is missing, and emits a notice only if reason or numbers changed (K11). */
+    /** Records the gap, and emits a notice only if the reason or the counts have changed. */
     final void report(@Nullable Missing missing, int ready, int matching) {
         BlockedView before = group.blocked();
         if (missing == null) {
@@ -192,7 +198,11 @@ abstract sealed class GroupPass permits RollingPass, InPlacePass {
         return new Missing(Reasons.RETRY_BACKOFF, "the next replacement is made at " + until, false);
     }
 
-    /** @param blocked nothing moves without help */
+    /**
+     * The reason for a gap.
+     *
+     * @param blocked whether progress requires intervention
+     */
     record Missing(String reason, String detail, boolean blocked) {
         static Missing progress(String reason, String detail) {
             return new Missing(reason, detail, false);

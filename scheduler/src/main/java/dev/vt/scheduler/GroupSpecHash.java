@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code group_spec_hash}: what an instance is, as one word (scheduler.md §1). Routes, placement, scaling and deploy
- * knobs are not part of it, so changing them restarts nothing.
+ * Computes the {@code group_spec_hash}, which identifies everything that defines an instance. Routes and the placement,
+ * scaling and deploy settings are not included, so changing them restarts nothing.
  */
 public final class GroupSpecHash {
     private static final List<String> PROCESS_KEYS = List.of(

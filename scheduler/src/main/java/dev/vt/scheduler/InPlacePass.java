@@ -13,11 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group with volumes (scheduler.md §4, replace in place): at most one instance. The next one starts when the node of the
- * last one reported it stopped, or is fenced. A silent node is never assumed stopped.
+ * Plans a group with volumes, which has at most one instance and replaces it in place. The next instance starts once
+ * the node has reported the previous one stopped, or is fenced. An instance on an unresponsive node is never assumed to
+ * have stopped.
  */
 final class InPlacePass extends GroupPass {
-    /** Nothing runs with a volume that moves to another node. */
+    /** No instance may run while one of its volumes is moving to another node. */
     private final boolean moving;
 
     private @Nullable InstanceView keeper;
@@ -50,7 +51,10 @@ final class InPlacePass extends GroupPass {
         }
     }
 
-    /** A process that lost its volumes may roll from an instance that still has them, but not before that stopped. */
+    /**
+     * A process whose volumes were detached may replace an instance that still has them, but only after that instance
+     * has stopped.
+     */
     private boolean holds(InstanceView instance) {
         return pass.placer().holdsVolumes(instance);
     }
@@ -82,7 +86,7 @@ final class InPlacePass extends GroupPass {
         keeper = instance;
         missing = new Missing(
                 Reasons.VOLUME_HOME_NODE_OFFLINE,
-                instance.nodeId() + " holds the volumes and is silent; it may still run the instance",
+                instance.nodeId() + " holds the volumes and is not responding; it may still run the instance",
                 true);
     }
 
@@ -157,10 +161,10 @@ final class InPlacePass extends GroupPass {
             if (silent && holds(instance) && wanted > 0) {
                 return new Missing(
                         Reasons.VOLUME_HOME_NODE_OFFLINE,
-                        instance.nodeId() + " is silent; " + instance.id() + " may still run there",
+                        instance.nodeId() + " is not responding; " + instance.id() + " may still run there",
                         true);
             }
         }
-        return Missing.progress(Reasons.DRAINING, "waits until the node reports the last instance stopped");
+        return Missing.progress(Reasons.DRAINING, "waiting for the node to report that the last instance has stopped");
     }
 }

@@ -6,10 +6,10 @@ import dev.vt.scheduler.view.NodeState;
 import dev.vt.scheduler.view.NodeView;
 
 /**
- * An instance that is wanted so far, as its group's pass judges it.
+ * An instance that should currently run, as its group's pass has classified it.
  *
- * @param ready counts as ready
- * @param evicted matches, but its node is draining
+ * @param ready whether it counts as ready
+ * @param evicted whether it matches the spec but its node is draining
  */
 record Member(InstanceView instance, boolean matching, boolean ready, boolean evicted) {
 
@@ -17,7 +17,7 @@ record Member(InstanceView instance, boolean matching, boolean ready, boolean ev
         return instance.id();
     }
 
-    /** Whether its node should rather lose work (the third key of the surplus order, scheduler.md §4). */
+    /** Whether its node is inactive or unhealthy. Such instances are preferred when a surplus is removed. */
     boolean onTroubledNode(Pass pass) {
         return pass.node(instance).map(Member::troubled).orElse(true);
     }

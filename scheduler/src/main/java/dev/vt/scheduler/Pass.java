@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the groups of one pass share, and what they decided so far. Used by the planning thread only. */
+/** The state that the groups of one pass share, and their decisions so far. Used by the planning thread only. */
 final class Pass {
     final Snapshot snapshot;
     final SchedulerConfig config;
@@ -35,7 +35,7 @@ final class Pass {
         this.now = now;
     }
 
-    /** Made on first use: a pass that places nothing does not index the nodes. */
+    /** Creates the placer on first use, so that a pass that places nothing does not index the nodes. */
     Placer placer() {
         if (placer == null) {
             placer = new Placer(snapshot, config);
@@ -43,7 +43,7 @@ final class Pass {
         return placer;
     }
 
-    /** Whether the instance's node is gone for good or silent for long; a deleted node is (K13). */
+    /** Whether the instance's node is deleted, disabled, revoked or offline. */
     boolean lost(InstanceView instance) {
         int index = snapshot.nodeIndex(instance.nodeId());
         return index < 0 || snapshot.nodes().get(index).lost(snapshot.massSuspicion());
@@ -63,7 +63,7 @@ final class Pass {
                 new Action.SetDesiredState(group, instance.id(), instance.nodeId(), desired, graceSeconds, reason));
     }
 
-    /** The passing of time changes something then. */
+    /** Requests another pass at a time when the plan may change without any event. */
     void wake(Instant at) {
         if (at.isAfter(now) && (wakeAt == null || at.isBefore(wakeAt))) {
             wakeAt = at;

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a pass decided.
+ * The decisions of a pass.
  *
- * @param actions first what goes, then what comes, then what is told; each part in a fixed order
- * @param gaps of the groups that are not what is wanted, by key
- * @param drainBlockers by node and instance
- * @param wakeAt when the passing of time alone may change the plan
+ * @param actions stops first, then allocations, then notices; each part in a fixed order
+ * @param gaps the groups that differ from their desired state, sorted by key
+ * @param drainBlockers sorted by node and instance
+ * @param wakeAt when the plan may change without any event
  */
 public record Plan(List<Action> actions, List<Gap> gaps, List<DrainBlocker> drainBlockers, Optional<Instant> wakeAt) {
     public Plan {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One pass of the scheduler: a pure function of its arguments (K7). The same snapshot, config, log time and id source give
- * the same plan, whatever the order of the snapshot's lists. Thread-safe: it holds nothing.
+ * Runs one pass of the scheduler, as a pure function. The same snapshot, config, log time and id source give the same
+ * plan, regardless of the order of the snapshot's lists. Stateless and thread-safe.
  */
 public final class Planner {
     private static final Comparator<Request> ORDER = Comparator.comparingInt((Request request) -> -request.priority)
@@ -27,7 +27,7 @@ public final class Planner {
 
     /**
      * @param logTime the time of the log, or the leader's clock if that is later
-     * @param ids makes one {@code inst_…} per allocation
+     * @param ids generates one {@code inst_…} per allocation
      */
     public Plan plan(Snapshot snapshot, SchedulerConfig config, Instant logTime, IdSource ids) {
         Pass pass = new Pass(snapshot, config, logTime);
@@ -84,7 +84,7 @@ public final class Planner {
                 placed.overheadBytes());
     }
 
-    /** Every instance to place, in the order of K6: organisations of equal priority take turns, one instance each. */
+    /** Returns the instances to place, by priority. Organizations of equal priority take turns, one instance each. */
     private static List<Request> requests(List<GroupPass> groups) {
         List<Request> heads = new ArrayList<>();
         for (GroupPass group : groups) {

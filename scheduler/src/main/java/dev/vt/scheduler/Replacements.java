@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How often a group's failed instances may be replaced (K10): at most so many in a window, with growing delays; beyond
- * that the group is stalled and gets one attempt each five minutes, until its hash or wanted number changes.
+ * Limits how often a group's failed instances are replaced: a maximum number per window, with exponential backoff.
+ * Beyond that the group is stalled and gets one attempt every five minutes, until its hash or desired count changes.
  */
 final class Replacements {
     private final SchedulerConfig config;
@@ -37,12 +37,12 @@ final class Replacements {
         return stalled;
     }
 
-    /** Nodes to avoid if others fit (K9). */
+    /** Returns the nodes on which instances failed recently. They are avoided if others fit. */
     Set<String> failedNodes() {
         return failedNodes;
     }
 
-    /** When the next replacement may be made; now or earlier: at once. */
+    /** Returns the earliest time for the next replacement, which may be in the past. */
     Instant nextAt() {
         if (made.isEmpty()) {
             return now;
@@ -71,7 +71,7 @@ final class Replacements {
         return delay.compareTo(config.maxBackoff()) > 0 ? config.maxBackoff() : delay;
     }
 
-    /** Whether as many as are allowed were ever made within one window. */
+    /** Whether the maximum number of replacements was ever reached within one window. */
     private boolean burst() {
         int limit = config.maxReplacements();
         for (int i = limit - 1; i < made.size(); i++) {

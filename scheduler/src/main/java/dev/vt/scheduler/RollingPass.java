@@ -16,23 +16,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group without volumes (scheduler.md §4, rolling). Its instances are
+ * Plans a group without volumes, which is updated by a rolling replacement. Its instances are:
  *
  * <ul>
- *   <li><em>keepers</em>: matching, on a node that may keep them;
- *   <li><em>waiting</em>: matching and failed, to be replaced after a delay (K10);
- *   <li><em>outgoing</em>: old by hash, or matching on a draining node (K12);
- *   <li><em>leaving</em>: told to drain, not stopped yet.
+ * <li><em>keepers</em>: matching, on a node that may keep them;
+ * <li><em>waiting</em>: matching and failed, to be replaced after a backoff;
+ * <li><em>outgoing</em>: with an old hash, or matching on a draining node;
+ * <li><em>leaving</em>: told to drain, not stopped yet.
  * </ul>
  *
- * Leaving instances count against the surge, and so do waiting ones that still run, so a group never holds more than wanted +
- * surge + failed at once (I5).
+ * <p>Leaving instances count against the surge, and so do waiting ones that still run, so a group never has more than
+ * wanted + surge + failed instances.
  */
 final class RollingPass extends GroupPass {
     private final List<Member> keepers = new ArrayList<>();
     private final List<Member> outgoing = new ArrayList<>();
     private int waiting;
-    /** Of those that wait, the ones that did not fail but were not ready in time: they still run. */
+    /** The waiting instances that missed their startup timeout and so are still running. */
     private int waitingAlive;
 
     private int oldOutgoing;
@@ -127,7 +127,7 @@ final class RollingPass extends GroupPass {
         pass.leave(group.key(), instance, DesiredState.STOPPED, 0, reason);
     }
 
-    /** Replacements of evicted instances that run beside them already take part of the node's allowance (K12). */
+    /** Counts the evictions whose replacements are already running against the node's eviction limit. */
     void countEvictions() {
         if (oldOutgoing == 0 && !outgoing.isEmpty()) {
             int underWay = Math.min(outgoing.size(), Math.max(0, keepers.size() + outgoing.size() - wanted));
@@ -210,7 +210,8 @@ final class RollingPass extends GroupPass {
         boolean surgeFits = blocked == null;
         int tolerated = wanted - spec.rollout().maxUnavailable();
         if (!member.ready()) {
-            // Takes no readiness away; but while its successors prove nothing, it may still recover.
+            // Stopping it costs no availability, but keep it until its successors are ready, because it may still
+            // recover.
             boolean inTheWay = surgeFits && needed > placedNodes.size();
             return ready(keepers) >= (member.evicted() ? wanted : tolerated) || (inTheWay && !member.evicted());
         }
@@ -222,7 +223,7 @@ final class RollingPass extends GroupPass {
         return ready - 1 >= (member.evicted() || !surgeFits ? wanted : tolerated);
     }
 
-    /** The surge does not fit: gives up one old instance, if its place would do for a new one. */
+    /** If the surge does not fit, stops one old instance, provided that a new one would fit in its place. */
     private boolean drainFirst(GroupSpec spec) {
         boolean roomWouldHelp = blocked != null && Reasons.curedByRoom(blocked.reason());
         boolean settled = leaving.isEmpty() && waiting == 0 && placedNodes.isEmpty();
@@ -258,7 +259,7 @@ final class RollingPass extends GroupPass {
         }
         if (blocked != null) {
             return !leaving.isEmpty() && Reasons.curedByRoom(blocked.reason())
-                    ? Missing.progress(Reasons.DRAINING, "waits for room: " + blocked.detail())
+                    ? Missing.progress(Reasons.DRAINING, "waiting for free capacity: " + blocked.detail())
                     : Missing.of(blocked);
         }
         if (starting) {
@@ -275,7 +276,10 @@ final class RollingPass extends GroupPass {
         return leaving.isEmpty() ? null : Missing.progress(Reasons.DRAINING, "instances stopping: " + leaving.size());
     }
 
-    /** Surplus order (scheduler.md §4): not ready, on a troubled node, on the node with most of the group, oldest id. */
+    /**
+     * Picks the instance to stop first: one that is not ready, then one on a troubled node, then one on the node with
+     * most of the group, then the oldest id.
+     */
     private Member firstToGo(List<Member> members) {
         Map<String, Integer> perNode = new HashMap<>();
         keepers.forEach(member -> perNode.merge(member.instance().nodeId(), 1, Integer::sum));

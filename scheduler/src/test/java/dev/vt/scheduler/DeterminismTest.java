@@ -21,7 +21,7 @@ class DeterminismTest {
         return prefix -> "%s_new%04d".formatted(prefix, count.incrementAndGet());
     }
 
-    /** In the middle of a simulated life, with releases, drains and failures under way. */
+    /** Returns a simulated cluster with releases, drains and failures in progress. */
     private static World busy(long seed) {
         Simulation simulation = new Simulation(seed);
         simulation.runFaulty(150);

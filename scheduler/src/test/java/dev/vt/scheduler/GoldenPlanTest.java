@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Whole stories, as the log would tell them; {@code -Dvt.golden.write=true} rewrites them. */
+/** Compares whole scenarios with golden logs. {@code -Dvt.golden.write=true} rewrites them. */
 class GoldenPlanTest {
     private final World world = new World();
 

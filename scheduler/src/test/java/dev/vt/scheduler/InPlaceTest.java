@@ -142,7 +142,7 @@ class InPlaceTest {
                 .contains("node_a");
     }
 
-    /** Containers have no volumes (storage.md ST1), however much they are preferred. */
+    /** The container driver does not support volumes, even if it is preferred. */
     @Test
     void aVolumeNeedsADriverThatTakesIt() {
         NodeView.DriverView container = new NodeView.DriverView("container", 0, 0);

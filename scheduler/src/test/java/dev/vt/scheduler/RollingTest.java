@@ -172,7 +172,7 @@ class RollingTest {
         web.memory(100_000);
         world.release(web, "v2");
         assertThat(rendered(world.pass())).containsExactly("blocked env_1/web no_capacity_memory wanted=1 placed=0");
-        assertThat(world.pass().actions()).as("K11: said once").isEmpty();
+        assertThat(world.pass().actions()).as("reported only once").isEmpty();
     }
 
     @Test

@@ -25,11 +25,13 @@ import java.util.random.RandomGeneratorFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of fake machines under a virtual clock, driven by one seed: the same seed gives the same log, byte for byte.
+ * A cluster of fake machines under a virtual clock, driven by one seed: the same seed gives the same log, byte for
+ * byte.
  *
- * <p>What the {@link World} knows comes only from reports; what really runs is kept here, so that a planner that trusts a
- * silent node is caught. Each simulated second people may act, machines may fail, reports may be lost or doubled, a leader
- * may work on an old snapshot or lose its epoch, and the invariants of scheduler.md §9 are checked.
+ * <p>The {@link World} knows only what nodes report; the actual state is kept here, so that a planner that makes
+ * assumptions about an unresponsive node is caught. In each simulated second users may act, machines may fail, reports
+ * may be lost or duplicated, and a leader may use a stale snapshot or lose its epoch. The scheduler's invariants are
+ * then checked.
  */
 final class Simulation {
     private static final Duration SUSPECT = Duration.ofSeconds(15);
@@ -50,7 +52,7 @@ final class Simulation {
         this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     }
 
-    /** What is really there, known to the log or not. */
+    /** The actual state of a machine, whether or not the log knows it. */
     private static final class Machine {
         boolean up = true;
         boolean heard = true;
@@ -265,7 +267,7 @@ final class Simulation {
         });
     }
 
-    /** Copies: the entries of a tree map change their key when others are removed. */
+    /** Returns copies, because the entries of a tree map change their key when others are removed. */
     private static <V> List<Map.Entry<String, V>> entries(Map<String, V> map) {
         List<Map.Entry<String, V>> copies = new ArrayList<>();
         map.forEach((key, value) -> copies.add(Map.entry(key, value)));
@@ -304,7 +306,7 @@ final class Simulation {
         }
     }
 
-    /** Reports are sent until they arrive; some arrive twice. */
+    /** Reports are resent until they arrive, and some arrive twice. */
     private void deliver(Machine machine) {
         for (Map.Entry<String, Pending> entry : entries(machine.outbox)) {
             if (faults && chance(8)) {
@@ -348,7 +350,7 @@ final class Simulation {
         Plan plan = new Planner().plan(snapshot, world.config, world.now, world.ids);
         checkGaps(plan);
         if (faults && chance(20)) {
-            // The leader was slow: the world moved on before its batches arrive.
+            // A slow leader: the state changes before its batches arrive.
             machines.forEach(this::machineStep);
             if (chance(3)) {
                 epoch++;
@@ -481,7 +483,7 @@ final class Simulation {
     private void checkGaps(Plan plan) {
         Set<GroupKey> explained = new HashSet<>();
         plan.gaps().forEach(gap -> explained.add(gap.group()));
-        // What this very pass mends needs no explanation.
+        // A gap that this pass closes needs no explanation.
         plan.actions().forEach(action -> explained.add(action.group()));
         for (World.Group group : world.groups.values()) {
             long ready = world.running(group).stream()
@@ -496,7 +498,7 @@ final class Simulation {
         }
     }
 
-    /** Faults stop, broken releases are replaced, machines come back: everything has to settle (I6, I10, I11). */
+    /** Stops the faults, replaces broken releases and restarts machines. Everything must then converge. */
     private void recover() {
         faults = false;
         world.limits.clear();

@@ -21,7 +21,9 @@ class SimulationTest {
         assertThat(new Simulation(42).run(600)).isEqualTo(new Simulation(42).run(600));
     }
 
-    /** Each found a defect once: 137, a stalled group whose unready instance still ran got one too many. */
+    /**
+     * Regression seeds. With 137, a stalled group whose unready instance was still running got one instance too many.
+     */
     @ParameterizedTest
     @ValueSource(longs = {137})
     void seedsThatFailedOnceAreKept(long seed) {

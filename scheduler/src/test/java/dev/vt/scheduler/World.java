@@ -38,8 +38,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A control plane small enough to read: what the log would know of nodes, groups and instances, and what applying a plan
- * does to it. Nothing moves by itself; tests and the simulation say what nodes report.
+ * A minimal model of the control plane: the nodes, groups and instances that the log would record, and the effect of
+ * applying a plan. Nothing changes automatically; tests and the simulation supply the nodes' reports.
  */
 final class World {
     static final long MIB = 1L << 20;
@@ -230,7 +230,7 @@ final class World {
         return node;
     }
 
-    /** A node with exactly so much allocatable memory. */
+    /** Adds a node with exactly this much allocatable memory. */
     Node roomyFor(String id, long allocatableMib) {
         config = new SchedulerConfig(
                 0,
@@ -498,7 +498,7 @@ final class World {
         log("reported %s %s%s", instance.id, status.word(), reason == null ? "" : " " + reason);
     }
 
-    /** Every node does at once what it is told: starts become ready, drains end. */
+    /** Makes every node follow its plan immediately: starting instances become ready, and drains complete. */
     void obey() {
         for (Instance instance : instances.values()) {
             Node node = nodes.get(instance.node);
@@ -520,7 +520,7 @@ final class World {
         now = now.plus(by);
     }
 
-    /** Passes and obedient nodes until nothing is decided any more; answers the number of passes. */
+    /** Alternates passes and {@link #obey} until a pass has no actions, and returns the number of passes. */
     int converge() {
         for (int passes = 0; passes < 400; passes++) {
             int before = log.size();

@@ -19,8 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds what apply, projections, deciders and planners may not touch (S11), in their class files: clocks, chance, the
- * environment, the default locale and time zone, threads, floating point, and SQL that asks the database for any of these.
+ * Scans class files for sources of nondeterminism that apply, projections, deciders and planners must not use: clocks,
+ * randomness,
+ * the environment, the default locale and time zone, threads, floating point, and SQL that obtains any of these from
+ * the database.
  *
  * <pre>
  * assertThat(DeterminismGuard.scan(Path.of("target/classes"), name -&gt; name.endsWith("Projection"))).isEmpty();
@@ -68,9 +70,9 @@ public final class DeterminismGuard {
 
     /**
      * @param classes a directory of class files
-     * @param wanted by binary name with dots, inner classes included
-     * @return one line per finding, empty if all is well
-     * @throws IllegalArgumentException if no class is wanted: a guard that guards nothing is a mistake
+     * @param wanted selects classes by binary name with dots, including inner classes
+     * @return one line per finding
+     * @throws IllegalArgumentException if no class is selected, which would make the check vacuous
      */
     public static List<String> scan(Path classes, Predicate<String> wanted) {
         List<Path> files;

@@ -5,7 +5,7 @@ import dev.vt.eventlog.ProjectionSet;
 import dev.vt.eventlog.store.EventStore;
 import java.util.List;
 
-/** How the log of a test is run: in direct mode, or by several servers. */
+/** Starts the event log of a test, in direct mode or on several servers. */
 public interface LogSetup {
     /** One server on one database. */
     LogSetup DIRECT = DirectLog::new;
@@ -13,18 +13,18 @@ public interface LogSetup {
     /** Starts with empty databases. */
     Running start(ProjectionSet projections, EventSchemas schemas);
 
-    /** Used by one thread, except for {@link #leader}. */
+    /** A running log. Used by one thread, except for {@link #leader}. */
     interface Running extends AutoCloseable {
-        /** Where to append: waits for a server that leads, or one that has halted. */
+        /** Waits for a server that is the leader or has halted, and returns its store. */
         EventStore leader();
 
-        /** All servers that run. */
+        /** Returns the stores of all running servers. */
         List<EventStore> stores();
 
-        /** Of the server that {@link #leader} says. */
+        /** Returns the database of the {@link #leader}. */
         TestDatabase database();
 
-        /** Stops all servers and starts them on their data. */
+        /** Restarts all servers with their data. */
         void reopen(ProjectionSet projections, EventSchemas schemas);
 
         @Override

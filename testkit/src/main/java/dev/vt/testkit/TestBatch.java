@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes a batch down in a few words. Not thread-safe. */
+/** A builder for batches in tests. Not thread-safe. */
 public final class TestBatch {
     private final String id;
     private final Instant proposedAt;
@@ -26,7 +26,7 @@ public final class TestBatch {
         this.proposedAt = proposedAt;
     }
 
-    /** Of the events that follow. */
+    /** Sets the owner of the events that are added afterwards. */
     public TestBatch owner(Owner tenant) {
         this.owner = tenant;
         return this;

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** Stands still until it is set or advanced. Thread-safe. */
+/** A clock that changes only when it is set or advanced. Thread-safe. */
 public final class TestClock extends Clock {
     private volatile Instant now;
 

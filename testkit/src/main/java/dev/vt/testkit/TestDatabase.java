@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A database of one test, copied from a template with the log's tables in it (about 50 ms), and those of views if told which. All
- * tests of a JVM share one server, started by the first; it ends with the JVM, and its data with it. It does not sync to disk.
+ * A database for one test, copied in about 50 ms from a template that has the log's tables and optionally those of
+ * views. All tests of a JVM share one server, which the first starts. The server does not sync to disk, and is deleted
+ * when the JVM exits.
  */
 public final class TestDatabase implements AutoCloseable {
     private static final AtomicInteger COUNT = new AtomicInteger();
@@ -35,17 +36,17 @@ public final class TestDatabase implements AutoCloseable {
         this.name = name;
     }
 
-    /** With the log's tables, and no event. */
+    /** Creates a database with the log's tables and no events. */
     public static TestDatabase create() {
         return create(ProjectionSet.EMPTY);
     }
 
-    /** With the log's tables and those of the views, as the first start of a log with them leaves it; and no event. */
+    /** Creates a database with the tables of the log and of these views, and no events. */
     public static TestDatabase create(ProjectionSet views) {
         return copy(Server.template(views));
     }
 
-    /** Without any table. */
+    /** Creates a database without tables. */
     public static TestDatabase createEmpty() {
         return copy("template1");
     }
@@ -72,10 +73,10 @@ public final class TestDatabase implements AutoCloseable {
         private static final int ANSWERS_WITHIN_SECONDS = 5;
 
         private static @Nullable Connection administration;
-        /** Names of databases, by the tables in them. */
+        /** The names of the template databases, by the views that they contain. */
         private static final Map<List<?>, String> TEMPLATES = new HashMap<>();
 
-        /** Made when it is first asked for: to create the tables takes longer than to copy them. */
+        /** Creates the template on first use, because creating tables is slower than copying them. */
         static synchronized String template(ProjectionSet views) {
             List<?> tables = Stream.of(views.core(), views.derived())
                     .map(each -> each.stream()
@@ -105,11 +106,11 @@ public final class TestDatabase implements AutoCloseable {
                 }));
                 return server;
             } catch (IOException e) {
-                throw new UncheckedIOException("could not make a directory for the test database", e);
+                throw new UncheckedIOException("could not create a directory for the test database", e);
             }
         }
 
-        /** On one connection for all: each new one is a process. */
+        /** Reuses one connection, because each new one starts a server process. */
         static synchronized void execute(String sql) {
             try {
                 Connection connection = administration;

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * An event log on a database of its own for each test. After each test the log is replayed into a scratch schema, and the test
- * fails if any view or the hash chain differs (S19).
+ * A JUnit extension that gives each test an event log on its own database. After the test the log is replayed into a
+ * scratch schema, and the test fails if any view or the hash chain differs.
  */
 public final class TestLog implements BeforeEachCallback, AfterEachCallback {
     private static final Duration DERIVED_WITHIN = Duration.ofSeconds(20);
@@ -47,7 +47,7 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
         return of(LogSetup.DIRECT, projections, schemas);
     }
 
-    /** As above, in whatever mode the setup runs. */
+    /** Like {@link #of(ProjectionSet, EventSchemas)}, in the mode of the given setup. */
     public static TestLog of(LogSetup setup, ProjectionSet projections, EventSchemas schemas) {
         return new TestLog(setup, projections, schemas);
     }
@@ -79,7 +79,10 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
         verified = false;
     }
 
-    /** Waits for the derived views of each server, then compares everything with a replay of the log, and all with the first. */
+    /**
+     * Waits for the derived views of each server, compares its views with a replay of the log, and checks that all
+     * servers agree.
+     */
     public Verification verify() throws InterruptedException {
         long head = store().events().head();
         Verification first = null;
@@ -89,7 +92,7 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
             if (first == null) {
                 first = verification;
             }
-            assertThat(verification).as("every server has the same bytes (S8)").isEqualTo(first);
+            assertThat(verification).as("every server has the same bytes").isEqualTo(first);
         }
         return requireNonNull(first);
     }
@@ -101,7 +104,7 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
                 .isTrue();
         Verification verification = current.verify();
         assertThat(verification.differences())
-                .as("views are what the log says (S19)")
+                .as("views match the log")
                 .isEmpty();
         return verification;
     }
@@ -124,7 +127,7 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
         return running;
     }
 
-    /** The server that leads. */
+    /** Returns the leader's store. */
     public EventStore store() {
         return running().leader();
     }
@@ -134,7 +137,7 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
         return running().stores();
     }
 
-    /** Of the server that leads. */
+    /** Returns the leader's database. */
     public TestDatabase database() {
         return running().database();
     }
@@ -152,7 +155,7 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
         return new TestBatch(ids.next("bat"), clock.instant());
     }
 
-    /** Appends to the leader, as often as it takes to learn the outcome (S7). */
+    /** Appends to the leader, retrying until the outcome is known. */
     public AppendResult submit(Batch batch) {
         long deadline = System.nanoTime() + ANSWER_WITHIN.toNanos();
         AppendResult result = store().log().append(batch);
@@ -162,14 +165,14 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
         return result;
     }
 
-    /** Appends and insists that it is applied. */
+    /** Appends the batch and asserts that it is applied. */
     public AppendResult.Applied append(TestBatch batch) {
         AppendResult result = submit(batch.build());
         assertThat(result).isInstanceOf(AppendResult.Applied.class);
         return (AppendResult.Applied) result;
     }
 
-    /** Appends and insists that it is rejected. */
+    /** Appends the batch and asserts that it is rejected. */
     public AppendResult.Rejected rejected(TestBatch batch) {
         AppendResult result = submit(batch.build());
         assertThat(result).isInstanceOf(AppendResult.Rejected.class);

@@ -1,6 +1,7 @@
 /**
- * Fixtures shared by the tests of every module: a database per test, an event log that is verified after every test (S19),
- * settable time, counting ids.
+ * Fixtures shared by the tests of every module: a database per test, an event log that is verified after every test, a
+ * settable
+ * clock and sequential ids.
  *
  * <pre>
  * &#64;RegisterExtension

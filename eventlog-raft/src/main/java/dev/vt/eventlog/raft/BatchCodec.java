@@ -19,10 +19,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A prepared batch as the bytes of a Raft entry, and back. Format 1: a byte 1, then the batch's components in their order;
- * texts are UTF-8 after their length, lists their members after their number. Payloads travel in their canonical form, so that
- * a server which applies neither checks nor canonicalises them again. Entries outlive programs: a format, once written, is read
- * for ever, and a change is a new format, written only at a feature level that all servers have (S25).
+ * Encodes and decodes a prepared batch for a Raft entry. Format 1 is the byte 1 followed by the batch's components in
+ * order; strings are length-prefixed UTF-8, and lists are prefixed with their size. Payloads are in canonical form, so
+ * that applying servers need not validate or canonicalize them again.
+ *
+ * <p>Entries outlive program versions, so every released format must stay readable. A change requires a new format,
+ * which is written only at a feature level that all servers support.
  */
 final class BatchCodec {
     private static final byte FORMAT = 1;
@@ -50,7 +52,7 @@ final class BatchCodec {
         return out.toBytes();
     }
 
-    /** @throws UnreadableEntryException if a newer program wrote it, or no program did */
+    /** @throws UnreadableEntryException if the entry is corrupt or was written by a newer version */
     static PreparedBatch read(ByteBuffer bytes) {
         EntryReader in = new EntryReader(bytes);
         int size = bytes.remaining();

@@ -4,12 +4,12 @@ import dev.vt.eventlog.AppendResult;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Takes a batch to the server that leads ({@link RaftEventLog#appendFromServer}). Thread-safe. */
+/** Forwards a batch to the leader ({@link RaftEventLog#appendFromServer}). Thread-safe. */
 @FunctionalInterface
 public interface BatchTransport {
-    /** Appends happen at the leader only. */
+    /** Does not forward, so that appends succeed only on the leader. */
     BatchTransport NONE = (leaderId, batch, within) -> new AppendResult.Unknown("not the leader");
 
-    /** @throws IOException if the leader did not answer: the batch may be applied all the same */
+    /** @throws IOException if the leader did not respond; the batch may still be applied */
     AppendResult append(String leaderId, byte[] batch, Duration within) throws IOException;
 }

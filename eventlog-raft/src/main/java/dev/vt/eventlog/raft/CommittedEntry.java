@@ -9,10 +9,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry that a majority has on disk, on its way into the database.
+ * A Raft entry that a majority has stored and that is waiting to be applied to the database.
  *
  * @param batches at least one
- * @param own if this server proposed it and its callers may wait for it
+ * @param own the proposal, if this server proposed the entry; its callers may be waiting
  */
 record CommittedEntry(
         LogPosition position,
@@ -22,7 +22,7 @@ record CommittedEntry(
         batches = List.copyOf(batches);
     }
 
-    /** One by one, because each has its own answer. */
+    /** Returns one part per batch, because each batch has its own result. */
     List<GroupApplier.Entry> parts() {
         return IntStream.range(0, batches.size())
                 .<GroupApplier.Entry>mapToObj(Part::new)
@@ -33,7 +33,10 @@ record CommittedEntry(
         return batches.stream().mapToInt(batch -> batch.batch().events().size()).sum();
     }
 
-    /** Not applied by this server while it runs: after a restart it will be, unless it was. What has an answer keeps it. */
+    /**
+     * Reports that this process will not apply the entry; it is applied after a restart if necessary. Existing results
+     * are kept.
+     */
     void abandoned(String reason) {
         if (own != null) {
             own.unknown(reason);
@@ -53,8 +56,8 @@ record CommittedEntry(
         }
 
         /**
-         * The entry counts as applied with its last batch. A server that stops between its batches applies all of them again,
-         * and the first ones are known by their ids (S7).
+         * The entry counts as applied with its last batch. A server that stops between its batches applies all of them
+         * again, and recognizes the earlier ones by their ids.
          */
         @Override
         public @Nullable LogPosition position() {

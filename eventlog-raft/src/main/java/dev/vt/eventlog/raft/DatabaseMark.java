@@ -5,7 +5,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
-/** A snapshot as Ratis sees it: no file, only the entry that the database is known to hold on disk (V8). */
+/** A Ratis snapshot that has no files. It only records the last entry that the database is known to have on disk. */
 record DatabaseMark(TermIndex position) implements SnapshotInfo {
     @Override
     public TermIndex getTermIndex() {

@@ -22,21 +22,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed entries in their order: one platform thread of its own, which drains a bounded queue and commits what it
- * finds as one transaction. A failure of the world is tried again until it passes; nothing is skipped. Any thread may add work;
- * entries come from one.
+ * Applies committed entries in order. A dedicated platform thread drains a bounded queue and commits the queued entries
+ * as one transaction. Transient failures are retried until they succeed; nothing is skipped. Any thread may add work,
+ * but entries come from one.
  *
- * <p>Commits do not wait for the database's disk, because the Raft log is on disk already. A database that crashes alone loses
- * the last of them, in order; they are then read from the Raft log again ({@link Entries}).
+ * <p>Database commits are asynchronous, because the Raft log is already on disk. If only the database crashes, it loses
+ * its latest commits, which are then read from the Raft log again ({@link Entries}).
  */
 final class EntryApplier implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EntryApplier.class);
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final int QUEUE = 1024;
-    /** Entries of another leader wait this long for more, so that they share a commit. */
+    /** How long a follower waits for more entries, so that they share a commit. */
     private static final Duration GATHERING = Duration.ofMillis(10);
 
-    /** Entries that are a good group by themselves. */
+    /** With this many queued entries, the wait ends early. */
     private static final int ENOUGH = 32;
 
     /** A group ends with the entry that reaches one of these. */
@@ -47,7 +47,7 @@ final class EntryApplier implements AutoCloseable {
     /** Entries of this server's Raft log by their index. */
     @FunctionalInterface
     interface Entries {
-        /** Null if the entry at this index is one of Raft's own. */
+        /** Returns null if the entry at this index is internal to Raft. */
         @Nullable
         CommittedEntry at(long index);
     }
@@ -55,10 +55,10 @@ final class EntryApplier implements AutoCloseable {
     private sealed interface Work {
         record Entry(CommittedEntry entry) implements Work {}
 
-        /** An entry that this server has proposed and put into its log. */
+        /** An entry that this server has proposed and appended to its log. */
         record Announcement(Proposal proposal) implements Work {}
 
-        /** This server leads no more: what it proposed may be lost. */
+        /** This server is no longer the leader, so its uncommitted proposals may be lost. */
         record Deposition() implements Work {}
 
         /** Reached when everything added before has been applied. */
@@ -85,7 +85,7 @@ final class EntryApplier implements AutoCloseable {
     private volatile boolean ended;
     private @Nullable Handle handle;
     private final Foretelling foretelling;
-    /** Comes after what is being foretold. */
+    /** Work that must wait until the speculative transaction has ended. */
     private final Deque<Work> later = new ArrayDeque<>();
 
     private final AtomicBoolean hurrying = new AtomicBoolean();
@@ -99,7 +99,7 @@ final class EntryApplier implements AutoCloseable {
         context.told().onWait(this::hurry);
     }
 
-    /** What {@link Foretelling} needs of this thread. */
+    /** The operations that {@link Foretelling} needs from this thread. */
     private final class Means implements Foretelling.Applier {
         @Override
         public Handle connected() {
@@ -133,7 +133,7 @@ final class EntryApplier implements AutoCloseable {
         }
     }
 
-    /** Reads how far the database has come, then starts to apply what lies beyond. */
+    /** Reads the applied position from the database, then starts applying later entries. */
     void start() {
         try (Handle reading = context.connect()) {
             applied = LogPosition.read(reading).orElse(null);
@@ -151,24 +151,29 @@ final class EntryApplier implements AutoCloseable {
         return queue.size();
     }
 
-    /** Waits for room. An entry that was applied before the last restart is passed over. */
+    /**
+     * Queues an entry, blocking while the queue is full. An entry that was applied before the last restart is skipped.
+     */
     void add(CommittedEntry entry) {
         if (!offer(new Work.Entry(entry))) {
             entry.abandoned("the log is closed");
         }
     }
 
-    /** This server has it in its log; in the log's order. */
+    /** Reports that this server has appended a proposal to its log. Must be called in log order. */
     void announce(Proposal proposal) {
         offer(new Work.Announcement(proposal));
     }
 
-    /** What was announced may never be committed. */
+    /** Reports the loss of leadership: announced proposals may never be committed. */
     void depose() {
         offer(new Work.Deposition());
     }
 
-    /** Answers callers before the database has committed; whoever reads here afterwards waits for that. Any thread. */
+    /**
+     * Completes the callers' appends before the database commit; later reads on this server wait for that commit. Any
+     * thread may call it.
+     */
     void tell(Proposal proposal) {
         if (groups.halted() == null) {
             context.told()
@@ -187,12 +192,12 @@ final class EntryApplier implements AutoCloseable {
         }
     }
 
-    /** An entry that nobody here can read: apply halts when it gets there. */
+    /** Queues an unreadable entry. Apply halts when it reaches it. */
     void halt(ApplyHaltedException cause) {
         offer(new Work.Poison(cause));
     }
 
-    /** Completes when all that was added before has been applied; exceptionally if that will not be. */
+    /** Returns a future that completes when all earlier work has been applied, or fails if it never will be. */
     CompletableFuture<Void> marker() {
         CompletableFuture<Void> reached = new CompletableFuture<>();
         if (!offer(new Work.Marker(reached))) {
@@ -218,7 +223,7 @@ final class EntryApplier implements AutoCloseable {
                         urgent = true;
                         LockSupport.unpark(thread);
                     }
-                    // Whoever ends the queue empties it after this, or has emptied it before and does not see the work.
+                    // If the queue has ended, its final drain may have missed this work, so take it back.
                     return !ended || !queue.remove(work);
                 }
             }
@@ -234,7 +239,7 @@ final class EntryApplier implements AutoCloseable {
                 step();
             }
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts the apply thread", e);
+            throw new IllegalStateException("the apply thread was interrupted", e);
         } catch (Error e) {
             groups.halt(new ApplyHaltedException("the apply thread died", e));
             log.error("apply thread died", e);
@@ -276,7 +281,7 @@ final class EntryApplier implements AutoCloseable {
             case Work.Deposition deposition -> foretelling.forget();
             case Work.Entry(CommittedEntry entry) -> {
                 if (!foretelling.take(entry)) {
-                    // What came before it and waited for the open transaction.
+                    // First run the earlier work that was waiting for the open transaction.
                     while (!later.isEmpty()) {
                         alone(later.remove());
                     }
@@ -292,7 +297,7 @@ final class EntryApplier implements AutoCloseable {
         }
     }
 
-    /** Behind all that is open now, which must be in the log first. */
+    /** Runs the work after the speculative transaction, whose entries must first be committed in Raft. */
     private void last(Work work) {
         foretelling.end();
         if (foretelling.isOpen()) {
@@ -304,9 +309,9 @@ final class EntryApplier implements AutoCloseable {
 
     private void alone(Work work) {
         switch (work) {
-            case Work.Entry entry -> throw new IllegalStateException("an entry is part of a group");
-            case Work.Announcement proposal -> throw new IllegalStateException("nothing is to be applied yet");
-            case Work.Deposition deposition -> throw new IllegalStateException("nothing is to be applied");
+            case Work.Entry entry -> throw new IllegalStateException("an entry must be applied in a group");
+            case Work.Announcement proposal -> throw new IllegalStateException("an announcement cannot be run as a task");
+            case Work.Deposition deposition -> throw new IllegalStateException("a loss of leadership cannot be run as a task");
             case Work.Marker(CompletableFuture<Void> reached) -> {
                 ApplyHaltedException halted = groups.halted();
                 if (halted == null) {
@@ -334,7 +339,8 @@ final class EntryApplier implements AutoCloseable {
     private <T> void run(Work.Task<T> task) {
         try {
             T result = task.task().apply(connected());
-            // Before the result is told: a snapshot that was installed moves it, and Ratis asks for it at once.
+            // Update the position before completing the task: installing a snapshot changes it, and Ratis reads it
+            // immediately.
             LogPosition position = LogPosition.read(connected()).orElse(null);
             applied = position;
             if (position != null) {
@@ -347,7 +353,7 @@ final class EntryApplier implements AutoCloseable {
         }
     }
 
-    /** Takes the entries that are there; returns work of another kind that came among them. */
+    /** Applies the queued entries as a group. Returns the first work item of another kind, if it met one. */
     private @Nullable Work applyGroup(CommittedEntry first) {
         List<CommittedEntry> group = new ArrayList<>();
         group.add(first);
@@ -364,7 +370,7 @@ final class EntryApplier implements AutoCloseable {
             }
             switch (next) {
                 case Work.Entry(CommittedEntry entry) -> {
-                    // Nothing is open, so it takes none.
+                    // No speculative transaction is open, so this only updates its bookkeeping.
                     foretelling.take(entry);
                     group.add(entry);
                     batches += entry.batches().size();
@@ -381,14 +387,17 @@ final class EntryApplier implements AutoCloseable {
         return other;
     }
 
-    /** Waits a little for more entries, unless there are many or something else is to be done; entries do not wake this thread. */
+    /**
+     * Waits briefly for more entries, unless many are queued or other work is urgent. New entries do not wake this
+     * thread.
+     */
     private void gather() {
         long until = System.nanoTime() + GATHERING.toNanos();
         for (long left = GATHERING.toNanos(); left > 0 && !urgent && queue.size() < ENOUGH; ) {
             LockSupport.parkNanos(this, left);
             left = until - System.nanoTime();
         }
-        // What was urgent is in the queue, which is emptied now.
+        // The urgent work is in the queue, which is about to be drained.
         urgent = false;
     }
 
@@ -396,7 +405,7 @@ final class EntryApplier implements AutoCloseable {
         try {
             applyUntilDone(group);
         } finally {
-            // Those that have an answer keep it.
+            // Batches that already have a result keep it.
             group.forEach(entry -> entry.abandoned(groups.halted() == null ? "the log is closed" : "the log halted"));
         }
     }
@@ -435,7 +444,10 @@ final class EntryApplier implements AutoCloseable {
         }
     }
 
-    /** The connection, made anew if it was lost; then also with all that a database which crashed alone has forgotten. */
+    /**
+     * Returns the connection, reconnecting if it was lost. After reconnecting, applies again the commits that a
+     * database crash lost.
+     */
     private Handle connected() {
         Handle open = handle;
         if (open != null) {
@@ -460,7 +472,7 @@ final class EntryApplier implements AutoCloseable {
         return fresh;
     }
 
-    /** While there is nothing to apply: notices a database that went away, so that what it lost is there again soon. */
+    /** Probes the database while idle, so that commits lost in a crash are restored promptly. */
     private void lookAfterConnection() {
         if (groups.halted() != null) {
             return;
@@ -468,7 +480,7 @@ final class EntryApplier implements AutoCloseable {
         try {
             connected().execute("SELECT 1");
         } catch (RuntimeException e) {
-            log.warn("the database does not answer", e);
+            log.warn("the database is not responding", e);
             disconnect();
         }
     }
@@ -489,7 +501,7 @@ final class EntryApplier implements AutoCloseable {
             try {
                 open.close();
             } catch (RuntimeException e) {
-                log.debug("a broken connection did not close", e);
+                log.debug("cannot close a broken connection", e);
             }
         }
     }
@@ -511,13 +523,13 @@ final class EntryApplier implements AutoCloseable {
         return closing && System.nanoTime() - giveUpAt >= 0;
     }
 
-    /** From this moment on a database that does not answer is waited for no longer than this. */
+    /** Limits how much longer this thread waits for an unresponsive database. */
     void giveUpAfter(Duration limit) {
         giveUpAt = System.nanoTime() + limit.toNanos();
         closing = true;
     }
 
-    /** Applies what was added, unless the database does not answer. */
+    /** Applies the queued entries, unless the database is unresponsive. */
     @Override
     public void close() {
         giveUpAfter(Duration.ZERO);

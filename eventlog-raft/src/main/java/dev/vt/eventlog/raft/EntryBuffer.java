@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes of an entry as they are written; grows as needed. Not thread-safe. */
+/** A growing buffer for encoding an entry. Not thread-safe. */
 final class EntryBuffer {
     static final int ABSENT = -1;
 

@@ -6,8 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The bytes of a Raft entry. Format 1 is one batch, as {@link BatchCodec} writes it. Format 2 is several in their order: a byte 2,
- * their number, then each of them in format 1 after its length. A format, once written, is read for ever (S24).
+ * Encodes and decodes a Raft entry. Format 1 is one batch, as {@link BatchCodec} writes it. Format 2 is several
+ * batches: the byte 2, their number, then each in format 1 with a length prefix. Every released format must stay
+ * readable.
  */
 final class EntryCodec {
     private static final byte SEVERAL = 2;
@@ -28,8 +29,8 @@ final class EntryCodec {
     }
 
     /**
-     * @return at least one
-     * @throws UnreadableEntryException if a newer program wrote it, or no program did
+     * @return at least one batch
+     * @throws UnreadableEntryException if the entry is corrupt or was written by a newer version
      */
     static List<PreparedBatch> read(ByteBuffer bytes) {
         if (!bytes.hasRemaining() || bytes.get(bytes.position()) != SEVERAL) {

@@ -15,23 +15,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies entries of this server while they are on their way to a majority, in a transaction that is committed only when they are:
- * so their answers are known when the majority has them, and many entries share a commit. Should the log come out otherwise (this
- * server no longer leads, another's entry came between), the transaction is undone, and what the log has is applied by the book.
- * Used by the apply thread alone. ADR 61 says why an answer given early is the one that apply gives.
+ * Applies this server's proposals speculatively while Raft replicates them, in a transaction that commits only after
+ * they do. Their results are therefore known as soon as a majority has them, and many entries share a commit. If the
+ * log turns out differently (this server lost leadership, or another entry came in between), the transaction is rolled
+ * back and the committed entries are applied normally. Used only by the apply thread. ADR 61 explains why an early
+ * result equals the one that apply computes.
  */
 final class Foretelling {
     private static final Logger log = LoggerFactory.getLogger(Foretelling.class);
-    /** Enough to share a commit. */
+    /** The maximum number of batches per transaction. */
     private static final int MAX_BATCHES = 1024;
-    /** Whoever follows the log hears of an event this much later at the most, if entries come without a pause. */
+    /** The longest that readers of the log wait for an event while entries arrive continuously. */
     private static final Duration OPEN_AT_MOST = Duration.ofMillis(25);
-    /** With nothing under way, a commit waits so long for one more entry. */
+    /** When no entry is in flight, how long a commit waits for another. */
     private static final Duration PAUSE = Duration.ofMillis(1);
     /** A leader that has lost its majority must not hold a transaction open for long. */
     private static final Duration UNDER_WAY_AT_MOST = Duration.ofSeconds(1);
 
-    /** The apply thread's means. */
+    /** The operations that the apply thread provides. */
     interface Applier {
         Handle connected();
 
@@ -40,21 +41,21 @@ final class Foretelling {
         @Nullable
         LogPosition applied();
 
-        /** The database holds everything up to this place. */
+        /** Reports that the database contains everything up to this position. */
         void wrote(LogPosition position);
 
-        /** By the book: until it is done, or the log has halted. */
+        /** Applies entries normally, retrying until they are applied or the log halts. */
         void apply(List<CommittedEntry> entries);
 
-        /** The proposal's answers are certain. */
+        /** Reports the proposal's results, which are now certain. */
         void tell(Proposal proposal);
     }
 
     private final GroupApplier groups;
     private final Applier applier;
-    /** Proposed and not looked at, in the log's order. */
+    /** Proposals that have not been applied speculatively yet, in log order. */
     private final Deque<Proposal> coming = new ArrayDeque<>();
-    /** In the open transaction: first those that are committed, then those that are not. */
+    /** The entries of the open transaction: those that Raft has committed, followed by those in flight. */
     private final List<CommittedEntry> committed = new ArrayList<>();
 
     private final Deque<Proposal> underWay = new ArrayDeque<>();
@@ -62,7 +63,7 @@ final class Foretelling {
     private @Nullable LogPosition base;
     private @Nullable Proposal newest;
     private long since;
-    /** Is to be applied by the book, and those behind it wait for that. */
+    /** A proposal that must be applied normally. Later proposals wait for it. */
     private @Nullable Proposal alone;
 
     private boolean ending;
@@ -81,14 +82,14 @@ final class Foretelling {
         return underWay.isEmpty() ? PAUSE : UNDER_WAY_AT_MOST.dividedBy(10);
     }
 
-    /** This server has it in its log. */
+    /** Reports that this server has appended a proposal to its log. */
     void announce(Proposal proposal) {
         if (!proposal.isTaken()) {
             coming.add(proposal);
         }
     }
 
-    /** Looks at what is coming as far as it can be foretold. */
+    /** Applies as many announced proposals speculatively as possible. */
     void advance() {
         if (!underWay.isEmpty() && openFor(UNDER_WAY_AT_MOST)) {
             undo();
@@ -118,7 +119,7 @@ final class Foretelling {
                 }
                 foretell(next, current.add(batches));
             } catch (RuntimeException e) {
-                log.debug("an entry is applied when it is committed", e);
+                log.debug("speculative apply failed, the entry will be applied after its commit", e);
                 leaveAlone(next);
                 undo();
                 return;
@@ -145,9 +146,9 @@ final class Foretelling {
     }
 
     /**
-     * The next entry of the log.
+     * Processes the next committed entry.
      *
-     * @return false if it is to be applied by the book; nothing is open then
+     * @return false if the caller must apply it normally; no transaction is open then
      */
     boolean take(CommittedEntry entry) {
         Proposal own = entry.own();
@@ -171,7 +172,10 @@ final class Foretelling {
         return false;
     }
 
-    /** What was to come before this entry and did not is lost; all of it if the entry is another server's. */
+    /**
+     * Drops the proposals that should have preceded this entry and were lost; all of them if the entry is another
+     * server's.
+     */
     private void passOver(@Nullable Proposal entry) {
         while (!coming.isEmpty()) {
             Proposal passed = coming.remove();
@@ -184,14 +188,14 @@ final class Foretelling {
         }
     }
 
-    /** Nothing has come for as long as {@link #patience} says. */
+    /** Called when no work has arrived for {@link #patience}. */
     void pause() {
         if (underWay.isEmpty()) {
             commit();
         }
     }
 
-    /** Commits as soon as all that is open is in the log; takes nothing more before. */
+    /** Commits as soon as Raft has committed all open entries, and accepts no more until then. */
     void end() {
         ending = true;
         if (underWay.isEmpty()) {
@@ -199,7 +203,7 @@ final class Foretelling {
         }
     }
 
-    /** What is under way may never be committed. */
+    /** Abandons the proposals in flight, which may never be committed. */
     void forget() {
         if (underWay.isEmpty()) {
             commit();
@@ -223,8 +227,8 @@ final class Foretelling {
         try {
             current.commit(last);
         } catch (RuntimeException e) {
-            log.warn("a commit failed, its entries are applied again entries={}", committed.size(), e);
-            // Whether it was made or not, the new connection will tell.
+            log.warn("a commit failed, applying its entries again entries={}", committed.size(), e);
+            // The new connection will show whether the commit succeeded.
             applier.disconnect();
             byTheBook();
             return;
@@ -240,7 +244,7 @@ final class Foretelling {
             try {
                 current.undo();
             } catch (RuntimeException e) {
-                log.debug("a transaction was not rolled back", e);
+                log.debug("cannot roll back a transaction", e);
                 applier.disconnect();
             }
         }

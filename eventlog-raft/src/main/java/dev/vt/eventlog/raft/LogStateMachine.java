@@ -31,22 +31,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Ratis drives: entries to {@link EntryApplier}, snapshots as marks in the database, news about who leads. Ratis calls it
- * from several threads; entries come from one, in order.
+ * The Ratis state machine. It passes entries to {@link EntryApplier}, records snapshots as marks in the database, and
+ * reports leadership changes. Ratis calls it from several threads; entries come from one, in order.
  */
 final class LogStateMachine extends BaseStateMachine {
     private static final Logger log = LoggerFactory.getLogger(LogStateMachine.class);
     private static final long SNAPSHOT_BYTES = 64L * 1024 * 1024;
     private static final long SNAPSHOT_SECONDS = 60;
 
-    /** Told on Ratis' threads; must not block. */
+    /** Callbacks that run on Ratis threads and must not block. */
     interface Events {
         /** Everything up to the start of this server's term has been handed to apply. */
         void leaderReady();
 
         void notLeader();
 
-        /** The log has grown by much since the last snapshot. */
+        /** The log has grown enough since the last snapshot to take another. */
         void snapshotDue();
     }
 
@@ -57,7 +57,7 @@ final class LogStateMachine extends BaseStateMachine {
     private final AtomicLong bytesSinceSnapshot = new AtomicLong();
     private volatile @Nullable DatabaseMark mark;
     private volatile TermIndex seen = TermIndex.INITIAL_VALUE;
-    /** Of the batches that came last; null before the first. */
+    /** The position of the last entry with batches; null before the first. */
     private volatile @Nullable LogPosition previous;
 
     LogStateMachine(EngineContext context, EntryApplier applier, SnapshotTransport transport, Events events) {
@@ -104,7 +104,7 @@ final class LogStateMachine extends BaseStateMachine {
 
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
-        // The port is open to other servers; what enters the log was prepared by this one.
+        // Other servers can reach the port, but only batches that this server prepared may enter the log.
         if (!(request.getMessage() instanceof Proposal proposal)) {
             throw new IOException("appends come from this server only");
         }
@@ -141,11 +141,11 @@ final class LogStateMachine extends BaseStateMachine {
         if (bytes > SNAPSHOT_BYTES && bytesSinceSnapshot.compareAndSet(bytes, 0)) {
             events.snapshotDue();
         }
-        // Ratis need not wait for apply: snapshots and reads take their turn behind this entry.
+        // Ratis need not wait for apply: snapshots and reads are queued behind this entry.
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    /** @throws UnreadableEntryException if it is of no format that this program knows */
+    /** @throws UnreadableEntryException if the entry's format is unknown */
     static CommittedEntry committed(RaftProtos.LogEntryProto entry, @Nullable Proposal own) {
         return new CommittedEntry(
                 new LogPosition(entry.getTerm(), entry.getIndex()),
@@ -156,7 +156,7 @@ final class LogStateMachine extends BaseStateMachine {
                 own);
     }
 
-    /** Of the entries handed to apply, or of Ratis' own that it told us of. */
+    /** Returns the position of the last entry passed to apply, or of the last internal entry that Ratis reported. */
     @Override
     public TermIndex getLastAppliedTermIndex() {
         return seen;
@@ -170,13 +170,13 @@ final class LogStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Answers a reader once everything committed before it asked has been applied here. */
+    /** Completes a read once everything committed before it has been applied on this server. */
     @Override
     public CompletableFuture<Message> query(Message request) {
         return applier.marker().thenApply(reached -> Message.EMPTY);
     }
 
-    /** The state is in the database already; it only has to be on disk before the log is purged. */
+    /** The state is already in the database; it only has to be flushed to disk before the log is purged. */
     @Override
     public long takeSnapshot() throws IOException {
         bytesSinceSnapshot.set(0);
@@ -195,9 +195,9 @@ final class LogStateMachine extends BaseStateMachine {
             return position.index();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the database was brought to disk", e);
+            throw new IOException("interrupted while flushing the database", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("could not bring the database to disk", e);
+            throw new IOException("could not flush the database", e);
         }
     }
 
@@ -206,12 +206,12 @@ final class LogStateMachine extends BaseStateMachine {
         return mark;
     }
 
-    /** V9: this server is behind the leader's purged log, or new. */
+    /** Called if this server is new or needs entries that the leader has purged. */
     @Override
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
             RaftProtos.RoleInfoProto role, TermIndex firstInLog) {
         String leader = role.getFollowerInfo().getLeaderInfo().getId().getId().toStringUtf8();
-        log.info("asks for a snapshot leader={} first={}", leader, firstInLog);
+        log.info("requesting a snapshot leader={} first={}", leader, firstInLog);
         return applier.task(handle -> install(leader));
     }
 
@@ -222,7 +222,7 @@ final class LogStateMachine extends BaseStateMachine {
                     .map(position -> TermIndex.valueOf(position.term(), position.index()))
                     .orElse(null);
         } catch (IOException e) {
-            throw new SnapshotTransferException("the snapshot did not come from " + leader, e);
+            throw new SnapshotTransferException("could not fetch a snapshot from " + leader, e);
         }
     }
 

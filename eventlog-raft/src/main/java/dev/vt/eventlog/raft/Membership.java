@@ -5,9 +5,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The servers of a group, by id. */
+/** The members of a Raft group, sorted by id. */
 public record Membership(List<Member> members) {
-    /** @param voter counts in a majority; an observer only gets the log (V1) */
+    /**
+     * A server in the group.
+     *
+     * @param voter whether it counts towards the quorum; an observer only receives the log
+     */
     public record Member(String id, String address, boolean voter) {}
 
     public Membership {

@@ -2,7 +2,9 @@ package dev.vt.eventlog.raft;
 
 import org.jspecify.annotations.Nullable;
 
-/** A change of the group was refused or not confirmed in time; look at the membership again. */
+/**
+ * Thrown if a membership change was refused or not confirmed in time. Read the membership again to learn the outcome.
+ */
 public final class MembershipException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

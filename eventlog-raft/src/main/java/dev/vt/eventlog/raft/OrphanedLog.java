@@ -24,9 +24,9 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Raft log of a stopped server whose group is lost (cluster.md B3). Starting it brings into the database all that the log holds
- * beyond it, also what this server never heard to be committed: a majority may have had it, and there is nobody left to ask. Nothing
- * can be appended. Used by one thread.
+ * The Raft log of a stopped server whose group has permanently lost its quorum. Starting it applies all entries that
+ * the database lacks, including those not known to be committed: a majority may have had them, and no other server is
+ * left to confirm it. Nothing can be appended. Used by one thread.
  */
 public final class OrphanedLog implements LogEngine {
     private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("32MB");
@@ -42,8 +42,8 @@ public final class OrphanedLog implements LogEngine {
     }
 
     /**
-     * @param directory as in {@link RaftOptions}; one that is not there holds nothing
-     * @param made is given the engine
+     * @param directory as in {@link RaftOptions}; a missing directory is an empty log
+     * @param made receives the engine
      */
     public static Factory factory(Path directory, Consumer<OrphanedLog> made) {
         return context -> {
@@ -53,7 +53,7 @@ public final class OrphanedLog implements LogEngine {
         };
     }
 
-    /** Entries that the database lacked. */
+    /** Returns the number of entries that the database lacked. */
     public int applied() {
         return applied;
     }
@@ -110,7 +110,7 @@ public final class OrphanedLog implements LogEngine {
 
     @Override
     public AppendResult append(Batch batch) {
-        return new AppendResult.Unknown("the group of this log is lost");
+        return new AppendResult.Unknown("the Raft group of this log is lost");
     }
 
     @Override

@@ -10,14 +10,17 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry to be: batches of this server's callers. It travels through Ratis as the request's message, so that the leader applies
- * what the callers prepared without reading the entry again. Equal only to itself.
+ * A proposed Raft entry, made of batches from this server's callers. It passes through Ratis as the request's message,
+ * so that the leader can apply the prepared batches without decoding the entry. Compared by identity.
  */
 final class Proposal implements Message {
     private final List<Submission> submissions;
     private final ByteString bytes;
 
-    /** What the answers were found behind: a proposal or, if none was under way, the place of an entry. */
+    /**
+     * The predecessor that the speculative results assume: a proposal or, if none was in flight, the position in
+     * {@code base}.
+     */
     private @Nullable Proposal behind;
 
     private @Nullable LogPosition base;
@@ -45,11 +48,11 @@ final class Proposal implements Message {
     }
 
     /**
-     * What its batches come to if its entry is the next behind another one.
+     * Records the results that the batches have if this entry directly follows the given predecessor.
      *
-     * @param behind that one, if it is under way itself; else null
-     * @param base if it is not: its place, null in an empty log
-     * @return whether the answers are now certain and may be told
+     * @param behind the predecessor if it is still in flight; otherwise null
+     * @param base otherwise the predecessor's position, or null in an empty log
+     * @return whether the results are now certain and may be reported
      */
     synchronized boolean foretell(@Nullable Proposal behind, @Nullable LogPosition base, List<AppendResult> answers) {
         if (this.answers != null) {
@@ -62,10 +65,10 @@ final class Proposal implements Message {
     }
 
     /**
-     * A majority has it on disk.
+     * Records that a majority has the entry on disk.
      *
-     * @param previous the place of the last batches before it in the log; null if there are none
-     * @return as {@link #foretell}
+     * @param previous the position of the last entry with batches before it; null if there is none
+     * @return the same as {@link #foretell}
      */
     synchronized boolean commit(LogPosition position, @Nullable LogPosition previous) {
         this.position = position;
@@ -74,13 +77,13 @@ final class Proposal implements Message {
         return resolve();
     }
 
-    /** The state that the answers were found with is that of the log: nothing came between, and nothing is missing. */
+    /** Checks that the speculative results assumed the entry's actual predecessor. */
     private boolean resolve() {
         if (!committed || answers == null) {
             return false;
         }
         holds = behind == null ? Objects.equals(base, previous) : behind.holdsAt(previous);
-        // A chain of all that ever was would be kept otherwise.
+        // Otherwise each proposal would keep all earlier ones reachable.
         behind = null;
         return holds;
     }
@@ -93,12 +96,12 @@ final class Proposal implements Message {
         return holds;
     }
 
-    /** The apply thread has got its entry. */
+    /** Records that the apply thread has received the committed entry. */
     void take() {
         taken = true;
     }
 
-    /** On the apply thread. */
+    /** Called only on the apply thread. */
     boolean isTaken() {
         return taken;
     }
@@ -108,18 +111,18 @@ final class Proposal implements Message {
         return Objects.requireNonNull(position, "not committed");
     }
 
-    /** To be called when they are certain. */
+    /** Completes the callers' appends. Call it only once the results are certain. */
     void tell() {
         List<AppendResult> certain;
         synchronized (this) {
-            certain = Objects.requireNonNull(answers, "nothing was foretold");
+            certain = Objects.requireNonNull(answers, "no speculative results");
         }
         for (int i = 0; i < certain.size(); i++) {
             submissions.get(i).answer().complete(certain.get(i));
         }
     }
 
-    /** Those that were applied have their answer already and keep it. */
+    /** Reports an unknown outcome. Batches that already have a result keep it. */
     void unknown(String reason) {
         submissions.forEach(submission -> submission.unknown(reason));
     }

@@ -15,13 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes entries of what callers submit: one thread, which takes all that waits as one entry. Few entries are under way at a time,
- * so that batches gather while others are written; a lone caller waits for nobody. What an entry costs on its way through Ratis,
- * a sync on each server included, is shared by its batches. Any thread may submit.
+ * Combines submitted batches into Raft entries. One thread takes all waiting batches as one entry. Few entries are in
+ * flight at a time, so batches accumulate while others are written, but a single caller is not delayed. The batches of
+ * an entry share its cost in Ratis, including a sync on each server. Any thread may submit.
  */
 final class Proposer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Proposer.class);
-    /** One is applied while the next is on its way to a majority. */
+    /** One entry is applied while the next is replicated. */
     private static final int UNDER_WAY = 2;
 
     private static final int ENTRY_BATCHES = 512;
@@ -29,10 +29,10 @@ final class Proposer implements AutoCloseable {
     private static final Duration LOOK_AROUND = Duration.ofSeconds(1);
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
 
-    /** Where proposals go. */
+    /** The log that receives proposals. */
     @FunctionalInterface
     interface Target {
-        /** @throws IOException if the log takes nothing any more */
+        /** @throws IOException if the log no longer accepts entries */
         CompletableFuture<RaftClientReply> propose(Proposal proposal) throws IOException;
     }
 
@@ -53,7 +53,7 @@ final class Proposer implements AutoCloseable {
         thread.start();
     }
 
-    /** Its answer comes from apply, or from here if it was not taken. */
+    /** Queues a batch. Apply provides its result, unless it cannot be queued. */
     void submit(Submission submission) {
         if (closing || !queue.offer(submission)) {
             submission.unknown(closing ? "the log is closed" : "the log is overloaded");
@@ -70,7 +70,7 @@ final class Proposer implements AutoCloseable {
                     try {
                         awaitTurn();
                     } catch (InterruptedException e) {
-                        // No longer in the queue, so nobody else would answer it.
+                        // It is no longer in the queue, so nothing else would complete it.
                         first.unknown("the log is closed");
                         throw e;
                     }
@@ -78,7 +78,7 @@ final class Proposer implements AutoCloseable {
                 }
             }
         } catch (InterruptedException e) {
-            log.debug("the proposer was told to end");
+            log.debug("the proposer is stopping");
         } finally {
             closing = true;
             abandonWaiting();
@@ -91,10 +91,10 @@ final class Proposer implements AutoCloseable {
         left.forEach(submission -> submission.unknown("the log is closed"));
     }
 
-    /** Ratis answers everything it took; this ends at the latest when it closes. */
+    /** Waits for a free slot. Ratis completes every request that it accepted, at the latest when it closes. */
     private void awaitTurn() throws InterruptedException {
         while (!closing && !free.tryAcquire(LOOK_AROUND.toMillis(), TimeUnit.MILLISECONDS)) {
-            log.debug("entries are under way and not answered");
+            log.debug("still waiting for entries in flight");
         }
     }
 
@@ -102,7 +102,7 @@ final class Proposer implements AutoCloseable {
         List<Submission> entry = new ArrayList<>();
         int bytes = 0;
         for (@Nullable Submission next = first; next != null; next = queue.poll()) {
-            // Whoever has given up does not want it any more.
+            // Skip batches whose callers have timed out.
             if (!next.answer().isDone()) {
                 entry.add(next);
                 bytes += next.bytes().length;
@@ -132,7 +132,7 @@ final class Proposer implements AutoCloseable {
                 }
             });
         } catch (IOException e) {
-            log.debug("an entry was not taken", e);
+            log.debug("an entry was not accepted", e);
             proposal.unknown("the log is closed");
             free.release();
         } catch (RuntimeException e) {
@@ -141,7 +141,7 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    /** Takes nothing more; what waits is answered, what is under way is Ratis' to answer. */
+    /** Stops accepting batches and completes the queued ones. Ratis completes those in flight. */
     @Override
     public void close() {
         closing = true;

@@ -44,8 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raft mode: a batch that a majority has on disk is applied by every server. Elsewhere than at the leader an append takes the batch
- * there (V10); its preconditions are what keeps it right, for the views here may be behind. Thread-safe.
+ * The log engine of Raft mode: every server applies a batch once a majority has it on disk. A follower forwards appends
+ * to the leader; its views may be stale, so correctness rests on the batch's preconditions. Thread-safe.
  */
 public final class RaftEventLog implements LogEngine {
     private static final Logger log = LoggerFactory.getLogger(RaftEventLog.class);
@@ -53,7 +53,9 @@ public final class RaftEventLog implements LogEngine {
     private static final Duration STEP_DOWN_WITHIN = Duration.ofSeconds(3);
     private static final Duration SNAPSHOT_WITHIN = Duration.ofMinutes(1);
     private static final Duration PATIENCE_WHEN_HALTED = Duration.ofMillis(500);
-    /** Bounds what waits in Ratis, as its own limits would, but makes callers wait instead of refusing them. */
+    /**
+     * Limits the requests pending in Ratis. Unlike Ratis's own limits, it makes callers wait instead of refusing them.
+     */
     private static final int IN_FLIGHT = 4000;
 
     private static final int IN_FLIGHT_KIB = 48 * 1024;
@@ -90,11 +92,13 @@ public final class RaftEventLog implements LogEngine {
                     .build();
             this.requests = new RaftRequests(server, group);
         } catch (IOException e) {
-            throw new RaftLogException("could not make a Raft server in " + options.directory(), e);
+            throw new RaftLogException("could not create a Raft server in " + options.directory(), e);
         }
     }
 
-    /** For {@link dev.vt.eventlog.store.EventStore#open}; the engine it makes is passed to {@code made} as well. */
+    /**
+     * Returns a factory for {@link dev.vt.eventlog.store.EventStore#open} that also passes the engine to {@code made}.
+     */
     public static LogEngine.Factory factory(
             RaftOptions options, SnapshotTransport transport, BatchTransport batches, Consumer<RaftEventLog> made) {
         return context -> {
@@ -104,7 +108,7 @@ public final class RaftEventLog implements LogEngine {
         };
     }
 
-    /** A server that joins starts as a group of itself, in which nobody votes. */
+    /** A joining server starts as a group that contains only itself, as an observer. */
     private static List<RaftPeer> founders(RaftOptions options) {
         if (options.founding().isEmpty()) {
             return List.of(RaftRequests.peer(options.selfId(), options.selfAddress(), false));
@@ -148,7 +152,10 @@ public final class RaftEventLog implements LogEngine {
         return current;
     }
 
-    /** Of the group itself: through the server, each request would change threads twice, and they would queue for one lock. */
+    /**
+     * Calls the division directly: through the server, each request would change threads twice and contend for one
+     * lock.
+     */
     private RaftClientAsynchronousProtocol asynchronous() {
         return division() instanceof RaftClientAsynchronousProtocol direct ? direct : requests.server();
     }
@@ -166,16 +173,19 @@ public final class RaftEventLog implements LogEngine {
         });
     }
 
-    /** What is fenced by an epoch is a leader's own work: one that has lost the lead must not do it through the next. */
+    /**
+     * Whether the batch is fenced by an epoch. Such a batch is a leader's own work, and a former leader must not
+     * forward it to its successor.
+     */
     private static boolean isLeaders(Batch batch) {
         return batch.preconditions().stream().anyMatch(Precondition.Fence.class::isInstance);
     }
 
     /**
-     * Appends what another server took here.
+     * Appends a batch that another server forwarded.
      *
-     * @param batch as {@link BatchTransport} got it
-     * @throws IllegalArgumentException if it is none, or a leader's own work
+     * @param batch as passed to {@link BatchTransport}
+     * @throws IllegalArgumentException if the batch is invalid or fenced
      */
     public AppendResult appendFromServer(byte[] batch) {
         long deadline = System.nanoTime() + ANSWER_WITHIN.toNanos();
@@ -186,11 +196,11 @@ public final class RaftEventLog implements LogEngine {
             throw new IllegalArgumentException("not a batch", e);
         }
         if (isLeaders(read)) {
-            throw new IllegalArgumentException("a fenced batch is not taken to another server");
+            throw new IllegalArgumentException("a fenced batch cannot be forwarded");
         }
         return context.metrics().measured(() -> {
             refuseWhenHalted();
-            // Checked again: what is in the log must fit this server's schemas, whoever proposed it.
+            // Validate again: every entry must match the leader's schemas, whichever server proposed it.
             Submission submission = new Submission(context.applier().prepare(read));
             return leads() ? submitted(submission, deadline) : new AppendResult.Unknown("not the leader");
         });
@@ -259,7 +269,7 @@ public final class RaftEventLog implements LogEngine {
     private CompletableFuture<RaftClientReply> propose(Proposal proposal) throws IOException {
         CompletableFuture<RaftClientReply> reply = asynchronous()
                 .submitClientRequestAsync(requests.request(RaftClientRequest.writeRequestType(), proposal));
-        // Ratis has appended it on this thread, or refused it.
+        // Ratis has already appended or refused it, on this thread.
         if (!reply.isDone()) {
             applier.announce(proposal);
         }
@@ -297,7 +307,7 @@ public final class RaftEventLog implements LogEngine {
         return leadership.await(timeout) && leads();
     }
 
-    /** The server that this one takes for the leader. */
+    /** Returns the id of the leader, as far as this server knows. */
     public Optional<String> leader() {
         RaftServer.Division current = division;
         return current == null
@@ -305,7 +315,10 @@ public final class RaftEventLog implements LogEngine {
                 : Optional.ofNullable(current.getInfo().getLeaderId()).map(RaftPeerId::toString);
     }
 
-    /** How long ago the leader was heard of; zero on the leader itself, empty if none is known (S17). */
+    /**
+     * Returns the time since the last contact with the leader; zero on the leader itself, and empty if no leader is
+     * known.
+     */
     public Optional<Duration> sinceLeader() {
         RaftProtos.RoleInfoProto role = division().getInfo().getRoleInfoProto();
         if (role.hasLeaderInfo()) {
@@ -318,10 +331,10 @@ public final class RaftEventLog implements LogEngine {
     }
 
     /**
-     * Waits until everything that was committed anywhere before this call has been applied here, after a majority has
-     * confirmed who leads (V11). Works on every server.
+     * A linearizable read barrier: waits until a majority has confirmed the leader and this server has applied
+     * everything committed before the call. Works on every server.
      *
-     * @return false if that was not so in time
+     * @return false on timeout or failure
      */
     public boolean barrier(Duration limit) throws InterruptedException {
         try {
@@ -335,27 +348,28 @@ public final class RaftEventLog implements LogEngine {
         }
     }
 
-    /** Of the core views, after the same events on every server (S13); the oldest first. */
+    /** Returns the digests of the core views, oldest first. All servers take them after the same events. */
     public List<ViewDigests> viewDigests() {
         return digests.kept();
     }
 
-    /** This server's state for one that lags; what a {@link SnapshotTransport} brings comes from here. */
+    /** Returns the source of the snapshots that lagging servers fetch through a {@link SnapshotTransport}. */
     public SnapshotSource snapshots() {
         return context.snapshots();
     }
 
     /**
-     * Brings what was applied to disk, fixes (term, index, configuration) and purges the log behind it (V8), on this server only.
+     * Flushes the applied state to disk, records the term, index and configuration, and purges the log up to that
+     * point, on this server only.
      *
-     * @return the index of the entry that the snapshot holds last
+     * @return the index of the last entry in the snapshot
      * @throws RaftLogException if that did not succeed within a minute
      */
     public long snapshot() {
         try {
             return takeSnapshot();
         } catch (IOException | ExecutionException e) {
-            throw new RaftLogException("no snapshot was taken", e);
+            throw new RaftLogException("could not take a snapshot", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RaftLogException("interrupted while a snapshot was taken", e);
@@ -378,7 +392,7 @@ public final class RaftEventLog implements LogEngine {
         return reply.getLogIndex();
     }
 
-    /** Who is in the group, and how to change that. */
+    /** Returns the interface for reading and changing the group's membership. */
     public RaftMembership membership() {
         return new RaftMembership(requests, division());
     }
@@ -388,7 +402,7 @@ public final class RaftEventLog implements LogEngine {
         return applier.waiting();
     }
 
-    /** On the apply thread, when its database has lost what was applied. */
+    /** Called on the apply thread after the database has lost commits. */
     private @Nullable CommittedEntry entryAt(long index) {
         try {
             RaftProtos.LogEntryProto entry = division().getRaftLog().get(index);
@@ -401,7 +415,7 @@ public final class RaftEventLog implements LogEngine {
         }
     }
 
-    /** A server whose apply has halted still keeps the log, but must not lead; at once when it halts, else after a while. */
+    /** Gives up leadership. A server whose apply has halted still stores the log, but must not be the leader. */
     private void stepAside() {
         stepAside(Duration.ZERO);
     }
@@ -409,7 +423,7 @@ public final class RaftEventLog implements LogEngine {
     private void stepAside(Duration after) {
         leadership.set(false);
         later("step aside", () -> {
-            // If all have halted, leadership goes round; not as fast as it can.
+            // If all servers have halted, leadership keeps rotating; the delay slows that down.
             Thread.sleep(after);
             RaftServer.Division current = division;
             if (current != null && current.getInfo().isLeader() && !closing) {
@@ -434,7 +448,7 @@ public final class RaftEventLog implements LogEngine {
         });
     }
 
-    /** News from the state machine, on Ratis' threads. */
+    /** Receives notifications from the state machine, on Ratis threads. */
     private final class Events implements LogStateMachine.Events {
         @Override
         public void leaderReady() {
@@ -461,7 +475,10 @@ public final class RaftEventLog implements LogEngine {
         }
     }
 
-    /** V7: takes no more appends, gives leadership away, has everything applied and on disk, then leaves the group's sight. */
+    /**
+     * Shuts down gracefully: stops accepting appends, transfers leadership, applies and flushes everything, then
+     * disconnects.
+     */
     @Override
     public void close() {
         closing = true;
@@ -475,7 +492,7 @@ public final class RaftEventLog implements LogEngine {
         try {
             requests.server().close();
         } catch (IOException e) {
-            log.warn("the Raft server did not close", e);
+            log.warn("cannot close the Raft server", e);
         }
         applier.close();
         digests.close();
@@ -492,7 +509,7 @@ public final class RaftEventLog implements LogEngine {
                     try {
                         membership.transferLeadership(best, STEP_DOWN_WITHIN);
                     } catch (MembershipException e) {
-                        log.info("leadership was not transferred, the others will elect to={}", best, e);
+                        log.info("cannot transfer leadership, the other servers will hold an election to={}", best, e);
                     }
                 });
     }

@@ -2,7 +2,7 @@ package dev.vt.eventlog.raft;
 
 import org.jspecify.annotations.Nullable;
 
-/** The Raft log of this server could not be opened, or did not do what was asked of it. */
+/** Thrown if this server's Raft log cannot be opened or an operation on it fails. */
 public final class RaftLogException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

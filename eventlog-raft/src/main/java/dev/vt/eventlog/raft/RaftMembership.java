@@ -24,8 +24,8 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is in the group, and changes of it on the leader: one at a time, each made only if the group is still as the caller saw
- * it (V3). Thread-safe.
+ * Reads the group's membership and, on the leader, changes it. Changes are made one at a time, and only if the
+ * membership is still the one that the caller saw. Thread-safe.
  */
 public final class RaftMembership {
     private final RaftRequests requests;
@@ -36,7 +36,7 @@ public final class RaftMembership {
         this.division = division;
     }
 
-    /** As this server knows it. */
+    /** Returns the membership as this server knows it. */
     public Membership current() {
         RaftConfiguration configuration = division.getRaftConf();
         List<Member> members = new ArrayList<>();
@@ -49,25 +49,25 @@ public final class RaftMembership {
         return new Member(peer.getId().toString(), peer.getAddress(), voter);
     }
 
-    /** A server that waits to be added gets the log from now on. */
+    /** Adds a waiting server as an observer, which starts receiving the log. */
     public void addObserver(Membership seen, String id, String address, Duration limit) {
         if (seen.find(id).isPresent()) {
-            throw new MembershipException(id + " is a member already", null);
+            throw new MembershipException(id + " is already a member", null);
         }
         change(seen, seen.with(new Member(id, address, false)), limit);
     }
 
-    /** The observer counts in majorities from now on; waits until it has caught up. */
+    /** Makes an observer a voter, waiting until it has caught up. */
     public void promote(Membership seen, String id, Duration limit) {
         change(seen, seen.with(changed(seen, id, true)), limit);
     }
 
-    /** The voter only gets the log from now on. A leader cannot demote itself: leadership is transferred first. */
+    /** Makes a voter an observer. A leader cannot demote itself; transfer leadership first. */
     public void demote(Membership seen, String id, Duration limit) {
         change(seen, seen.with(changed(seen, id, false)), limit);
     }
 
-    /** The server is no part of the group any more; it must not come back with its data (V6). */
+    /** Removes a server from the group. It must not rejoin with its old data. */
     public void remove(Membership seen, String id, Duration limit) {
         if (seen.find(id).isEmpty()) {
             throw new MembershipException(id + " is not a member", null);
@@ -78,7 +78,7 @@ public final class RaftMembership {
     private static Member changed(Membership seen, String id, boolean voter) {
         Member member = seen.find(id).orElseThrow(() -> new MembershipException(id + " is not a member", null));
         if (member.voter() == voter) {
-            throw new MembershipException(id + (voter ? " is a voter already" : " is an observer already"), null);
+            throw new MembershipException(id + (voter ? " is already a voter" : " is already an observer"), null);
         }
         return new Member(id, member.address(), voter);
     }
@@ -92,7 +92,7 @@ public final class RaftMembership {
                 .setListenersInNewConf(peers(wanted, false))
                 .build();
         await(
-                "change of the group",
+                "membership change",
                 limit,
                 () -> requests.server()
                         .setConfigurationAsync(new SetConfigurationRequest(
@@ -106,7 +106,10 @@ public final class RaftMembership {
                 .toList();
     }
 
-    /** To a voter, or to whichever is best if null; returns when it leads. */
+    /**
+     * Transfers leadership to a voter, or to the most suitable one if {@code id} is null. Returns once that server is
+     * the leader.
+     */
     public void transferLeadership(@Nullable String id, Duration limit) {
         await(
                 "transfer of leadership",
@@ -135,7 +138,7 @@ public final class RaftMembership {
         return lag;
     }
 
-    /** How long ago each other member answered the leader; empty on other servers. */
+    /** Returns the time since each other member last responded to the leader; empty on other servers. */
     public Map<String, Duration> silence() {
         Map<String, Duration> silence = new HashMap<>();
         division.getInfo()

@@ -9,15 +9,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one server takes part in a Raft group.
+ * The settings of one server in a Raft group.
  *
  * @param group the same on all servers of the cluster
- * @param selfId of this server, as in {@link RaftMembership}
- * @param selfAddress {@code host:port} by which others reach it
- * @param founding the voters of a new group, this one included; empty for a server that joins, which waits to be added. Read
- *     on the first start only
- * @param directory of the Raft log, on a disk that keeps what it confirmed
- * @param tls both sides of every connection; null without TLS, on loopback only
+ * @param selfId this server's id, as in {@link RaftMembership}
+ * @param selfAddress the {@code host:port} at which others reach it
+ * @param founding the voters of a new group, including this one; empty for a joining server, which waits to be added.
+ *     Read only at the first start
+ * @param directory holds the Raft log; its disk must honor syncs
+ * @param tls for both sides of every connection; null disables TLS, for loopback only
  * @param timing shorter in tests
  */
 public record RaftOptions(
@@ -31,13 +31,17 @@ public record RaftOptions(
     /** A server by id and {@code host:port}. */
     public record Peer(String id, String address) {}
 
-    /** The trust manager decides who is a server of this cluster. */
+    /** The TLS credentials. The trust manager decides whether a peer is a server of this cluster. */
     public record Tls(X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {}
 
     /**
-     * @param election least time without word from a leader before an election; the most is half as much again (V12)
-     * @param snapshotEntries after so many entries the log is purged (V8); that many are kept for servers that lag
-     * @param digestEvents the core views are digested once per so many events, on all servers at the same ones (S13)
+     * The timeouts and intervals of a group.
+     *
+     * @param election the minimum election timeout; the maximum is 1.5 times this
+     * @param snapshotEntries the number of entries after which the log is purged; this many are retained for lagging
+     *     servers
+     * @param digestEvents the number of events between digests of the core views, which all servers take at the same
+     *     events
      */
     public record Timing(Duration election, long snapshotEntries, long digestEvents) {
         public static final Timing DEFAULT = new Timing(Duration.ofMillis(800), 10_000, 10_000);

@@ -10,7 +10,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
-/** This server as a client of itself. Thread-safe. */
+/** Builds the requests that this server sends to its own Ratis server. Thread-safe. */
 final class RaftRequests {
     private final RaftServer server;
     private final RaftGroupId group;

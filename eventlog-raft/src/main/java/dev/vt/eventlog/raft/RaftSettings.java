@@ -11,9 +11,9 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Ratis' settings; ADR 7 says why each. */
+/** The Ratis configuration. ADR 7 explains each setting. */
 final class RaftSettings {
-    /** A batch is at most 4 MiB of payloads; with its envelope it must pass. */
+    /** Must fit a batch with 4 MiB of payloads plus its envelope. */
     private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("12MB");
 
     private RaftSettings() {}
@@ -27,14 +27,14 @@ final class RaftSettings {
         elections(properties, options.timing().election());
         log(properties);
         snapshots(properties, options.timing().snapshotEntries());
-        // Batches are told apart by their own ids; Ratis need not remember requests beyond its own retries.
+        // Batches are deduplicated by their own ids, so Ratis needs to remember requests only for its own retries.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, seconds(5));
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         RaftServerConfigKeys.Read.setTimeout(properties, seconds(10));
         return properties;
     }
 
-    /** V12. A leader sends a heartbeat in half of the shortest election timeout at the latest. */
+    /** A leader sends a heartbeat within half of the minimum election timeout. */
     private static void elections(RaftProperties properties, Duration election) {
         TimeDuration least = TimeDuration.valueOf(election.toMillis(), TimeUnit.MILLISECONDS);
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, least);
@@ -42,19 +42,19 @@ final class RaftSettings {
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, least.multiply(0.5));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, least);
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-        // Whoever lost its majority for a moment may stand again soon: it may be the one that is needed (V12).
+        // A leader that briefly lost its majority may run again soon, because it may be the only viable candidate.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, least.multiply(2));
         RaftServerConfigKeys.setCloseThreshold(properties, seconds(60));
         RaftServerConfigKeys.setStagingTimeout(properties, seconds(60));
     }
 
     private static void log(RaftProperties properties) {
-        // Ratis would write an entry of its own, with a sync of its own, after each commit; the database knows what is
+        // Otherwise Ratis writes and syncs a metadata entry after each commit. The database already records what is
         // applied.
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // The sync is shared by all entries that came meanwhile, whatever their number.
+        // All entries that arrived in the meantime share one sync.
         RaftServerConfigKeys.Log.setForceSyncNum(properties, 4096);
-        // One request to a follower is under way at a time, so its thread need not be handed over to append.
+        // Only one request per follower is in flight, so the append needs no hand-off to another thread.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, MAX_ENTRY);
         RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf("16MB"));

@@ -1,6 +1,6 @@
 package dev.vt.eventlog.raft;
 
-/** The transfer of a snapshot broke off; the leader makes this server ask again. */
+/** Thrown if a snapshot transfer is interrupted. The leader makes this server retry. */
 final class SnapshotTransferException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

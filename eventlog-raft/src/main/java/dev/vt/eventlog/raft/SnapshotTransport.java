@@ -8,9 +8,9 @@ import java.io.InputStream;
 @FunctionalInterface
 public interface SnapshotTransport {
     /**
-     * @param serverId the leader's
-     * @return the snapshot as it comes; the caller closes it
-     * @throws IOException if the leader cannot be reached or refuses: it is asked again later
+     * @param serverId the leader's id
+     * @return the snapshot stream, which the caller must close
+     * @throws IOException if the leader is unreachable or refuses; the request is retried later
      */
     InputStream fetch(String serverId, SnapshotRequest request) throws IOException;
 }

@@ -5,7 +5,7 @@ import dev.vt.eventlog.apply.PreparedBatch;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-/** A batch that a caller of this server waits for. Equal only to itself. */
+/** A batch that a local caller is waiting for. Compared by identity. */
 final class Submission {
     private final PreparedBatch batch;
     private final byte[] bytes;
@@ -20,20 +20,20 @@ final class Submission {
         return batch;
     }
 
-    /** As it is written into the log; not to be changed. */
+    /** Returns the encoded batch. The caller must not modify the array. */
     byte[] bytes() {
         return bytes;
     }
 
-    /** Whoever completes it first decides. */
+    /** Returns the future result. The first completion wins. */
     CompletableFuture<AppendResult> answer() {
         return answer;
     }
 
     /**
-     * What apply made of it.
+     * Records the result of apply.
      *
-     * @throws IllegalStateException if the caller was told something else
+     * @throws IllegalStateException if the caller was already given a different result
      */
     void applied(AppendResult result) {
         if (!answer.complete(result)
@@ -41,11 +41,11 @@ final class Submission {
                 && !(answer.resultNow() instanceof AppendResult.Unknown)
                 && !answer.resultNow().equals(result)) {
             throw new IllegalStateException("batch " + batch.batch().batchId() + " was answered with "
-                    + answer.resultNow() + " and came to " + result);
+                    + answer.resultNow() + " but was applied as " + result);
         }
     }
 
-    /** What becomes of the batch is not known: if it is on its way, it may still be applied. */
+    /** Reports an unknown outcome. If the batch is in flight, it may still be applied. */
     void unknown(String reason) {
         answer.complete(new AppendResult.Unknown(reason));
     }

@@ -2,7 +2,7 @@ package dev.vt.eventlog.raft;
 
 import org.jspecify.annotations.Nullable;
 
-/** An entry of the Raft log that this program does not understand: apply halts (S12). */
+/** Thrown for a Raft entry that this version cannot decode. Apply halts. */
 final class UnreadableEntryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

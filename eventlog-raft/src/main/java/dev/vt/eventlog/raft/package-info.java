@@ -1,17 +1,17 @@
 /**
- * The event log of several servers (cluster.md §1): one Raft group, by Apache Ratis; the batch is the entry.
+ * The replicated event log: one Raft group, implemented with Apache Ratis, whose entries are batches.
  *
  * <pre>
- * append ─► prepared on the caller's thread ─► Proposer ─► Ratis: majority has it on disk ─► state machine ─► answer
+ * append ─► prepared on the caller's thread ─► Proposer ─► Ratis: majority has it on disk ─► state machine ─► result
  *                                                 │                                              │            ▲
- *                        applied ahead, in an open transaction ── answers ── certain, once committed ─────────┘
+ *                applied speculatively, in an open transaction ── results ── certain, once committed ─────────┘
  *                                                 │                                              │
  *                                                 └─► committed with many others, with the applied (term, index)
  * </pre>
  *
- * Other servers apply the same entries when they are committed, in groups.
+ * Followers apply the same entries in groups, once they are committed.
  *
- * The state lives in PostgreSQL; a Raft snapshot is a mark in it, and what a server gets that is behind the purged log is an
+ * The state is in PostgreSQL, and a Raft snapshot is only a mark in it. A server that needs purged entries receives an
  * export of another server's database ({@link dev.vt.eventlog.store.SnapshotSource}).
  *
  * @see <a href="../../../../../../../../docs/adr/0007-raft-mode.md">ADR 7: Raft mode</a>

@@ -79,7 +79,7 @@ class BatchCodecTest {
         assertThat(BatchCodec.write(read)).isEqualTo(bytes);
     }
 
-    /** S24: entries outlive programs. These bytes must be read by every later one. */
+    /** Every later version must be able to read these bytes. */
     @Test
     void formatOneStaysReadable() throws IOException {
         byte[] golden;
@@ -93,7 +93,7 @@ class BatchCodecTest {
                 .isEqualTo(SAMPLE.preconditions());
     }
 
-    /** S12: whatever else the bytes are, reading them ends, and says so. */
+    /** Decoding arbitrary bytes terminates, and any failure is reported as an unreadable entry. */
     @Property(tries = 200)
     void damagedBytesAreRefusedOrReadAsSomethingElse(@ForAll long seed) {
         Random random = new Random(seed);

@@ -32,14 +32,14 @@ class EntryCodecTest {
         assertThat(read.stream().map(BatchCodec::write)).containsExactlyElementsOf(batches);
     }
 
-    /** One batch alone is what it always was. */
+    /** A single batch is encoded in format 1. */
     @Test
     void oneBatchIsFormatOne() {
         byte[] batch = sample("prj_1");
         assertThat(EntryCodec.write(List.of(batch))).isEqualTo(batch);
     }
 
-    /** S24: entries outlive programs. These bytes must be read by every later one. */
+    /** Every later version must be able to read these bytes. */
     @Test
     void formatTwoStaysReadable() throws IOException {
         byte[] golden;
@@ -62,7 +62,7 @@ class EntryCodecTest {
         }
     }
 
-    /** S12: whatever else the bytes are, reading them ends, and says so. */
+    /** Decoding arbitrary bytes terminates, and any failure is reported as an unreadable entry. */
     @Property(tries = 200)
     void damagedBytesAreRefusedOrReadAsSomethingElse(@ForAll long seed) {
         Random random = new Random(seed);

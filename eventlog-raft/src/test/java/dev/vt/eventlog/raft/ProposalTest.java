@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When an answer that was found before the commit may be told: only if the log is what it was found with. */
+/** Tests that a speculative result is reported only if the entry follows the predecessor that it assumed. */
 class ProposalTest {
     private static final LogPosition FIRST = new LogPosition(1, 10);
     private static final LogPosition SECOND = new LogPosition(1, 11);
@@ -71,7 +71,7 @@ class ProposalTest {
         assertThat(second.commit(THIRD, SECOND)).isTrue();
     }
 
-    /** The log would then not be what callers were told it is. */
+    /** The log would then contradict the results that callers received. */
     @Test
     void applyMayNotComeToAnotherAnswerThanWasTold() {
         Submission told = first.submissions().getFirst();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** V2: commits do not wait for the database's disk, so a database that is killed alone forgets some; the Raft log has them. */
+/** Commits are asynchronous, so a database that is killed loses some. They are restored from the Raft log. */
 class DatabaseCrashTest {
     private static final int BEFORE = 20;
 
@@ -69,7 +69,7 @@ class DatabaseCrashTest {
                 assertThat(RaftCluster.await("all of them", () -> projects(store) == BEFORE ? true : null))
                         .isTrue();
                 assertThat(append(store, BEFORE)).isEqualTo(new AppendResult.Applied(BEFORE + 1, BEFORE + 1));
-                assertThat(append(store, 3)).as("known, as ever (S7)").isEqualTo(new AppendResult.Applied(4, 4));
+                assertThat(append(store, 3)).as("a repeated batch gets its first result").isEqualTo(new AppendResult.Applied(4, 4));
                 assertThat(store.verify().differences()).isEmpty();
             }
         }
@@ -102,7 +102,7 @@ class DatabaseCrashTest {
         });
     }
 
-    /** The background writer would bring most commits to disk before the test can kill it. */
+    /** The background writer would flush most commits before the test can kill the database. */
     private static void neverWriteByItself(PostgresAddress address) throws Exception {
         try (Connection connection = address.dataSource().getConnection();
                 Statement statement = connection.createStatement()) {

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jdbi.v3.core.Handle;
 
-/** Digests of everything the log keeps, but not of where the Raft entries were. */
+/** Digests of all the log's tables, excluding Raft positions. */
 final class LogDigests {
     private static final List<ViewTable> TABLES = List.of(
             new ViewTable("events", List.of("event_id")),

@@ -33,10 +33,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Peers in this JVM, each on a database and a directory of its own. */
+/** Raft servers in this JVM, each with its own database and directory. */
 final class RaftCluster implements LogSetup.Running {
     static final Duration WITHIN = Duration.ofSeconds(60);
-    /** Few, so that every test has views digested. */
+    /** Small, so that views are digested in every test. */
     static final long DIGEST_EVENTS = 20;
 
     private static final Duration ELECTION = Duration.ofMillis(500);
@@ -149,7 +149,7 @@ final class RaftCluster implements LogSetup.Running {
         }
     }
 
-    /** The leader first: it hands over to one that still runs, and nobody waits for an election. */
+    /** Stops the leader first, so that it transfers leadership and no election timeout is needed. */
     void stopAll() {
         servers.stream()
                 .filter(Server::runs)
@@ -192,7 +192,7 @@ final class RaftCluster implements LogSetup.Running {
                         .orElse(null));
     }
 
-    /** Has this server lead. */
+    /** Makes this server the leader. */
     Server lead(String id) {
         AtomicReference<String> refusal = new AtomicReference<>("nothing was refused");
         return await(() -> id + " to lead; " + refusal, () -> {
@@ -201,7 +201,7 @@ final class RaftCluster implements LogSetup.Running {
                 try {
                     leader.engine().membership().transferLeadership(id, Duration.ofSeconds(5));
                 } catch (RuntimeException e) {
-                    // Not yet; asked again.
+                    // Not yet; retry.
                     refusal.set(
                             leader.id + " " + leader.engine().membership().current() + " " + e + " " + e.getCause());
                 }
@@ -228,7 +228,7 @@ final class RaftCluster implements LogSetup.Running {
             }
             LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
         }
-        throw new AssertionError("waited in vain for " + what.get());
+        throw new AssertionError("timed out waiting for " + what.get());
     }
 
     @Override
@@ -271,13 +271,13 @@ final class RaftCluster implements LogSetup.Running {
             try (out) {
                 source.write(request, out);
             } catch (IOException e) {
-                // The receiver is gone, or sees that the stream ended early.
+                // The receiver has disconnected, or will see that the stream ended early.
             }
         });
         return in;
     }
 
-    /** Unreachable as long as it does not run. */
+    /** Forwards a batch. A stopped server is unreachable. */
     private AppendResult take(String leader, byte[] batch, Duration within) throws IOException {
         try {
             return server(leader).engine().appendFromServer(batch);

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RaftClusterTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** Started by each test in its own way. */
+    /** Each test starts its own cluster. */
     private @Nullable RaftCluster started;
 
     @AfterEach
@@ -82,7 +82,10 @@ class RaftClusterTest {
                 List.of());
     }
 
-    /** S13: each server digests its core views after the same batches; equal servers say the same, one with another row does not. */
+    /**
+     * Each server digests its core views after the same batches. Equal servers have equal digests, and one with a
+     * different row does not.
+     */
     @Test
     void viewsAreDigestedAfterTheSameEventsOnEveryServer_S13() throws Exception {
         start(3, 10_000, Step.Probe.NONE);
@@ -136,7 +139,7 @@ class RaftClusterTest {
                 .containsExactly("projects@1");
     }
 
-    /** Of one to three events, so that boundaries fall into the middle of a batch as well. */
+    /** Returns a batch of one to three events, so that boundaries also fall inside batches. */
     private static Batch sized(int number) {
         String project = "prj_" + number;
         List<NewEvent> events = new ArrayList<>(List.of(Shop.created(project, "a")));
@@ -166,7 +169,7 @@ class RaftClusterTest {
                 .digests();
     }
 
-    /** What servers say, by the event, if all of them say something of it. */
+    /** Returns the distinct digests by event, for events at which all servers have digests. */
     private SortedMap<Long, Set<Map<String, String>>> ofAll() {
         List<RaftCluster.Server> servers = cluster().servers();
         SortedMap<Long, Integer> how = new TreeMap<>();
@@ -198,7 +201,7 @@ class RaftClusterTest {
         }
     }
 
-    /** All servers that run reach the same event, replay says the same of each, and they agree with each other. */
+    /** Asserts that all running servers reach the same event, pass verification and agree with each other. */
     private void allEqual() throws InterruptedException {
         long head = cluster().leader().events().head();
         Verification first = null;
@@ -213,7 +216,7 @@ class RaftClusterTest {
         }
     }
 
-    /** V10: elsewhere than at the leader an append goes there, is applied once, and a leader's own work goes nowhere. */
+    /** A follower forwards an append to the leader, which applies it once. Fenced batches are not forwarded. */
     @Test
     void aFollowerTakesItsBatchesToTheLeader() throws InterruptedException {
         start(3, 10_000, Step.Probe.NONE);
@@ -245,7 +248,7 @@ class RaftClusterTest {
         allEqual();
     }
 
-    /** S7, state.md §14.4: whoever lost its leader asks again by the batch's id. */
+    /** A caller that lost its leader retries with the same batch id. */
     @Test
     void aNewLeaderAnswersForTheOneThatStopped() throws InterruptedException {
         start(3, 10_000, Step.Probe.NONE);
@@ -261,7 +264,7 @@ class RaftClusterTest {
         assertThat(cluster().leader().events().head()).isEqualTo(24);
     }
 
-    /** V2: apply dies at any step, on the leader or on a follower; the entry is neither lost nor doubled. */
+    /** Apply dies at any step, on the leader or a follower, and the entry is neither lost nor duplicated. */
     @ParameterizedTest
     @CsvSource({
         "GROUP_TAKEN,true",
@@ -297,7 +300,9 @@ class RaftClusterTest {
         assertThat(cluster().leader().events().head()).isEqualTo(16);
     }
 
-    /** S12: an entry that cannot be applied halts every server at the same place, and a fixed program goes on from there. */
+    /**
+     * An entry that cannot be applied halts every server at the same position, and a fixed version resumes from there.
+     */
     @Test
     void anEntryThatCannotBeAppliedHaltsAllAtTheSamePlace() throws InterruptedException {
         Projection fragile =
@@ -330,7 +335,7 @@ class RaftClusterTest {
         allEqual();
     }
 
-    /** S7, S12, V2: an entry of several batches, one of which cannot be applied: those before it are not repeated later. */
+    /** If one batch of an entry cannot be applied, the batches before it are not applied again later. */
     @Test
     void theBatchesOfAnEntryBeforeOneThatHaltsAreAppliedOnce() throws InterruptedException {
         CountDownLatch all = new CountDownLatch(1);
@@ -347,14 +352,14 @@ class RaftClusterTest {
         });
         EventStore store = cluster().leader();
         List<Thread> callers = new ArrayList<>();
-        // Two entries under way, of one batch each; the others wait for them and are one entry.
+        // Two entries of one batch each are in flight; the other batches wait and form one entry.
         for (int i = 0; i < 12; i++) {
             Batch batch = project(i);
             Thread caller = Thread.ofPlatform().start(() -> {
                 try {
                     store.log().append(batch);
                 } catch (ApplyHaltedException halted) {
-                    // What became of it is asked below.
+                    // Its outcome is checked below.
                 }
             });
             callers.add(caller);
@@ -388,14 +393,14 @@ class RaftClusterTest {
     private static void await(CountDownLatch latch) {
         try {
             if (!latch.await(RaftCluster.WITHIN.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IllegalStateException("nobody let the apply thread go on");
+                throw new IllegalStateException("the apply thread was not released");
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** V8, V9, S20, state.md §14.14; V3: added, promoted, demoted, removed, one change at a time. */
+    /** A server is added, promoted, demoted and removed, one change at a time. */
     @Test
     void aServerBehindThePurgedLogIsSeededAndEqualsItsPeers() throws InterruptedException {
         start(3, 20, Step.Probe.NONE);
@@ -439,7 +444,7 @@ class RaftClusterTest {
         allEqual();
     }
 
-    /** ADR 61: an answer may come before the commit, but to whoever reads here it did not. */
+    /** A result may be reported before the commit, but a later read on the same server sees the write (ADR 61). */
     @Test
     void whatWasAnsweredCanBeReadAtOnce() {
         start(3, 10_000, Step.Probe.NONE);
@@ -463,7 +468,7 @@ class RaftClusterTest {
         }
     }
 
-    /** V11, S16: a follower that asked the leader has all that was answered before. */
+    /** After a read barrier, a follower has everything that was acknowledged before it. */
     @Test
     void aBarrierOnAFollowerShowsWhatWasAnswered() throws InterruptedException {
         start(3, 10_000, Step.Probe.NONE);
@@ -488,7 +493,6 @@ class RaftClusterTest {
                 .isFalse();
     }
 
-    /** S8, state.md §14.5. */
     @Test
     void theSameBatchesGiveTheSameBytesInBothModes() throws Exception {
         List<Batch> batches = Scenario.of(4711, 80);

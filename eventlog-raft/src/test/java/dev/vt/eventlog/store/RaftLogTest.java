@@ -2,7 +2,7 @@ package dev.vt.eventlog.store;
 
 import dev.vt.testkit.log.EventLogContract;
 
-/** The contract, by three voters. */
+/** Runs the log's contract with three voters. */
 class RaftLogTest extends EventLogContract {
     RaftLogTest() {
         super(RaftCluster::new);

@@ -3,7 +3,7 @@ package dev.vt.eventlog.store;
 import dev.vt.testkit.log.PreconditionsContract;
 import org.junit.jupiter.api.Tag;
 
-/** Each precondition, by three voters; the fixture compares what they made of it. */
+/** Runs the precondition contract with three voters. The fixture compares their states. */
 @Tag("slow")
 class RaftPreconditionsTest extends PreconditionsContract {
     RaftPreconditionsTest() {

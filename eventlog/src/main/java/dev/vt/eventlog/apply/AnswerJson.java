@@ -11,7 +11,7 @@ import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.util.Map;
 
-/** An answer as it is kept for a batch that is appended again (S7). */
+/** The stored form of an append result, which is returned again if the batch is repeated. */
 final class AnswerJson {
     private static final ObjectReader FACTS = Json.MAPPER
             .readerFor(new TypeReference<Map<String, Object>>() {})
@@ -29,7 +29,7 @@ final class AnswerJson {
                 json.set("facts", Json.toTree(facts));
             }
             case AppendResult.Unknown unknown ->
-                throw new IllegalArgumentException("an unknown outcome is no answer: " + unknown);
+                throw new IllegalArgumentException("an unknown outcome cannot be stored: " + unknown);
         }
         return CanonicalJson.text(json);
     }
@@ -44,12 +44,12 @@ final class AnswerJson {
                 json.required("index").intValue(), json.required("kind").textValue(), facts(json.required("facts")));
     }
 
-    /** Numbers as {@code Long}, as they were in the first answer: equal then means equal. */
+    /** Reads numbers as {@code Long}, so that the result equals the original one. */
     private static Map<String, Object> facts(JsonNode json) {
         try {
             return FACTS.readValue(json);
         } catch (IOException e) {
-            throw new IllegalStateException("a kept answer has facts that are no object", e);
+            throw new IllegalStateException("the facts of a stored result are not an object", e);
         }
     }
 }

@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/** What statements that go around Jdbi may be given: text, numbers, times, bytes, booleans, or an array of one of them. */
+/**
+ * Binds the arguments of statements that bypass Jdbi: text, numbers, times, bytes, booleans, or an array of one of
+ * them.
+ */
 public final class Arguments {
     private Arguments() {}
 
@@ -42,7 +45,7 @@ public final class Arguments {
             case String[] texts -> "text";
             default ->
                 throw new IllegalStateException(
-                        "no arrays of " + values.getClass().componentType());
+                        "unsupported array type " + values.getClass().componentType());
         };
     }
 }

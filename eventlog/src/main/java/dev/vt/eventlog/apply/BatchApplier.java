@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Applies batches: a deterministic function of the batches and the database (S11). How batches are grouped into transactions
- * does not change a byte of the result. The caller owns transaction and thread; immutable, hence usable from any one at a time.
+ * Applies batches, as a deterministic function of the batches and the database. The result does not depend on how
+ * batches are grouped into transactions. The caller owns the transaction and the thread. Immutable.
  */
 public final class BatchApplier {
     private final EventSchemas schemas;
@@ -30,9 +30,9 @@ public final class BatchApplier {
     }
 
     /**
-     * Checks what needs no order, on the proposer's thread.
+     * Performs the checks that do not depend on ordering, on the proposer's thread.
      *
-     * @throws InvalidEventException if no log may take the batch
+     * @throws InvalidEventException if the batch is invalid
      */
     public PreparedBatch prepare(Batch batch) {
         for (Precondition precondition : batch.preconditions()) {
@@ -42,11 +42,11 @@ public final class BatchApplier {
     }
 
     /**
-     * Applies a group in its order within the caller's transaction, taking the lock of the log's head first.
+     * Locks the log's head and applies a group of batches in order, within the caller's transaction.
      *
-     * @param end what the caller wants written with the group
-     * @return one answer per batch, {@link Applied} or {@link Rejected}; worth nothing unless the transaction commits
-     * @throws ApplyHaltedException if an event is unknown or a projection failed (S12): the transaction must be rolled back
+     * @param end additional statements to send with the group's writes
+     * @return one result per batch, {@link Applied} or {@link Rejected}; valid only if the transaction commits
+     * @throws ApplyHaltedException if an event is unknown or a projection failed; the transaction must be rolled back
      */
     public List<AppendResult> apply(Handle tx, List<PreparedBatch> group, RoundTrip end) {
         BatchGroup all = open(tx);
@@ -55,7 +55,7 @@ public final class BatchApplier {
         return answers;
     }
 
-    /** A group within the caller's transaction that takes batches as they come. */
+    /** Opens a group within the caller's transaction, to which batches can be added incrementally. */
     public BatchGroup open(Handle tx) {
         return new BatchGroup(tx, schemas, core, new CoreFacts(tx, keyColumns));
     }

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Batches that are applied one after the other in one transaction. What becomes of each is known when it was added; the log's own
- * rows are written at the end, at once. Used by one thread, within the transaction.
+ * Batches that are applied in order in one transaction. Each result is known as soon as its batch is added; the log's
+ * own rows are written together at the end. Used by one thread, within the transaction.
  */
 public final class BatchGroup {
     private static final Duration SWEEP_EVERY = Duration.ofMinutes(1);
@@ -42,10 +42,10 @@ public final class BatchGroup {
     }
 
     /**
-     * Applies these behind those before; the first ones take the lock of the log's head. Core views are written when this returns.
+     * Applies more batches. The first call locks the log's head. Core views are written when this returns.
      *
-     * @return one answer per batch, {@link Applied} or {@link Rejected}; worth nothing unless the transaction commits
-     * @throws ApplyHaltedException if an event is unknown or a projection failed (S12): the transaction must be rolled back
+     * @return one result per batch, {@link Applied} or {@link Rejected}; valid only if the transaction commits
+     * @throws ApplyHaltedException if an event is unknown or a projection failed; the transaction must be rolled back
      */
     public List<AppendResult> add(List<PreparedBatch> batches) {
         state.load(batches);
@@ -77,7 +77,7 @@ public final class BatchGroup {
             state.dropClaims();
             head = withIndex(head, head.appliedIndex() + 1);
         }
-        // By the raised log time also when rejected: an answer is as old as its batch (S7).
+        // Use the advanced log time even for a rejected batch, so that its result is retained as long as any other.
         state.keepAnswer(batch.batchId(), answer, raised);
         if (!head.logTime().isBefore(head.sweptAt().plus(SWEEP_EVERY))) {
             state.sweep(head.logTime());
@@ -92,9 +92,9 @@ public final class BatchGroup {
     }
 
     /**
-     * Writes the log's own rows; nothing is added after it.
+     * Writes the log's own rows. No batch may be added afterwards.
      *
-     * @param end what the caller wants written with the group
+     * @param end additional statements to send with the group's writes
      */
     public void write(RoundTrip end) {
         head.store(end);
@@ -143,7 +143,7 @@ public final class BatchGroup {
         return withHash(numbered, Chain.next(last.chainHash(), numbered, payload));
     }
 
-    /** Core projections, in their order, on the newest version of the event. */
+    /** Runs the core projections in order, on the latest version of the event. */
     private void project(StoredEvent event) {
         StoredEvent lifted = schemas.lift(event);
         for (Projection projection : core) {

@@ -10,16 +10,16 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** The hash chain: {@code SHA-256(previous hash ‖ RFC 8785 form of the event without chain_hash)} (state.md §1). */
+/** The hash chain: {@code SHA-256(previous hash ‖ RFC 8785 form of the event without chain_hash)}. */
 public final class Chain {
     private Chain() {}
 
-    /** By the book, from the event alone. */
+    /** Computes the next hash from the event alone. This is the reference implementation. */
     public static String next(String previous, StoredEvent event) {
         return hash(previous, CanonicalJson.text(EventJson.writeWithoutHash(event)));
     }
 
-    /** The same, from a payload that is canonical already; the event's own payload is not looked at. */
+    /** Computes the same hash faster, from a payload that is already canonical. The event's own payload is ignored. */
     public static String next(String previous, StoredEvent event, String canonicalPayload) {
         return hash(previous, canonical(event, canonicalPayload));
     }
@@ -30,7 +30,7 @@ public final class Chain {
         return HexFormat.of().formatHex(digest.digest(canonical.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Members in the order of RFC 8785, which is that of their names. */
+    /** Writes the members sorted by name, as RFC 8785 requires. */
     static String canonical(StoredEvent event, String canonicalPayload) {
         StringBuilder out = new StringBuilder(512 + canonicalPayload.length());
         out.append('{');
@@ -81,7 +81,7 @@ public final class Chain {
         }
     }
 
-    /** Ids nearly always are: nothing in them needs an escape. */
+    /** Whether the value needs no escaping, as is the case for nearly all ids. */
     private static boolean isPlain(String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);

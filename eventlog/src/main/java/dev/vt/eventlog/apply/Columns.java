@@ -11,7 +11,7 @@ final class Columns {
     private final List<Class<?>> types;
     private final List<List<@Nullable Object>> columns = new ArrayList<>();
 
-    /** @param types of the columns, each one that {@link RoundTrip} takes arrays of */
+    /** @param types the column types; {@link RoundTrip} must support arrays of each */
     Columns(Class<?>... types) {
         this.types = List.of(types);
         for (int i = 0; i < types.length; i++) {

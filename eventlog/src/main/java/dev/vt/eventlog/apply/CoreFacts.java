@@ -11,16 +11,16 @@ import org.jdbi.v3.core.statement.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What preconditions ask the core views. The views belong to features; these names and columns are the contract:
+ * Reads the core views for preconditions. Features own the views; these names and columns are the contract:
  *
  * <pre>
  * any view            last_event_id bigint; the key of a Row precondition is its key columns joined by "/"
  * quotas              org_id, dimension, limit_value bigint     no row: no limit
  * quota_usage         org_id, dimension, used bigint            no row: 0
- * node_reservations   node_id, reserved_memory_bytes bigint, allocatable_memory_bytes bigint     no row: no room
+ * node_reservations   node_id, reserved_memory_bytes bigint, allocatable_memory_bytes bigint     no row: no capacity
  * </pre>
  *
- * A batch that asks for a view which no core projection has is refused before apply ({@link #check}).
+ * A batch that refers to a view which no core projection has is refused before apply ({@link #check}).
  */
 final class CoreFacts {
     record Quota(long used, @Nullable Long limit) {}
@@ -103,7 +103,7 @@ final class CoreFacts {
         }
     }
 
-    /** Also what keeps a table name of a caller from becoming SQL. */
+    /** This lookup also prevents SQL injection through the view name. */
     private static List<String> keyColumns(String view, Map<String, List<String>> keyColumns) {
         List<String> columns = keyColumns.get(view);
         if (columns == null) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
-/** Events as rows of {@code log.events}, in and out. */
+/** Converts events to and from rows of {@code log.events}. */
 public final class EventRows {
     /** In the order that {@link #read} expects. */
     public static final String COLUMNS =
@@ -63,7 +63,10 @@ public final class EventRows {
                 HexFormat.of().formatHex(row.getBytes(21)));
     }
 
-    /** With the trip if they are few; else at once by COPY, which costs the server a third but two round trips more. */
+    /**
+     * Adds a few events to the round trip. Many are sent immediately with COPY, which costs the server a third as much
+     * but takes two more round trips.
+     */
     static void insert(Handle tx, RoundTrip trip, List<StoredEvent> events, List<String> payloads) {
         if (events.size() > FEW) {
             copy(tx, events, payloads);

@@ -4,9 +4,9 @@ import dev.vt.eventlog.StoredEvent;
 import java.util.Set;
 
 /**
- * Whether an aggregate lives on after an event; what {@code alive} and {@code no_children} ask. An aggregate lives from its
- * first event to the first one that ends it. Later events (a status report that arrives late, shredded material) do not revive
- * it; only {@code undeleted} does.
+ * Decides whether an aggregate is alive after an event, for the {@code alive} and {@code no_children} preconditions. An
+ * aggregate is alive from its first event to the first one that ends it. Later events (a late status report, shredded
+ * material) do not revive it; only {@code undeleted} does.
  */
 public final class Lifecycle {
     private static final Set<String> ENDS =
@@ -22,7 +22,7 @@ public final class Lifecycle {
         if (ENDS.contains(verb)) {
             return false;
         }
-        // A stopped instance never returns (scheduler.md I7) and has no event of its own for its end.
+        // A stopped instance never restarts, and has no separate deletion event.
         if (event.type().equals("instance.status_changed")
                 && event.payload().path("status").asText().equals("stopped")) {
             return false;

@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
- * What has been applied.
+ * The position and state of the log after the last applied batch.
  *
- * @param appliedIndex batches ever applied, rejected ones included
- * @param eventId of the newest event, 0 before the first
- * @param chainHash of the newest event, 64 zeros before the first
- * @param occurredAt of the newest event: none goes back behind it
- * @param logTime the running maximum of {@code proposed_at} (S10)
+ * @param appliedIndex the number of batches applied, including rejected ones
+ * @param eventId the id of the latest event, 0 before the first
+ * @param chainHash the hash of the latest event, 64 zeros before the first
+ * @param occurredAt the time of the latest event; no later event gets an earlier time
+ * @param logTime the running maximum of {@code proposed_at}
  * @param sweptAt the log time at which expired records were last removed
- * @param epoch of the newest {@code cluster.leader_changed}
+ * @param epoch the epoch of the latest {@code cluster.leader_changed}
  */
 public record LogHead(
         long appliedIndex,
@@ -33,7 +33,7 @@ public record LogHead(
     public static final LogHead EMPTY =
             new LogHead(0, 0, "0".repeat(64), Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, 0);
 
-    /** Takes the row lock that orders all appends (S8); held until the transaction ends. */
+    /** Takes the row lock that orders all appends. It is held until the transaction ends. */
     public static LogHead lock(Handle tx) {
         return query(tx, " FOR UPDATE");
     }
@@ -42,7 +42,7 @@ public record LogHead(
         return query(handle, "");
     }
 
-    /** As {@link #lock}; calls {@code found} when the trip is made. */
+    /** Like {@link #lock}, as part of a round trip; calls {@code found} when it runs. */
     static void lock(RoundTrip trip, Consumer<LogHead> found) {
         trip.query(SELECT + " FOR UPDATE", row -> found.accept(read(row)));
     }

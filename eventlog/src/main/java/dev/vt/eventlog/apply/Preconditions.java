@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the preconditions of one batch, in their order, against the working set. Claims take effect for the ones after them;
- * sums per org and node run over the batch, so that two halves of one batch cannot pass a limit that the whole would not.
+ * Evaluates the preconditions of one batch in order against the working set. A claim is visible to later preconditions.
+ * Requests per org and node are summed over the batch, so that splitting a request cannot evade a limit.
  */
 final class Preconditions {
     private final WorkingSet state;
@@ -25,7 +25,7 @@ final class Preconditions {
         this.facts = facts;
     }
 
-    /** The first failure, a fence before all others (S6); null if all hold, with their claims noted in the working set. */
+    /** Returns the first failure, checking fences first; null if all hold. Claims are recorded in the working set. */
     @Nullable
     Rejected check(List<Precondition> preconditions) {
         for (int pass = 0; pass < 2; pass++) {
@@ -142,7 +142,7 @@ final class Preconditions {
         return facts;
     }
 
-    /** As in answers and metrics. */
+    /** Returns the name that results and metrics use. */
     static String kind(Precondition precondition) {
         return switch (precondition) {
             case Precondition.Seq seq -> "seq";
@@ -159,7 +159,7 @@ final class Preconditions {
         };
     }
 
-    /** Everything in it that becomes a key of the database. */
+    /** Returns the strings of the precondition that are used as database keys. */
     static List<String> texts(Precondition precondition) {
         return switch (precondition) {
             case Precondition.Seq seq ->

@@ -13,11 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch that may be applied: sizes are in bounds and every payload fits its schema. Made on the proposer's thread, because
- * checking and canonicalising payloads is most of the work of an append and needs no order.
+ * A validated batch: its sizes are within limits and every payload matches its schema. It is created on the proposer's
+ * thread, because validating and canonicalizing payloads is most of the work of an append and does not depend on
+ * ordering.
  *
- * @param payloads the RFC 8785 text of each event's payload, which is also what is stored
- * @param bytes of payloads and side records together
+ * @param payloads the RFC 8785 text of each event's payload, which is also the stored form
+ * @param bytes the total size of payloads and side records
  */
 public record PreparedBatch(Batch batch, List<String> payloads, int bytes) {
     private static final int MAX_PAYLOAD = 64 * 1024;
@@ -29,7 +30,7 @@ public record PreparedBatch(Batch batch, List<String> payloads, int bytes) {
         payloads = List.copyOf(payloads);
     }
 
-    /** @throws InvalidEventException naming the event and the place, never a value */
+    /** @throws InvalidEventException which names the event and the path, never a value */
     public static PreparedBatch of(Batch batch, EventSchemas schemas) {
         List<String> payloads = new ArrayList<>(batch.events().size());
         long total = 0;
@@ -70,7 +71,7 @@ public record PreparedBatch(Batch batch, List<String> payloads, int bytes) {
         } catch (IllegalArgumentException e) {
             throw new InvalidEventException("event " + index + ": payload of " + event.type() + " has a fraction");
         }
-        // PostgreSQL's text holds no U+0000. Refused here, it cannot make a projection fail later, which would halt
+        // PostgreSQL text cannot contain U+0000. Reject it here, because a projection that failed on it would halt
         // apply.
         if (payload.contains("\\u0000")) {
             throw new InvalidEventException("event " + index + ": payload of " + event.type() + " has a NUL character");
@@ -78,7 +79,7 @@ public record PreparedBatch(Batch batch, List<String> payloads, int bytes) {
         return payload;
     }
 
-    /** Envelope texts come from callers too: bounded and without U+0000. */
+    /** Checks the length of the envelope's strings and rejects U+0000, because they also come from callers. */
     private static void checkTexts(Batch batch) {
         checkText(batch.batchId());
         checkText(batch.requestId());
@@ -110,7 +111,7 @@ public record PreparedBatch(Batch batch, List<String> payloads, int bytes) {
         }
     }
 
-    /** Two of these fit into one index entry of PostgreSQL, which holds at most 2 704 bytes. */
+    /** Two strings of the maximum length fit into one PostgreSQL index entry, which holds at most 2 704 bytes. */
     private static void checkText(@Nullable String text) {
         if (text != null && (text.getBytes(StandardCharsets.UTF_8).length > MAX_TEXT || text.indexOf('\0') >= 0)) {
             throw new InvalidEventException(

@@ -10,10 +10,10 @@ import org.jdbi.v3.core.statement.UnableToExecuteStatementException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Statements that go to the database together and come back together, run in their order. What a small append waits for is not the
- * work of its statements but the way there and back; so the log's own tables are read in one trip and written in another.
- * PostgreSQL's extended query protocol allows it, and the driver keeps each statement prepared (the text of a combination is its
- * key, and there are few). Each sees what those before it did. Used once, by one thread.
+ * Sends several statements to the database in one round trip. They run in order, and each sees the effects of those
+ * before it. The latency of a small append is dominated by round trips, so the log's own tables are read in one and
+ * written in another. PostgreSQL's extended query protocol allows this, and the driver keeps each combination prepared
+ * (keyed by its text; there are few). Used once, by one thread.
  */
 public final class RoundTrip {
     /** Reads one row of a query's result. */
@@ -29,7 +29,7 @@ public final class RoundTrip {
 
     private final List<Part> parts = new ArrayList<>();
 
-    /** @param arguments one per question mark: as {@link Arguments} takes them */
+    /** @param arguments one per question mark, of the types that {@link Arguments} supports */
     public void update(String sql, @Nullable Object... arguments) {
         add(sql, null, arguments);
     }

@@ -28,12 +28,13 @@ import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of the log's own tables that a group of batches touches: read at once before the first batch, changed in memory,
- * written at once after the last. A rejected batch thus costs no savepoint, and a group of any size costs a fixed number of
- * statements besides those of its projections. Used by one thread within one transaction.
+ * The rows of the log's own tables that a group of batches touches. They are read together before the first batch,
+ * changed in memory, and written together after the last. A rejected batch therefore needs no savepoint, and a group of
+ * any size costs a fixed number of statements besides those of its projections. Used by one thread within one
+ * transaction.
  */
 final class WorkingSet {
-    /** Answers are kept this long in log time (S7). */
+    /** How long, in log time, the result of a batch is retained for retries. */
     static final Duration ANSWERS_KEPT = Duration.ofHours(24);
 
     private record ScopedKey(String scope, String key) {}
@@ -58,18 +59,21 @@ final class WorkingSet {
     private final List<StoredEvent> events = new ArrayList<>();
     private final List<String> payloads = new ArrayList<>();
 
-    /** Whose rows are in memory, or known to be absent: from then on memory is newer than the database. */
+    /** The keys that were loaded or found absent. For these, memory is newer than the database. */
     private final Set<String> loadedHeads = new HashSet<>();
 
     private final Set<ScopedKey> loadedClaims = new HashSet<>();
     private final Set<ScopedKey> loadedSides = new HashSet<>();
 
-    /** Empty; to be used after {@link #load}. */
+    /** Creates an empty set; call {@link #load} before using it. */
     WorkingSet(Handle tx) {
         this.tx = tx;
     }
 
-    /** Reads what these batches need and those before did not, in one trip; the first takes the lock of the log's head as well. */
+    /**
+     * Loads the rows that these batches need and that are not in memory yet, in one round trip. The first call also
+     * locks the log's head.
+     */
     void load(List<PreparedBatch> group) {
         Set<String> batchIds = new LinkedHashSet<>();
         Set<String> aggregateIds = new LinkedHashSet<>();
@@ -119,7 +123,7 @@ final class WorkingSet {
         trip.run(tx);
     }
 
-    /** As it was found when it was locked. */
+    /** Returns the head as it was when it was locked. */
     LogHead logHead() {
         if (logHead == null) {
             throw new IllegalStateException("the log has no head");
@@ -189,7 +193,7 @@ final class WorkingSet {
         return heads.getOrDefault(aggregate, AggregateHead.ABSENT);
     }
 
-    /** Notes an event that was numbered on top of {@link #head}. */
+    /** Records an event that was numbered after {@link #head}. */
     void add(StoredEvent event, String payload) {
         AggregateHead before = head(event.aggregate());
         heads.put(
@@ -283,7 +287,7 @@ final class WorkingSet {
         }
     }
 
-    /** An owner's claims may include some that were changed since. */
+    /** Keeps the in-memory value of a claim that was already loaded, because it may have changed since. */
     private void loadClaim(ResultSet row) throws SQLException {
         ScopedKey key = new ScopedKey(row.getString(1), row.getString(2));
         loadedClaims.add(key);
@@ -325,14 +329,14 @@ final class WorkingSet {
         });
     }
 
-    /** The batch passed: its claims stand. */
+    /** Keeps the tentative claims of a batch that was accepted. */
     void acceptClaims() {
         claims.putAll(tentativeClaims);
         changedClaims.addAll(tentativeClaims.keySet());
         tentativeClaims.clear();
     }
 
-    /** The batch was rejected: its claims never were. */
+    /** Discards the tentative claims of a batch that was rejected. */
     void dropClaims() {
         tentativeClaims.clear();
     }
@@ -386,7 +390,7 @@ final class WorkingSet {
                 (Object[]) scopedKeys(keys));
     }
 
-    /** 0 if absent or expired, whether or not the sweep has come by. */
+    /** Returns 0 if the record is absent or expired, even if the sweep has not removed it yet. */
     int sideVersion(String kind, String key, Instant logTime) {
         return sideVersion(new ScopedKey(kind, key), logTime);
     }
@@ -463,9 +467,9 @@ final class WorkingSet {
         newAnswers.clear();
     }
 
-    // The end
+    // Writing
 
-    /** Writes everything noted so far, and what the caller has put into the trip before it. */
+    /** Writes all changes, after the statements that the caller has already added to the round trip. */
     void write(RoundTrip trip) {
         EventRows.insert(tx, trip, events, payloads);
         events.clear();
@@ -477,7 +481,7 @@ final class WorkingSet {
         trip.run(tx);
     }
 
-    /** Removes what has expired by log time: the same rows at the same applied index on every server (S10). */
+    /** Removes expired records. It uses log time, so every server removes the same rows at the same applied index. */
     void sweep(Instant logTime) {
         write(new RoundTrip());
         OffsetDateTime now = logTime.atOffset(ZoneOffset.UTC);

@@ -1,13 +1,15 @@
 /**
- * Apply: a batch and the database in, an answer out (state.md §4, §6). The same classes serve direct mode, Raft mode and replay.
+ * Applies batches to the database and computes their results. Direct mode, Raft mode and replay use the same classes.
  *
  * <pre>
- * PreparedBatch → BatchApplier ─ Preconditions ─ refused ──► answer kept, applied index + 1
- *                      └ holds → number, chain, core projections, side records, log_head
+ * PreparedBatch → BatchApplier ─ Preconditions ─ rejected ──► result stored, applied index + 1
+ *                      └ hold → number, chain, core projections, side records, log_head
  * </pre>
  *
- * <p><b>Architecture Invariant:</b> nothing here reads a clock, draws a random number, asks for a locale, a time zone or the
- * environment, or iterates in an order that is not the batch's or the key's (S11); a test scans the class files for it.
+ * <p><b>Architecture Invariant:</b> apply is deterministic. Nothing here reads a clock, a random source, the locale,
+ * the time zone
+ * or the environment, or iterates in an order other than batch or key order; a test scans the class files for
+ * violations.
  */
 @NullMarked
 package dev.vt.eventlog.apply;

@@ -14,13 +14,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a program as an unprivileged user when this process is root, and as itself when it is not.
+ * Runs a program as an unprivileged user if this process is root, and as the current user otherwise.
  *
- * <p>The user is the owner of existing data, else the first that exists of {@code vt-postgres}, {@code postgres} and
- * {@code nobody}. It needs an entry in {@code /etc/passwd}, because initdb asks for its own name.
+ * <p>The user is the owner of existing data, or else the first of {@code vt-postgres}, {@code postgres} and
+ * {@code nobody} that exists. It needs an entry in {@code /etc/passwd}, because initdb looks up its own name.
  *
- * <p>A home below a directory that this user may not enter, such as {@code /root}, is shown to it as {@code /mnt} in a mount
- * namespace of its own; nobody's permissions change.
+ * <p>If the home is below a directory that this user cannot enter, such as {@code /root}, it is mounted at {@code /mnt}
+ * in a private mount namespace, so that no permissions have to change.
  */
 final class DroppedRights {
     private static final List<String> PREFERRED = List.of("vt-postgres", "postgres", "nobody");
@@ -41,8 +41,8 @@ final class DroppedRights {
     }
 
     /**
-     * @param home exists; becomes the user's own, with mode 0700
-     * @throws PostgresException if there is no such user, or no way to let it in
+     * @param home must exist; its owner becomes the user
+     * @throws PostgresException if there is no such user, or the user cannot be given access
      */
     static DroppedRights forHome(Path home) throws IOException {
         int self = (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
@@ -106,7 +106,7 @@ final class DroppedRights {
         return permissions.contains(PosixFilePermission.OTHERS_EXECUTE);
     }
 
-    /** Root inside a container may lack the right to mount. */
+    /** Root inside a container may lack permission to mount. */
     private static boolean namespacesWork() throws IOException {
         Process probe = new ProcessBuilder("unshare", "--mount", "--propagation", "private", "true")
                 .redirectErrorStream(true)
@@ -122,15 +122,15 @@ final class DroppedRights {
         }
     }
 
-    /** The name by which the program finds a file of the home. */
+    /** Returns the path at which the program sees a file of the home. */
     Path inside(Path file) {
         return mounted && file.startsWith(home) ? MOUNT_POINT.resolve(home.relativize(file)) : file;
     }
 
-    /** The command line with what drops the rights put in front. */
+    /** Returns the command line, prefixed with the commands that drop privileges. */
     List<String> command(List<String> program) {
         List<String> command = new ArrayList<>();
-        // An own session: Ctrl-C in the terminal is for the server, which stops its database in order.
+        // Use a new session, so that Ctrl-C reaches only the server, which then stops its database cleanly.
         command.add("setsid");
         if (mounted) {
             command.addAll(List.of("unshare", "--mount", "--propagation", "private", "sh", "-c"));

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running PostgreSQL server of our own. Every commit is on disk before it is answered: {@code fsync} and
- * {@code synchronous_commit} are on. A server that dies is started again on the same port, so addresses stay valid.
- * Thread-safe; {@link #close} stops the server in order.
+ * A PostgreSQL server that runs as a child process. Commits are durable: {@code fsync} and {@code synchronous_commit}
+ * are on. If it dies, it is restarted on the same port, so addresses stay valid. Thread-safe; {@link #close} shuts it
+ * down cleanly.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EmbeddedPostgres.class);
@@ -31,10 +31,13 @@ public final class EmbeddedPostgres implements AutoCloseable {
     private static final Duration RESTART_PAUSE = Duration.ofSeconds(1);
 
     /**
+     * The settings of an embedded server.
+     *
      * @param home holds the cluster, its password and its logs; created if absent
-     * @param durable false only for tests that throw the data away
-     * @param endsWithJvm the server stops when this process dies, however it dies; otherwise the next start adopts it
-     * @param maxConnections of all clients together
+     * @param durable false only for tests that discard the data
+     * @param endsWithJvm whether the server stops when this process dies for any reason; otherwise the next start
+     *     adopts it
+     * @param maxConnections the limit for all clients together
      */
     public record Config(Path home, boolean durable, boolean endsWithJvm, int maxConnections) {
         public static Config durable(Path home) {
@@ -56,10 +59,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /**
-     * Adopts the server that already runs on this home, or starts one, making the cluster at first.
+     * Adopts the server that already runs in this home, or starts one, running initdb the first time.
      *
-     * @throws PostgresException if another process uses this home, or with what the server said if it does not answer
-     *     within 90 s
+     * @throws PostgresException if another process uses this home, or the server does not respond within 90 s; the
+     *     message then includes its output
      */
     public static EmbeddedPostgres start(Config config) {
         try {
@@ -86,13 +89,12 @@ public final class EmbeddedPostgres implements AutoCloseable {
             if (result.started().isPresent()) {
                 return result.started().get();
             }
-            // Another process may have taken the port between our look and the server's bind; sessions of a killed
-            // server
-            // end a moment after it, and until then hold its shared memory.
+            // Two failures are transient: another process may have taken the port since we chose it, and the sessions
+            // of a killed server hold its shared memory for a moment.
             boolean passes =
                     result.said().contains("could not bind") || result.said().contains("shared memory block");
             if (attempt == START_ATTEMPTS || !passes) {
-                throw new PostgresException("PostgreSQL did not start; it said:\n" + result.said());
+                throw new PostgresException("PostgreSQL did not start; its output was:\n" + result.said());
             }
         }
     }
@@ -107,8 +109,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 "max_wal_senders=0",
                 "max_wal_size=2GB",
                 "checkpoint_timeout=15min",
-                // Commits that do not wait for the disk are in a log of their own; they need not trouble others who
-                // wait for it.
+                // Asynchronous commits are already durable in the Raft log; flush them rarely, so that they do not
+                // delay synchronous ones.
                 "wal_writer_delay=1s",
                 "wal_writer_flush_after=8MB",
                 "jit=off",
@@ -128,7 +130,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return List.copyOf(settings);
     }
 
-    /** Starts the server again when it ends although nobody asked it to. */
+    /** Restarts the server if it exits unexpectedly. */
     private void watch() {
         server.exit().thenRun(() -> {
             if (closing.getCount() > 0) {
@@ -139,7 +141,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     private void restart() {
         int port = server.port();
-        log.error("postgres died, starting it again pid={}", server.pid());
+        log.error("postgres died, restarting it pid={}", server.pid());
         for (int attempt = 1; attempt <= RESTART_ATTEMPTS; attempt++) {
             synchronized (this) {
                 if (closing.getCount() == 0) {
@@ -152,9 +154,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         watch();
                         return;
                     }
-                    log.warn("postgres does not start attempt={} said={}", attempt, result.said());
+                    log.warn("postgres failed to start attempt={} output={}", attempt, result.said());
                 } catch (IOException | PostgresException e) {
-                    log.warn("postgres does not start attempt={}", attempt, e);
+                    log.warn("postgres failed to start attempt={}", attempt, e);
                 }
             }
             try {
@@ -166,10 +168,13 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 return;
             }
         }
-        log.error("postgres stays down; see its log and restart the server directory={}", home.path());
+        log.error("cannot restart postgres; check its log and restart the server directory={}", home.path());
     }
 
-    /** The way into a server that another process of the same user runs in {@code home}; empty if none does. */
+    /**
+     * Returns the address of a server that another process of the same user runs in {@code home}; empty if there is
+     * none.
+     */
     public static Optional<PostgresAddress> running(Path home, String database) {
         try {
             Path absolute = home.toRealPath();
@@ -186,7 +191,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
     }
 
-    /** The way into a database of this server, as its owner. */
+    /** Returns the address of a database on this server, with the owner's credentials. */
     public PostgresAddress address(String database) {
         return PostgresAddress.loopback(server.port(), database, ServerHome.USER, home.password());
     }
@@ -215,7 +220,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return server.pid();
     }
 
-    /** Ends all sessions and stops the server, checkpoint included; returns when it is gone. */
+    /** Ends all sessions, stops the server with a checkpoint, and waits for it to exit. */
     @Override
     public void close() {
         closing.countDown();
@@ -228,7 +233,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         }
     }
 
-    /** Forgets the server without stopping it, as a process that is killed does. */
+    /** Abandons the server without stopping it, as a killed process would. */
     void abandon() {
         closing.countDown();
         home.close();

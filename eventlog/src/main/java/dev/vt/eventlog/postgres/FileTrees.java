@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Deletes a directory with what is in it. */
+/** Deletes a directory recursively. */
 public final class FileTrees {
     private FileTrees() {}
 

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a home to one process, as long as it lives: two that adopt the same server would each stop it. */
+/**
+ * An exclusive lock on a home for the life of the process. Without it, two processes could adopt the same server, and
+ * either would stop it.
+ */
 final class HomeLock implements AutoCloseable {
     private final FileChannel channel;
 

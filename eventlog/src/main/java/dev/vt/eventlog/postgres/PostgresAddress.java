@@ -7,7 +7,7 @@ import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /**
- * Where a database is and how to get in.
+ * The location of a database and its credentials.
  *
  * @param url {@code jdbc:postgresql://host:port/database}, without credentials
  * @param password not shown by {@link #toString}
@@ -17,7 +17,7 @@ public record PostgresAddress(String url, String user, String password) {
 
     public PostgresAddress {
         if (!url.startsWith("jdbc:postgresql:") || url.contains("password=")) {
-            throw new IllegalArgumentException("a PostgreSQL URL starts with jdbc:postgresql: and holds no password");
+            throw new IllegalArgumentException("a PostgreSQL URL must start with jdbc:postgresql: and contain no password");
         }
     }
 
@@ -25,7 +25,7 @@ public record PostgresAddress(String url, String user, String password) {
         return new PostgresAddress("jdbc:postgresql://127.0.0.1:" + port + "/" + database, user, password);
     }
 
-    /** Of {@code postgresql://user:password@host:port/database}. */
+    /** Parses {@code postgresql://user:password@host:port/database}. */
     public static PostgresAddress of(URI url) {
         String[] userInfo =
                 url.getUserInfo() == null ? new String[] {"postgres", ""} : (url.getUserInfo() + ":").split(":", -1);
@@ -34,7 +34,7 @@ public record PostgresAddress(String url, String user, String password) {
                 "jdbc:postgresql://" + url.getHost() + ":" + port + url.getPath(), userInfo[0], userInfo[1]);
     }
 
-    /** Opens a new connection at each call; pooling is the caller's business. */
+    /** Returns an unpooled data source, which opens a new connection on each call. */
     public DataSource dataSource() {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(url);
@@ -43,7 +43,7 @@ public record PostgresAddress(String url, String user, String password) {
         source.setConnectTimeout(CONNECT_TIMEOUT_SECONDS);
         source.setTcpKeepAlive(true);
         source.setApplicationName("vt");
-        // Details of errors quote the values of rows, which may be ciphertext or somebody's data.
+        // Error details quote row values, which may be ciphertext or user data.
         source.setLogServerErrorDetail(false);
         return source;
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The server's main process on a home: found or started, asked whether it answers, stopped. */
+/** Adopts, starts, probes and stops the main process of a PostgreSQL server. */
 final class Postmaster {
     private static final Logger log = LoggerFactory.getLogger(Postmaster.class);
     private static final Duration START_DEADLINE = Duration.ofSeconds(90);
@@ -35,12 +35,12 @@ final class Postmaster {
         this.port = port;
     }
 
-    /** What came of an attempt to start: a server, or what it said before it ended. */
+    /** The result of a start attempt: a server, or its output before it exited. */
     record Attempt(Optional<Postmaster> started, String said) {}
 
     /**
-     * The server that an earlier process left behind, if it is of this version, has these settings and answers; any other is
-     * stopped.
+     * Adopts a server left by an earlier process if it has this version and these settings, and responds. Otherwise
+     * stops it.
      */
     static Optional<Postmaster> adopt(ServerHome home, List<String> settings) throws IOException {
         Optional<PostmasterPid> living = PostmasterPid.ofLiving(home.data());
@@ -53,7 +53,7 @@ final class Postmaster {
             log.info("postgres adopted pid={} port={}", found.pid(), found.port());
             return Optional.of(found);
         }
-        log.info("postgres of an earlier run does not fit or answer, stopping it pid={}", found.pid());
+        log.info("postgres from an earlier run has other settings or is unresponsive, stopping it pid={}", found.pid());
         found.stop();
         return Optional.empty();
     }
@@ -65,12 +65,12 @@ final class Postmaster {
         return settings.stream().allMatch(setting -> options.contains("\"" + setting + "\""));
     }
 
-    /** @param endsWithJvm the kernel is asked to stop the server when this process ends, however it ends */
+    /** @param endsWithJvm whether the kernel should stop the server when this process exits for any reason */
     static Attempt start(ServerHome home, List<String> settings, int port, boolean endsWithJvm) throws IOException {
         DroppedRights rights = home.rights();
         List<String> command = new ArrayList<>();
         if (endsWithJvm) {
-            // Innermost: the kernel forgets this wish when the user id changes.
+            // This must be the innermost command: the kernel clears the parent-death signal when the user id changes.
             command.addAll(List.of("setpriv", "--pdeathsig=INT"));
         }
         command.add(home.program("postgres").toString());
@@ -93,7 +93,7 @@ final class Postmaster {
         return port;
     }
 
-    /** Completes when the process is gone. */
+    /** Completes when the process exits. */
     CompletableFuture<ProcessHandle> exit() {
         return process.onExit();
     }
@@ -107,7 +107,10 @@ final class Postmaster {
         }
     }
 
-    /** A kernel that was asked watches the thread that started the process: that is one of our own, which lives as long. */
+    /**
+     * The parent-death signal is tied to the thread that started the process, so this uses a dedicated thread that
+     * lives as long as the process.
+     */
     private static Process spawn(List<String> command, ServerHome home) {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(home.path().toFile())

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** What {@code postmaster.pid} says about a server on a data directory: line 1 is its process, line 4 its port. */
+/**
+ * The content of {@code postmaster.pid} in a data directory: line 1 is the server's process id, and line 4 its port.
+ */
 record PostmasterPid(long pid, int port) {
-    /** The server that lives on this data directory; empty if the file is absent, stale or not yet complete. */
+    /** Returns the server that is running in this data directory; empty if the file is absent, stale or incomplete. */
     static Optional<PostmasterPid> ofLiving(Path data) {
         try {
             List<String> lines = Files.readAllLines(data.resolve("postmaster.pid"));
@@ -19,7 +21,7 @@ record PostmasterPid(long pid, int port) {
             PostmasterPid found = new PostmasterPid(
                     Long.parseLong(lines.getFirst().strip()),
                     Integer.parseInt(lines.get(3).strip()));
-            // Process ids are reused: only one that works in this very directory is ours.
+            // Process ids are reused, so check that the process's working directory is this one.
             return found.is("cwd", data) ? Optional.of(found) : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();
@@ -32,7 +34,7 @@ record PostmasterPid(long pid, int port) {
         return is("exe", program);
     }
 
-    /** Compares the files themselves, so that it holds across mount namespaces. */
+    /** Compares file identity instead of paths, so that it works across mount namespaces. */
     private boolean is(String link, Path file) throws IOException {
         try {
             return Files.isSameFile(Path.of("/proc", Long.toString(pid), link), file);

@@ -12,14 +12,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The programs of an installed PostgreSQL, as Debian's {@code postgresql-15} puts them on the machine. They are the system's, so its
- * updates reach them.
+ * The binaries of an installed PostgreSQL, such as Debian's {@code postgresql-15}. They belong to the system and
+ * receive its updates.
  *
  * @param directory holds {@code postgres} and {@code initdb}
- * @param major the version, as {@code PG_VERSION} of a cluster names it
+ * @param major the version, as in a cluster's {@code PG_VERSION}
  */
 record Programs(Path directory, int major) {
-    /** The oldest whose SQL the log and its views are tested with. */
+    /** The oldest version with which the log and its views are tested. */
     static final int OLDEST = 15;
 
     private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
@@ -27,9 +27,10 @@ record Programs(Path directory, int major) {
     private static final Pattern VERSION = Pattern.compile("(?:pgsql-)?(\\d+)");
 
     /**
-     * The programs for a cluster: those of its version, because no other reads it, or the newest for one that does not exist yet.
+     * Returns the binaries for a cluster: those of its version, since no other can read it, or the latest for a new
+     * cluster.
      *
-     * @throws PostgresException if there are none, saying what to install
+     * @throws PostgresException if they are not installed; the message names the package to install
      */
     static Programs forCluster(Path data) throws IOException {
         return choose(installed(), madeBy(data), data);
@@ -40,7 +41,7 @@ record Programs(Path directory, int major) {
             return installed.stream()
                     .filter(programs -> programs.major() == wanted.get())
                     .findFirst()
-                    .orElseThrow(() -> new PostgresException("the database in " + data + " was made by PostgreSQL "
+                    .orElseThrow(() -> new PostgresException("the database in " + data + " was created by PostgreSQL "
                             + wanted.get() + ", which is not installed: apt-get install postgresql-" + wanted.get()));
         }
         return installed.stream()

@@ -8,11 +8,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What PostgreSQL keeps of a password: RFC 5802 section 3, in the form that {@code pg_authid.rolpassword} documents. It takes one in
- * place of the password, which lets us choose the iterations in every version, and keeps the password from initdb.
+ * Computes a SCRAM verifier (RFC 5802 section 3) in the format of {@code pg_authid.rolpassword}. PostgreSQL accepts one
+ * in place of a password, which lets us choose the iteration count in every version and hides the password from initdb.
  */
 final class ScramVerifier {
-    /** For a password of 256 random bits, which no iteration makes harder to guess; 4096 cost each connection some 20 ms. */
+    /**
+     * The password has 256 random bits, so iterations add no security; the default of 4096 costs about 20 ms per
+     * connection.
+     */
     private static final int ITERATIONS = 1;
 
     private ScramVerifier() {}
@@ -31,7 +34,7 @@ final class ScramVerifier {
             return "SCRAM-SHA-256$" + ITERATIONS + ":" + base64.encodeToString(salt) + "$"
                     + base64.encodeToString(storedKey) + ":" + base64.encodeToString(serverKey);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has HMAC-SHA-256", e);
+            throw new IllegalStateException("HMAC-SHA-256 is not available", e);
         }
     }
 

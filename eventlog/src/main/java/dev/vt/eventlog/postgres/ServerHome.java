@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A directory that holds one database cluster, ready to be started: locked, initdb done. */
+/** A locked, initialized directory that holds one database cluster. */
 final class ServerHome implements AutoCloseable {
     static final String USER = "vt";
     private static final Duration INITDB_DEADLINE = Duration.ofMinutes(2);
@@ -31,7 +31,7 @@ final class ServerHome implements AutoCloseable {
         this.password = password;
     }
 
-    /** Takes the home for this process and makes what is missing; each step can be repeated after a crash. */
+    /** Locks the home and creates whatever is missing. Each step can be repeated after a crash. */
     static ServerHome prepare(Path wanted) throws IOException {
         Path path = wanted.toAbsolutePath().normalize();
         Files.createDirectories(path);
@@ -73,7 +73,7 @@ final class ServerHome implements AutoCloseable {
     }
 
     private void initialise() throws IOException {
-        // A cluster without PG_VERSION is the rest of an initdb that was killed: nothing was ever stored in it.
+        // A cluster without PG_VERSION was left by an interrupted initdb, and never held data.
         FileTrees.delete(data());
         Path partial = path.resolve("data-initdb");
         FileTrees.delete(partial);
@@ -119,7 +119,7 @@ final class ServerHome implements AutoCloseable {
             process.destroyForcibly();
         }
         if (process.exitValue() != 0) {
-            throw new PostgresException("initdb failed; it said:\n" + Files.readString(output));
+            throw new PostgresException("initdb failed; its output was:\n" + Files.readString(output));
         }
     }
 
@@ -141,7 +141,7 @@ final class ServerHome implements AutoCloseable {
         Files.writeString(file, text, StandardOpenOption.WRITE);
     }
 
-    /** Nothing of this process' environment is for the database. */
+    /** Prevents the database from inheriting this process's environment. */
     static void plainEnvironment(ProcessBuilder builder) {
         builder.environment().clear();
         builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");

@@ -18,17 +18,21 @@ import java.util.Map;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Ids without gaps but those of recoveries, sequences without gaps, hashes that follow from each other, and the head that they lead to. Works on the
- * rows as they are stored and understands no payload, so it names the first wrong row whatever was done to it.
+ * Checks the integrity of the log: ids have no gaps except at recoveries, sequences have no gaps, and the hashes form a
+ * chain that ends at the head. It does not parse payloads, so it can name the first bad row however that was corrupted.
  */
 final class ChainCheck {
     private static final String PAGE =
             "SELECT " + EventRows.COLUMNS + " FROM log.events WHERE event_id > ? ORDER BY event_id LIMIT 1000";
 
-    /** Enough to see what happened; all later ones follow. */
+    /** The maximum number of differences to report; later ones are usually consequences of the first. */
     private static final int SHOWN = 20;
 
-    /** @param payload the stored text */
+    /**
+     * An event and its unparsed payload.
+     *
+     * @param payload the stored text
+     */
     private record Row(StoredEvent event, String payload) {}
 
     private final List<String> differences;
@@ -40,7 +44,7 @@ final class ChainCheck {
         this.differences = differences;
     }
 
-    /** Adds what is wrong, the first wrong row first. */
+    /** Adds the problems to {@code differences}, in log order. */
     static void run(Handle tx, LogHead head, List<String> differences) {
         ChainCheck check = new ChainCheck(differences);
         List<Row> page;
@@ -95,21 +99,21 @@ final class ChainCheck {
         }
     }
 
-    /** What the next event followed when it was written, if that is still a hash. */
+    /** Continues from the stored hash, on which the next event was chained, if it still has the form of a hash. */
     private static String usable(String stored) {
         return stored.length() == LogHead.EMPTY.chainHash().length() ? stored : LogHead.EMPTY.chainHash();
     }
 
     private void end(LogHead head, Handle tx) {
         if (lastId != head.eventId() || !hash.equals(head.chainHash())) {
-            differences.add("the log ends at event " + lastId + ", its head says " + head.eventId());
+            differences.add("the log ends at event " + lastId + ", but its head is at " + head.eventId());
         }
         Map<AggregateKey, Integer> stored = new HashMap<>();
         tx.createQuery("SELECT aggregate_type, aggregate_id, seq FROM log.aggregates")
                 .map((row, context) -> Map.entry(new AggregateKey(row.getString(1), row.getString(2)), row.getInt(3)))
                 .forEach(entry -> stored.put(entry.getKey(), entry.getValue()));
         if (!stored.equals(sequences)) {
-            differences.add("the heads of the aggregates are not those of their events");
+            differences.add("the aggregate heads do not match their events");
         }
     }
 }

@@ -19,12 +19,17 @@ import org.jdbi.v3.core.statement.StatementException;
 import org.jdbi.v3.core.statement.StatementExceptions;
 import org.jdbi.v3.postgres.PostgresPlugin;
 
-/** Connections of one database: each works as {@code vt_app}, in UTC, on the schema it was opened for. Thread-safe. */
+/**
+ * Opens connections to one database. Each uses the role {@code vt_app}, UTC, and the schema that it was opened for.
+ * Thread-safe.
+ */
 final class Database implements AutoCloseable {
     static final String LIVE = "live";
     private static final Set<String> ALREADY_THERE = Set.of("42710", "23505");
 
-    /** What it has parsed serves all databases of a process: to parse a statement costs more than to run many of them. */
+    /**
+     * Shared by all databases of the process for its cache: parsing a statement costs more than running it many times.
+     */
     private static final SqlParser PARSER = new ColonPrefixSqlParser();
 
     private final Jdbi direct;
@@ -57,7 +62,7 @@ final class Database implements AutoCloseable {
         config.setMaximumPoolSize(readConnections);
         config.setMinimumIdle(Math.min(2, readConnections));
         config.setReadOnly(true);
-        // Of the session, so that a read does not spend two more round trips on setting it.
+        // Set per session, which saves each read two round trips.
         config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ");
         config.setConnectionTimeout(Duration.ofSeconds(5).toMillis());
         config.setConnectionInitSql(session(LIVE));
@@ -72,7 +77,7 @@ final class Database implements AutoCloseable {
         return jdbi;
     }
 
-    /** What went wrong in which statement, without the values that were bound: they may be ciphertext (S3). */
+    /** Describes the failure and its statement without the bound values, which may be ciphertext. */
     private static String withoutArguments(StatementException e) {
         StatementContext context = e.getStatementContext();
         return e.getShortMessage() + (context == null ? "" : " [" + context.getRawSql() + "]");
@@ -88,7 +93,7 @@ final class Database implements AutoCloseable {
             try {
                 statement.execute("CREATE ROLE vt_app NOLOGIN NOSUPERUSER NOCREATEDB NOCREATEROLE");
             } catch (SQLException e) {
-                // Roles are shared by all databases of a server; another one may have made it.
+                // Roles are shared by all databases of a server, so it may already exist.
                 if (!ALREADY_THERE.contains(e.getSQLState())) {
                     throw e;
                 }
@@ -103,12 +108,12 @@ final class Database implements AutoCloseable {
     }
 
     /**
-     * Apply reads and writes by key. A statement that is prepared while a table is small and not analysed would scan it, and go on
-     * scanning it as it grows: PostgreSQL makes such a plan once and keeps it.
+     * Apply accesses rows by key. PostgreSQL would plan a sequential scan for a table that is small and not analyzed
+     * when a statement is prepared, and keep that plan as the table grows.
      */
     private static final String BY_KEY = "; SET enable_seqscan = off; SET jit = off";
 
-    /** A connection of its own, outside of the pool; the caller closes it. */
+    /** Opens a dedicated connection outside the pool. The caller must close it. */
     Handle connect(String searchPath) {
         Handle handle = direct.open();
         try {
@@ -121,15 +126,15 @@ final class Database implements AutoCloseable {
     }
 
     /**
-     * Keeps the tables of views from being swapped until the transaction ends. Must be its first statement: LOCK takes no
-     * snapshot, so the transaction's snapshot is then no older than the tables it will find. Being everybody's first lock, it
-     * also keeps readers and a swap from waiting for each other.
+     * Prevents view tables from being swapped until the transaction ends. Must be its first statement: LOCK takes no
+     * snapshot, so the transaction's snapshot is then no older than the tables that it finds. Because every transaction
+     * takes this lock first, readers and a swap cannot deadlock.
      */
     static void holdViews(Handle tx) {
         tx.execute("LOCK TABLE log.view_swap IN ACCESS SHARE MODE");
     }
 
-    /** The other side of {@link #holdViews}: waits for those who read, at most {@code lock_timeout}. */
+    /** The exclusive counterpart of {@link #holdViews}. Waits for readers for at most {@code lock_timeout}. */
     static void swapViews(Handle tx) {
         tx.execute("SET LOCAL lock_timeout = '2s'");
         tx.execute("LOCK TABLE log.view_swap IN ACCESS EXCLUSIVE MODE");

@@ -7,7 +7,10 @@ import org.jdbi.v3.core.statement.SqlParser;
 import org.jdbi.v3.core.statement.SqlStatements;
 import org.jdbi.v3.core.statement.StatementContext;
 
-/** Statements without arguments, sent in one round trip. They are not searched for arguments, which costs more than running them. */
+/**
+ * Runs statements without parameters in one round trip. It skips Jdbi's parameter parsing, which costs more than
+ * running them.
+ */
 final class Ddl {
     private Ddl() {}
 

@@ -20,18 +20,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Digests of the core views at boundaries of the log: after the batch that holds event 10 000, 20 000 and so on, which is the same
- * batch on every server (S13). A virtual thread reads them in a snapshot; the thread that applies waits until that stands, and no
- * longer than {@link #SNAPSHOT_WITHIN}. One at a time. If boundaries come faster than a digest may cost, every second is left out, or
- * three of four, and so on: powers of two, so that servers of different speed still have some in common. The apply thread calls
- * {@link #upTo} and {@link #applied}; any may ask for {@link #kept}.
+ * Computes digests of the core views at fixed boundaries of the log: after the batch that contains event 10 000, 20 000
+ * and so on, which is the same batch on every server. A virtual thread reads the views in a database snapshot; the
+ * apply thread waits for that snapshot for at most {@link #SNAPSHOT_WITHIN}. Only one digest runs at a time.
+ *
+ * <p>If digests would exceed their time budget, only every second boundary is used, or every fourth, and so on. Powers
+ * of two ensure that servers of different speeds still have boundaries in common. The apply thread calls {@link #upTo}
+ * and {@link #applied}; any thread may call {@link #kept}.
  */
 public final class DigestTaker implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DigestTaker.class);
     private static final int KEPT = 8;
     private static final Duration SNAPSHOT_WITHIN = Duration.ofMillis(250);
     private static final Duration GIVE_UP = Duration.ofSeconds(30);
-    /** One part of the time is the most that they take: a tenth of a core. */
+    /** Digests may take one part in this many of the elapsed time: a tenth of a core. */
     private static final int SHARE = 10;
 
     private static final int MAX_LEFT_OUT = 1024;
@@ -44,24 +46,24 @@ public final class DigestTaker implements AutoCloseable {
     private volatile long cost;
     private volatile boolean closing;
     private volatile @Nullable Thread thread;
-    /** These two are the apply thread's. */
+    /** This field and the next are used only by the apply thread. */
     private long boundary;
 
     private long boundaryAt = System.nanoTime();
 
-    /** @param every so many events */
+    /** @param every the number of events between boundaries */
     DigestTaker(Database database, ProjectionSet projections, long every) {
         this.database = database;
         this.projections = projections;
         this.every = every;
     }
 
-    /** Of the last boundaries, the oldest first. */
+    /** Returns the digests of the latest boundaries, oldest first. */
     public List<ViewDigests> kept() {
         return kept;
     }
 
-    /** How many of these batches may be one commit that ends at the next boundary if it reaches it. */
+    /** Returns how many of these batches can be committed together without passing the next boundary. */
     int upTo(long head, List<PreparedBatch> batches) {
         long boundary = (head / every + 1) * every;
         long reached = head;
@@ -74,7 +76,7 @@ public final class DigestTaker implements AutoCloseable {
         return batches.size();
     }
 
-    /** Whether the views may have to be seen behind one of these batches. */
+    /** Whether one of these batches reaches a boundary. */
     boolean reachesBoundary(long head, List<PreparedBatch> batches) {
         long events = batches.stream()
                 .mapToLong(batch -> batch.batch().events().size())
@@ -82,7 +84,7 @@ public final class DigestTaker implements AutoCloseable {
         return (head + events) / every != head / every;
     }
 
-    /** A batch with these events is committed, and no events after it. */
+    /** Reports that a batch with these events was committed, and no later events. */
     void applied(long first, long last) {
         if (last / every == (first - 1) / every || last == boundary) {
             return;
@@ -99,10 +101,10 @@ public final class DigestTaker implements AutoCloseable {
         thread = Thread.ofVirtual().name("view-digests").start(() -> take(last, standing));
         try {
             if (!standing.await(SNAPSHOT_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
-                log.debug("views are not digested, their snapshot takes long event={}", last);
+                log.debug("skipping view digests because the snapshot is slow event={}", last);
             }
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts the apply thread", e);
+            throw new IllegalStateException("the apply thread was interrupted", e);
         }
     }
 
@@ -120,7 +122,7 @@ public final class DigestTaker implements AutoCloseable {
         try (Handle handle = database.connect(Database.LIVE)) {
             handle.useTransaction(TransactionIsolationLevel.REPEATABLE_READ, tx -> {
                 Database.holdViews(tx);
-                // Another one if the apply thread did not wait for us, or told of a batch that it had applied before.
+                // The head differs if the apply thread did not wait, or reported a batch that it had applied earlier.
                 boolean thisEvent = LogHead.read(tx).eventId() == eventId;
                 standing.countDown();
                 if (thisEvent) {
@@ -128,7 +130,7 @@ public final class DigestTaker implements AutoCloseable {
                 }
             });
         } catch (RuntimeException e) {
-            log.warn("views are not digested, they will be at a later event event={}", eventId, e);
+            log.warn("cannot digest views, will retry at a later event event={}", eventId, e);
         } finally {
             standing.countDown();
             cost = System.nanoTime() - start;
@@ -141,7 +143,7 @@ public final class DigestTaker implements AutoCloseable {
         for (Projection projection : projections.core()) {
             for (Projection.ViewTable table : projection.tables()) {
                 if (closing || System.nanoTime() - deadline > 0) {
-                    // Those that are done can be compared.
+                    // Return the finished digests, which can still be compared.
                     return digests;
                 }
                 digests.put(table.name() + "@" + projection.codeVersion(), ViewDigest.of(tx, Database.LIVE, table));
@@ -150,7 +152,7 @@ public final class DigestTaker implements AutoCloseable {
         return digests;
     }
 
-    /** Our thread is the only one that does. */
+    /** Called only by the digest thread. */
     private void keep(ViewDigests digests) {
         Deque<ViewDigests> all = new ArrayDeque<>(kept);
         all.add(digests);

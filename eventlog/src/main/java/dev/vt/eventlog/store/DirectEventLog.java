@@ -27,9 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Direct mode: one platform thread of ours drains a bounded queue and commits what it finds as one transaction; callers wait for
- * the answer on their own threads. Its connection holds the advisory lock that makes this server the leader, so a leader that
- * lost its connection has lost the lock and its open transaction with it.
+ * The log engine of direct mode. One platform thread drains a bounded queue and commits the queued batches as one
+ * transaction; callers wait for their results on their own threads. The thread's connection holds the advisory lock
+ * that makes this server the leader, so losing the connection releases the lock and aborts the open transaction
+ * together.
  */
 final class DirectEventLog implements LogEngine {
     private static final Logger log = LoggerFactory.getLogger(DirectEventLog.class);
@@ -52,7 +53,7 @@ final class DirectEventLog implements LogEngine {
     /** "vtlg"; advisory locks are per database. */
     private static final long LEADER_LOCK = 0x76746c67L;
 
-    /** Equal only to itself. */
+    /** A queued batch and its future result. Compared by identity. */
     private static final class Pending implements GroupApplier.Entry {
         private final PreparedBatch batch;
         private final CompletableFuture<AppendResult> answer = new CompletableFuture<>();
@@ -95,7 +96,7 @@ final class DirectEventLog implements LogEngine {
     private final CountDownLatch closing = new CountDownLatch(1);
     private final Leadership leadership = new Leadership();
     private final Thread thread;
-    /** Ends the wait for a batch; is none itself. */
+    /** A sentinel that wakes the apply thread; it is never applied. */
     private final Pending wakeUp;
 
     private volatile boolean ended;
@@ -156,7 +157,7 @@ final class DirectEventLog implements LogEngine {
             queue.remove(pending);
             return new AppendResult.Unknown("interrupted");
         } catch (TimeoutException e) {
-            // What nobody waits for any more shall not be applied long after, when a leader is found.
+            // Withdraw the batch, so that it is not applied long after its caller has given up.
             boolean untouched = queue.remove(pending);
             return new AppendResult.Unknown(
                     untouched && !leadership.held()
@@ -215,14 +216,14 @@ final class DirectEventLog implements LogEngine {
         } catch (Error e) {
             log.error("apply thread died", e);
         }
-        // Before the queue is emptied: whoever adds to it afterwards sees this and takes the batch back.
+        // Set this before draining the queue: a caller that enqueues later sees it and withdraws its batch.
         ended = true;
         List<Pending> left = new ArrayList<>();
         queue.drainTo(left);
         answerUnknown(left, groups.halted() == null ? "the log is closed" : "the log has halted");
     }
 
-    /** Waits for the lock; meanwhile another server leads, and its commits move this one's head. */
+    /** Waits for the leader lock. Until then another server is the leader, and this one follows its commits. */
     private boolean lead(Handle handle) {
         while (closing.getCount() > 0) {
             boolean locked = handle.createQuery("SELECT pg_try_advisory_lock(?)")
@@ -252,13 +253,13 @@ final class DirectEventLog implements LogEngine {
             try {
                 groups.apply(handle, group);
             } finally {
-                // Whoever has no answer by now cannot have one: the connection is lost, or this thread is about to end.
-                answerUnknown(group, "the outcome of the commit is not known");
+                // Batches without a result will not get one: the connection is lost, or this thread is exiting.
+                answerUnknown(group, "the outcome of the commit is unknown");
             }
         }
     }
 
-    /** Waits for a first batch, then takes what is there: under load groups grow by themselves. */
+    /** Waits for one batch, then takes all that are queued, so that groups grow with the load. */
     private List<Pending> nextGroup() {
         List<Pending> group = new ArrayList<>();
         try {
@@ -275,7 +276,7 @@ final class DirectEventLog implements LogEngine {
                 }
             }
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts the apply thread", e);
+            throw new IllegalStateException("the apply thread was interrupted", e);
         }
         return group;
     }
@@ -288,11 +289,11 @@ final class DirectEventLog implements LogEngine {
         try {
             closing.await(RETRY.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts the apply thread", e);
+            throw new IllegalStateException("the apply thread was interrupted", e);
         }
     }
 
-    /** Applies what is queued, answers it, and gives the lock up. */
+    /** Applies the queued batches and releases the leader lock. */
     @Override
     public void close() {
         closing.countDown();

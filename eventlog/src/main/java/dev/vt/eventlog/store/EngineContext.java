@@ -7,7 +7,7 @@ import dev.vt.eventlog.ProjectionSet;
 import dev.vt.eventlog.apply.BatchApplier;
 import org.jdbi.v3.core.Handle;
 
-/** What a store gives to its {@link LogEngine}. Thread-safe, except for what it says of {@link #groups}. */
+/** The facilities that a store provides to its {@link LogEngine}. Thread-safe, except for {@link #groups}. */
 public final class EngineContext {
     private final Database database;
     private final ProjectionSet projections;
@@ -45,27 +45,27 @@ public final class EngineContext {
         return applier;
     }
 
-    /** For one thread. */
+    /** Returns the group applier, which only one thread may use. */
     public GroupApplier groups() {
         return groups;
     }
 
-    /** A connection of the caller's own on the live views; the caller closes it. */
+    /** Opens a dedicated connection to the live views. The caller must close it. */
     public Handle connect() {
         return database.connect(Database.LIVE);
     }
 
-    /** Tells readers and followers that events up to this one are committed. */
+    /** Notifies readers and followers that events up to this one are committed. */
     public void raiseHead(long eventId) {
         head.raise(eventId);
     }
 
-    /** Who keeps copies of rows; for an engine that sees others change them. */
+    /** Returns the change listener, for an engine that sees other servers write to the database. */
     ChangeListener changes() {
         return changes;
     }
 
-    /** For an engine that answers before it has committed. */
+    /** Returns the read barrier for an engine that acknowledges batches before it commits them. */
     public ToldAnswers told() {
         return told;
     }
@@ -75,8 +75,8 @@ public final class EngineContext {
     }
 
     /**
-     * Has the core views digested once per so many events (S13), from the first group on; for an engine with other servers beside
-     * this one. It is closed after the last group.
+     * Starts digesting the core views every {@code every} events, for an engine that replicates to other servers. Call
+     * it before the first group, and close the result after the last.
      */
     public DigestTaker digestViews(long every) {
         DigestTaker taker = new DigestTaker(database, projections, every);
@@ -84,17 +84,17 @@ public final class EngineContext {
         return taker;
     }
 
-    /** This server's state for a server that lags behind the log. */
+    /** Returns the source of snapshots for servers that lag behind the log. */
     public SnapshotSource snapshots() {
         return snapshots;
     }
 
-    /** The other side of {@link #snapshots}. */
+    /** Returns the receiving counterpart of {@link #snapshots}. */
     public SnapshotInstaller installer() {
         return installer;
     }
 
-    /** Whether it is the world's failure: the same transaction may pass later. */
+    /** Whether the failure is transient, so that the same transaction may succeed later. */
     public static boolean isTransient(RuntimeException failure) {
         return Failures.isTransient(failure);
     }

@@ -22,19 +22,19 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyOut;
 
 /**
- * Pages of the log for a replay, in the binary form of COPY: no result set, no text of numbers and times, and payloads parsed
- * where they lie. Takes a third of the Java time of {@link StoredEvents#page}. Used by one thread.
+ * Reads pages of the log for a replay with binary COPY, which avoids result sets and textual numbers and times, and
+ * parses payloads in place. It takes a third of the Java time of {@link StoredEvents#page}. Not thread-safe.
  *
  * @see <a href="https://www.postgresql.org/docs/current/sql-copy.html">COPY, "Binary Format"</a>
  */
 final class EventCopy {
-    /** Of a timestamp: microseconds since then. */
+    /** PostgreSQL timestamps are microseconds since this instant. */
     private static final Instant EPOCH = Instant.parse("2000-01-01T00:00:00Z");
 
     private static final int SIGNATURE = 11;
     private static final int END = -1;
 
-    /** One message of the server: it ends with a row. */
+    /** One protocol message from the server, which ends with a row. */
     private final byte[] bytes;
 
     private final ByteBuffer row;
@@ -44,7 +44,7 @@ final class EventCopy {
         this.row = ByteBuffer.wrap(message);
     }
 
-    /** Events after one, in their order. */
+    /** Returns the events after {@code after}, in order. */
     static List<StoredEvent> page(Handle tx, long after, int limit) {
         String sql = "COPY (SELECT " + EventRows.COLUMNS + " FROM log.events WHERE event_id > " + after
                 + " ORDER BY event_id LIMIT " + limit + ") TO STDOUT (FORMAT binary)";
@@ -70,12 +70,12 @@ final class EventCopy {
                 }
             }
         } catch (SQLException e) {
-            throw new UnableToExecuteStatementException("log not read [" + sql + "]", e, null);
+            throw new UnableToExecuteStatementException("cannot read the log [" + sql + "]", e, null);
         }
         return events;
     }
 
-    /** Signature, flags, and an extension that has a length. */
+    /** Skips the signature, the flags and the length-prefixed header extension. */
     private void header() {
         row.position(SIGNATURE + Integer.BYTES);
         int extension = row.getInt();

@@ -34,8 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventStore implements AutoCloseable {
     /**
-     * @param readConnections of the pool behind {@link #views}, {@link #events} and {@link #sideRecords}
-     * @param changes is told of every batch
+     * The settings of a store.
+     *
+     * @param readConnections the size of the pool behind {@link #views}, {@link #events} and {@link #sideRecords}
+     * @param changes is notified of every batch
      */
     public record Config(int readConnections, LogMetrics metrics, ChangeListener changes) {
         public static final Config DEFAULT = new Config(16, LogMetrics.NONE, ChangeListener.NONE);
@@ -44,7 +46,7 @@ public final class EventStore implements AutoCloseable {
     private final Database database;
     private final HeadSignal head = new HeadSignal();
     private final LogMetrics metrics;
-    /** A rebuild swaps tables under the feet of a verification; one at a time. */
+    /** Serializes rebuilds and verifications, because a rebuild swaps the tables that a verification reads. */
     private final ReentrantLock replaying = new ReentrantLock();
 
     private final LogEngine log;
@@ -81,16 +83,17 @@ public final class EventStore implements AutoCloseable {
     }
 
     /**
-     * In direct mode: migrates the log's tables, replays the views whose code has changed, then starts to apply.
+     * Opens a store in direct mode: migrates the log's tables, replays the views whose code has changed, and starts
+     * applying.
      *
-     * @throws ApplyHaltedException if the log holds an event that this program does not know (S12)
+     * @throws ApplyHaltedException if the log contains an event that this program does not know
      */
     public static EventStore open(
             PostgresAddress address, ProjectionSet projections, EventSchemas schemas, Config config) {
         return open(address, projections, schemas, config, null, Step.Probe.NONE);
     }
 
-    /** As above, with a log that something else orders: Raft. */
+    /** Opens a store whose batches are ordered by the given engine, such as Raft. */
     public static EventStore open(
             PostgresAddress address,
             ProjectionSet projections,
@@ -148,12 +151,12 @@ public final class EventStore implements AutoCloseable {
         return log.leads();
     }
 
-    /** Waits until this server leads; false when the time ran out. */
+    /** Waits until this server is the leader. Returns false on timeout. */
     public boolean awaitLeadership(Duration timeout) throws InterruptedException {
         return log.awaitLeadership(timeout);
     }
 
-    /** Why apply, or a derived projection, has halted (S12); empty while all is well. */
+    /** Returns why apply or a derived projection has halted; empty if none has. */
     public Optional<ApplyHaltedException> halted() {
         ApplyHaltedException cause = log.halted();
         for (Follower follower : followers.values()) {
@@ -162,7 +165,7 @@ public final class EventStore implements AutoCloseable {
         return Optional.ofNullable(cause);
     }
 
-    /** Waits until every derived view has reached the event; false when the time ran out. */
+    /** Waits until every derived view has reached the event. Returns false on timeout. */
     public boolean awaitDerived(long eventId, Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         for (Follower follower : followers.values()) {
@@ -173,7 +176,7 @@ public final class EventStore implements AutoCloseable {
         return true;
     }
 
-    /** How far each derived projection has come. */
+    /** Returns the last event applied by each derived projection. */
     public Map<String, Long> derivedCheckpoints() {
         Map<String, Long> reached = new LinkedHashMap<>();
         followers.forEach(
@@ -182,8 +185,8 @@ public final class EventStore implements AutoCloseable {
     }
 
     /**
-     * Replays a view from the first event while the old rows serve (S18). Core views are rebuilt together, because they read
-     * each other.
+     * Rebuilds a view from the first event while the old rows keep serving reads. Core views are rebuilt together,
+     * because they read each other.
      *
      * @param projection the name of any projection
      */
@@ -205,7 +208,10 @@ public final class EventStore implements AutoCloseable {
         }
     }
 
-    /** Replays the log beside the views and compares both, and the hash chain (S19). Reads all events; changes nothing. */
+    /**
+     * Checks the hash chain, replays the log into a scratch schema and compares it with the views. Reads all events and
+     * changes nothing.
+     */
     public Verification verify() {
         replaying.lock();
         try {
@@ -232,7 +238,7 @@ public final class EventStore implements AutoCloseable {
                         .one());
     }
 
-    /** Answers what is queued, stops the followers, closes the connections; the database server goes on. */
+    /** Completes queued appends, stops the followers and closes the connections. The database server keeps running. */
     @Override
     public void close() {
         log.close();

@@ -2,11 +2,14 @@ package dev.vt.eventlog.store;
 
 import java.sql.SQLException;
 
-/** Tells a failure of the world from one of the code. */
+/** Distinguishes transient database failures from bugs. */
 final class Failures {
     private Failures() {}
 
-    /** A lost connection, a deadlock, a full disk or a server that is stopping: the same batch may pass later. */
+    /**
+     * Whether the failure is a lost connection, a deadlock, a full disk or a server shutdown, after which the same
+     * batch may succeed.
+     */
     static boolean isTransient(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql && sql.getSQLState() != null) {

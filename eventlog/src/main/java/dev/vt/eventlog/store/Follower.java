@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one derived view up with the log, on a virtual thread of its own: events, rows and checkpoint in one transaction
- * (S15). A failing projection stops here and skips nothing; a lost connection is tried again.
+ * Keeps one derived view up to date, on its own virtual thread. It reads events and writes rows and the checkpoint in
+ * one transaction. A failing projection halts without skipping the event; a lost connection is retried.
  */
 final class Follower implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Follower.class);

@@ -18,24 +18,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies batches in groups, one transaction each, and answers them; what direct and Raft mode share. Used by the one thread
- * that applies; {@link #halted} may be asked from any.
+ * Applies groups of batches, one transaction each, and reports their results. Direct mode and Raft mode share it. Used
+ * by the apply thread; any thread may call {@link #halted}.
  */
 public final class GroupApplier {
     private static final Logger log = LoggerFactory.getLogger(GroupApplier.class);
 
-    /** A batch and whom to tell. */
+    /** A batch and the callbacks for its result. */
     public interface Entry {
         PreparedBatch batch();
 
-        /** Stored with the group's effects; null in direct mode, and for a batch whose entry goes on after it. */
+        /**
+         * The Raft position to store with the group. Null in direct mode, and for a batch that is not the last of its
+         * Raft entry.
+         */
         @Nullable
         LogPosition position();
 
         /** Called once the batch's transaction has committed. */
         void applied(AppendResult answer);
 
-        /** The batch is what halted the log. */
+        /** Called if this batch halted the log. */
         void failed(RuntimeException cause);
     }
 
@@ -55,17 +58,17 @@ public final class GroupApplier {
         this.probe = probe;
     }
 
-    /** Why nothing is applied any more (S12); null while all is well. */
+    /** Returns why apply has halted; null if it has not. */
     public @Nullable ApplyHaltedException halted() {
         return halted;
     }
 
-    /** Before the first group: commits end where the taker wants to see the views. */
+    /** Makes commits end at the taker's boundaries. Call it before the first group. */
     void takeDigests(DigestTaker taker) {
         digests = taker;
     }
 
-    /** Nothing is applied from here on. */
+    /** Halts apply permanently. */
     public void halt(ApplyHaltedException cause) {
         if (halted == null) {
             halted = cause;
@@ -73,10 +76,10 @@ public final class GroupApplier {
     }
 
     /**
-     * Commits the group as one transaction, or as a few where views are to be digested. If one batch of it cannot be applied, those before it still are, it halts the log,
-     * and those after it stay without an answer.
+     * Commits the group as one transaction, or as several if it crosses a digest boundary. If a batch cannot be
+     * applied, the batches before it are still committed, the log halts, and those after it get no result.
      *
-     * @throws RuntimeException for a failure of the world; some entries of the group may have committed and been answered
+     * @throws RuntimeException on a transient failure; some entries may have been committed and notified
      */
     public void apply(Handle handle, List<? extends Entry> group) {
         DigestTaker taker = digests;
@@ -97,7 +100,7 @@ public final class GroupApplier {
             if (Failures.isTransient(e)) {
                 throw e;
             }
-            // Each write on its own as well, so that what halts the log names its event.
+            // Retry batch by batch and without buffering, so that the error names the event that halts the log.
             ViewWrites.each(handle, () -> separately(handle, group));
         } catch (Error e) {
             halt(new ApplyHaltedException("the apply thread died", e));
@@ -122,7 +125,7 @@ public final class GroupApplier {
                 return out;
             });
         } finally {
-            // Also after a failure: of a commit that was not answered nobody knows whether it was made.
+            // Notify after a failure too: a commit that was not acknowledged may have succeeded.
             batches.forEach(prepared -> changes.changed(prepared.batch()));
         }
         AppendResult.Applied newest = committed(Duration.ofNanos(System.nanoTime() - start), answers);
@@ -135,7 +138,7 @@ public final class GroupApplier {
         }
     }
 
-    /** Tells those who follow the log; the newest event is in the answer that is returned. */
+    /** Notifies the readers of the log, and returns the result that has the latest event. */
     private AppendResult.@Nullable Applied committed(Duration took, List<AppendResult> answers) {
         probe.reached(Step.COMMITTED);
         metrics.committed(took, answers.size());
@@ -152,23 +155,25 @@ public final class GroupApplier {
     }
 
     /**
-     * Whether these batches may share a commit with others, before and after them: not if views are to be digested behind one of them.
+     * Whether these batches may share a commit with earlier and later ones, which is not so if one reaches a digest
+     * boundary.
      *
-     * @param head the newest event before them
+     * @param head the last event before them
      */
     public boolean mayShareCommit(long head, List<PreparedBatch> batches) {
         DigestTaker taker = digests;
         return taker == null || !taker.reachesBoundary(head, batches);
     }
 
-    /** Begins a transaction that takes batches as they come; the handle belongs to it until it ends. */
+    /** Starts a transaction to which batches are added incrementally. It owns the handle until it ends. */
     public Growing begin(Handle handle) {
         return new Growing(handle);
     }
 
     /**
-     * A group whose batches are answered before it is committed: the caller must know that they will be applied in any case, here or
-     * again. Unlike {@link #apply} it makes nothing of a failure: it is to be undone, and what counts applied again.
+     * A group whose results may be reported before it commits. The caller must guarantee that its batches will be
+     * applied, in this transaction or a later one. Unlike {@link #apply}, it does not handle failures: the caller must
+     * roll it back and apply the committed entries again.
      */
     public final class Growing {
         private final Handle handle;
@@ -183,7 +188,7 @@ public final class GroupApplier {
             this.group = applier.open(handle);
         }
 
-        /** Applies them behind those before. */
+        /** Applies more batches. */
         public List<AppendResult> add(List<PreparedBatch> more) {
             long start = System.nanoTime();
             probe.reached(Step.GROUP_TAKEN);
@@ -198,12 +203,12 @@ public final class GroupApplier {
             return batches.size();
         }
 
-        /** The newest event, whether of this group or before it. */
+        /** Returns the latest event id, from this group or an earlier one. */
         public long eventId() {
             return batches.isEmpty() ? signal.head() : group.eventId();
         }
 
-        /** @param position of the entry that the last batch came with */
+        /** @param position the position of the Raft entry that contains the last batch */
         public void commit(LogPosition position) {
             long start = System.nanoTime();
             RoundTrip end = new RoundTrip();
@@ -218,7 +223,7 @@ public final class GroupApplier {
             committed(Duration.ofNanos(nanos + System.nanoTime() - start), answers);
         }
 
-        /** Nothing of it ever was. */
+        /** Rolls the group back. */
         public void undo() {
             handle.rollback();
         }

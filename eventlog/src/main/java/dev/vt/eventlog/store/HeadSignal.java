@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The newest committed event id, and a way to wait for more. Any thread may wait; only whoever commits raises it. */
+/** The id of the latest committed event, which any thread may wait on. Only the committing thread advances it. */
 final class HeadSignal {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition raised = lock.newCondition();
@@ -27,7 +27,7 @@ final class HeadSignal {
         }
     }
 
-    /** Returns the head, which is beyond {@code eventId} unless the time ran out. */
+    /** Returns the head, which is beyond {@code eventId} unless the wait timed out. */
     long awaitBeyond(long eventId, Duration timeout) throws InterruptedException {
         if (head > eventId) {
             return head;
@@ -44,7 +44,7 @@ final class HeadSignal {
         }
     }
 
-    /** Wakes everybody, at the latest after the wait's own time; for closing. */
+    /** Wakes all waiters on close. Best effort: a waiter that is missed wakes at its own timeout. */
     void wakeAll() {
         if (lock.tryLock()) {
             try {

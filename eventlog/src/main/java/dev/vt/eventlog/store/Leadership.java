@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Whether this server leads. The engine sets it; any thread may wait for it. */
+/** Whether this server is the leader. The engine sets it; any thread may wait for it. */
 public final class Leadership {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();

@@ -26,30 +26,32 @@ import org.postgresql.copy.CopyManager;
 import org.postgresql.copy.CopyOut;
 
 /**
- * The log and what is replicated beside it as one stream of text, of one moment; views are not in it, they are replayed
- * (cluster.md B1). Blocks on its caller's thread.
+ * Exports and imports a consistent copy of the log and its replicated tables as one text stream. Views are not
+ * included; they
+ * are rebuilt by replay. Blocks the caller's thread.
  *
  * <pre>
  * COPY log.events (event_id, …)      a table and its columns
- * 1⇥2030-01-02 …                     its rows, as PostgreSQL's COPY writes them, in the order of their keys
- * \.                                 which no row is
+ * 1⇥2030-01-02 …                     its rows in key order, as PostgreSQL's COPY writes them
+ * \.                                 the end of the rows
  * END
  * </pre>
  */
 public final class LogArchive {
     /**
-     * What a stream holds, or what was made of it.
+     * A summary of an archive, or of the log restored from it.
      *
-     * @param archivedTo the last event of the stream, though later ones than {@code lastEventId} were left out
+     * @param archivedTo the last event in the archive, which is after {@code lastEventId} if later events were not
+     *     restored
      */
     public record Contents(long lastEventId, String chainHash, long events, long sideRecords, long archivedTo) {}
 
-    /** Thrown when the target holds anything already. */
+    /** Thrown if the target database is not empty. */
     public static final class NotEmptyException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         NotEmptyException() {
-            super("the database holds a log already");
+            super("the database already contains a log");
         }
     }
 
@@ -79,7 +81,7 @@ public final class LogArchive {
 
     private LogArchive() {}
 
-    /** Writes everything of one snapshot; the server may go on. */
+    /** Writes an archive from one database snapshot. The server may keep running. */
     public static Contents write(PostgresAddress from, OutputStream to) throws IOException {
         try (Connection connection = open(from);
                 Statement sql = connection.createStatement()) {
@@ -103,12 +105,13 @@ public final class LogArchive {
     }
 
     /**
-     * Fills an empty database, in one transaction.
+     * Restores an archive into an empty database, in one transaction.
      *
-     * @param toEvent later events are left out. What is not events is of the archive's moment: claims and records of things
-     *     that are not there then go, answers are forgotten, but a claim that was given up in between does not come back
-     * @throws NotEmptyException if there is a log already
-     * @throws IOException if the stream is cut or not such a stream
+     * @param toEvent later events are omitted. The other tables reflect the time of the archive: claims of aggregates
+     *     that are not alive at this event, stored results and idempotency records are deleted, but a claim that was
+     *     released in between is not restored
+     * @throws NotEmptyException if the database already has a log
+     * @throws IOException if the stream is truncated or is not an archive
      */
     public static Contents read(PostgresAddress into, InputStream from, long toEvent) throws IOException {
         Database.open(into, 1).close();
@@ -132,7 +135,7 @@ public final class LogArchive {
                 copyIn(copies, table, from, toEvent);
             }
             if (!END.equals(text(readLine(from)))) {
-                throw new IOException("the archive is cut off");
+                throw new IOException("the archive is truncated");
             }
             long archivedTo = number(sql, "SELECT event_id FROM log.log_head");
             if (archivedTo > toEvent) {
@@ -142,7 +145,7 @@ public final class LogArchive {
             connection.commit();
             return contents;
         } catch (SQLException e) {
-            throw new EventStoreException("could not fill the log from an archive", e);
+            throw new EventStoreException("could not restore the log from an archive", e);
         }
     }
 
@@ -161,7 +164,7 @@ public final class LogArchive {
         try {
             for (byte[] row = readLine(from); ; row = readLine(from)) {
                 if (row == null) {
-                    throw new IOException("the archive is cut off");
+                    throw new IOException("the archive is truncated");
                 }
                 if (row.length == 2 && text(row).equals(END_OF_ROWS)) {
                     break;
@@ -184,14 +187,14 @@ public final class LogArchive {
         long id = 0;
         for (int i = 0; i < row.length && row[i] != '\t'; i++) {
             if (row[i] < '0' || row[i] > '9') {
-                throw new IOException("a row of the archive is no event");
+                throw new IOException("the archive contains an invalid event row");
             }
             id = id * 10 + row[i] - '0';
         }
         return id;
     }
 
-    /** The head, the aggregates and the claims as they follow from the events that are left. */
+    /** Recomputes the head, the aggregates and the claims from the remaining events. */
     private static void endWithTheEvents(Connection connection, Statement sql) throws SQLException {
         sql.execute("""
                 UPDATE log.log_head SET (event_id, chain_hash, occurred_at) =
@@ -204,7 +207,7 @@ public final class LogArchive {
         sql.execute("""
                 DELETE FROM log.claims c WHERE NOT EXISTS (SELECT 1 FROM log.aggregates a
                   WHERE a.aggregate_type = c.owner_type AND a.aggregate_id = c.owner_id AND a.alive)""");
-        // An answer may be about what is not there any more: asked again, it is done again.
+        // A stored result may refer to omitted events, so a retried request must be executed again.
         sql.execute("DELETE FROM log.batch_answers");
         sql.execute("DELETE FROM log.side_records WHERE kind = 'idempotency'");
     }
@@ -277,7 +280,7 @@ public final class LogArchive {
         return line == null ? "" : new String(line, StandardCharsets.UTF_8);
     }
 
-    /** Without its end; null at the end of the stream. */
+    /** Returns the line without its terminator; null at the end of the stream. */
     private static byte @Nullable [] readLine(InputStream from) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream(512);
         for (int next = from.read(); next != '\n'; next = from.read()) {

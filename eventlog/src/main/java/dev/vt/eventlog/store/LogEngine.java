@@ -6,11 +6,11 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What orders the batches of a store and has them applied: direct mode in this module, or Raft. The store starts and closes
- * it. Thread-safe.
+ * Orders the batches of a store and has them applied. The implementations are direct mode, in this module, and Raft.
+ * The store starts and closes it. Thread-safe.
  */
 public interface LogEngine extends EventLog, AutoCloseable {
-    /** Makes the engine of one store; it must not touch the database before {@link LogEngine#start}. */
+    /** Creates the engine of one store. The engine must not access the database before {@link LogEngine#start}. */
     @FunctionalInterface
     interface Factory {
         LogEngine create(EngineContext context);
@@ -19,20 +19,20 @@ public interface LogEngine extends EventLog, AutoCloseable {
     /** Called once, when the views are up to date. */
     void start();
 
-    /** Why nothing is applied any more (S12); null while all is well. */
+    /** Returns why apply has halted; null if it has not. */
     @Nullable
     ApplyHaltedException halted();
 
-    /** Whether appends made here are ordered here, and everything ordered before has been applied. */
+    /** Whether this server orders appends and has applied everything that was ordered earlier. */
     boolean leads();
 
-    /** Waits until {@link #leads}; false when the time ran out. */
+    /** Waits until {@link #leads} is true. Returns false on timeout. */
     boolean awaitLeadership(Duration timeout) throws InterruptedException;
 
     /** Batches that wait to be applied. */
     int waiting();
 
-    /** Answers what it can and ends its threads. */
+    /** Completes the appends that it can and stops its threads. */
     @Override
     void close();
 }

@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
 /**
- * The place of an entry in the Raft log. {@code log_head} keeps that of the entry applied last, so that a restart neither
- * repeats nor loses one (cluster.md V2).
+ * The position of an entry in the Raft log. {@code log_head} stores that of the last applied entry, so that a restart
+ * neither repeats nor loses one.
  *
- * @param index from 1; that of an append, because Raft's own entries are not applied
+ * @param index from 1; always that of an append, because Raft's internal entries are not applied
  */
 public record LogPosition(long term, long index) {
     /** Empty if no Raft entry was ever applied. */

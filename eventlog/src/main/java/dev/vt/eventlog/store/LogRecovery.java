@@ -8,23 +8,24 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * The step from a log whose end may be lost to one that goes on (cluster.md B2 to B4). Nodes, edges and clients may have seen events
- * that are not there any more, and take nothing older than what they saw. So the next event, {@value #EVENT}, gets an id above all
- * that can have been: cursors never go back, and whoever still serves the lost end is the older one to everybody.
+ * Prepares a log that may have lost its last events for further use. Nodes, edges and clients may have seen the lost
+ * events, and they ignore anything older than what they have seen. The next event, {@value #EVENT}, therefore gets an
+ * id above any that can have existed. Cursors never move backwards, and a server that still has the lost events appears
+ * outdated to everyone.
  */
 public final class LogRecovery {
-    /** The only event that may leave ids out before it. */
+    /** The only event type that may follow a gap in the ids. */
     public static final String EVENT = "cluster.recovered";
 
-    /** More than what is written between two backups. */
+    /** The minimum gap, which exceeds the number of events written between two backups. */
     private static final long AT_LEAST = 1_000_000;
 
-    /** So that people see the step. */
+    /** Ids resume at a multiple of this, so that the gap is easy to recognize. */
     private static final long ROUND = 10_000_000;
 
     private LogRecovery() {}
 
-    /** The id after which a recovered log goes on, if it or its lost end had this one. */
+    /** Returns the id after which a recovered log continues, given the highest id known to have existed. */
     static long beyond(long eventId) {
         return ((eventId + AT_LEAST) / ROUND + 1) * ROUND;
     }
@@ -34,11 +35,11 @@ public final class LogRecovery {
     }
 
     /**
-     * For a database that no server uses: the recovery epoch is one higher, ids up to the next step are spent, and no entry of a
-     * Raft log counts as applied. The caller appends {@value #EVENT} next.
+     * Increments the recovery epoch, skips ids and resets the applied Raft position. No server may be using the
+     * database. The caller must append {@value #EVENT} next.
      *
-     * @param seen an event that somebody may have seen, though it is not in the log
-     * @return the last event that the log has
+     * @param seen an event id that may have been seen although it is not in the log
+     * @return the id of the last event in the log
      */
     public static long leaveGap(PostgresAddress address, long seen) {
         try (Connection connection = address.dataSource().getConnection();
@@ -59,7 +60,7 @@ public final class LogRecovery {
         }
     }
 
-    /** One higher with each recovery, so that whoever saw a longer log can tell (cluster.md B2). */
+    /** Increments the recovery epoch, from which a client that saw a longer log can detect the recovery. */
     private static void raiseEpoch(Statement sql) throws SQLException {
         sql.execute("""
                 INSERT INTO log.side_records (kind, key, version, content)

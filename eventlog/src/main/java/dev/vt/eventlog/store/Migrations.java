@@ -15,19 +15,19 @@ import java.util.List;
 import org.flywaydb.core.Flyway;
 
 /**
- * The tables of the log. A comment on their schema says which files made them: while those are this program's, a start asks for
- * that comment and nothing else. Flyway would take several connections to find out the same.
+ * Migrates the log's tables. A comment on their schema records a digest of the applied migration files. If it matches,
+ * start-up skips Flyway, which would need several connections to reach the same conclusion.
  */
 final class Migrations {
     private static final String DIRECTORY = "dev/vt/eventlog/migrations";
-    /** All of {@link #DIRECTORY}, in their order. */
+    /** All files in {@link #DIRECTORY}, in order. */
     static final List<String> FILES = List.of("V001__log.sql", "V002__raft.sql");
 
     private static final String MADE_BY = "migrations " + digest();
 
     private Migrations() {}
 
-    /** @param statement of the address' user */
+    /** @param statement a statement on a connection of the address's user */
     static void run(PostgresAddress address, Statement statement) throws SQLException {
         if (isCurrent(statement)) {
             return;
@@ -66,7 +66,7 @@ final class Migrations {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read the migrations", e);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is part of every Java", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

@@ -67,7 +67,7 @@ final class PooledViews implements Views {
         boolean reached = false;
         try {
             while (!reached && System.nanoTime() - deadline < 0) {
-                // The event may come at any time, and would then wait for others to share a commit with.
+                // The event may arrive at any time, and its commit would otherwise be delayed to group it with others.
                 told.hurry();
                 Duration left = HeadSignal.remaining(deadline);
                 reached = signal.awaitBeyond(minEventId - 1, left.compareTo(HURRY_EVERY) < 0 ? left : HURRY_EVERY)

@@ -11,11 +11,11 @@ import java.util.concurrent.Future;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Pages of a log whose events up to the last are committed: while one is applied, the next {@value #AHEAD} are read and parsed on
- * a connection and a thread of its own. Used by one thread.
+ * Prefetches pages of committed events: while one page is applied, the next {@value #AHEAD} are read and parsed on a
+ * separate connection and thread. Used by one thread.
  */
 final class ReadAhead implements Replay.Pages, AutoCloseable {
-    /** So that neither side waits for the other's commit, or for one long page. */
+    /** Enough that neither side waits for the other's commit or for one large page. */
     private static final int AHEAD = 3;
 
     private final Handle handle;
@@ -23,12 +23,12 @@ final class ReadAhead implements Replay.Pages, AutoCloseable {
     private final ExecutorService reader = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("read-ahead").factory());
     private final Queue<Future<List<StoredEvent>>> pages = new ArrayDeque<>();
-    /** The event after which the first of the pages begins. */
+    /** The event after which the first queued page starts. */
     private long next;
-    /** The event after which the next one to be read begins; the reader's own. */
+    /** The event after which the next read starts. Used only by the reader thread. */
     private long position;
 
-    /** @param last the event after which nothing is asked for */
+    /** @param last the last event that will be requested */
     ReadAhead(Database database, long last) {
         this.handle = database.connect(Database.LIVE);
         this.last = last;

@@ -24,9 +24,9 @@ final class Replay {
         Ddl.run(tx, projections.stream().flatMap(each -> each.ddl().stream()).toList());
     }
 
-    /** Where events come from. */
+    /** A source of events. */
     interface Pages {
-        /** Those after an event, in their order; some beyond the limit do no harm, none means that there are no more. */
+        /** Returns the next events in order. It may exceed the limit; an empty list means that there are no more. */
         List<StoredEvent> after(Handle tx, long eventId, int limit);
     }
 
@@ -44,12 +44,12 @@ final class Replay {
         while (done < last) {
             List<StoredEvent> page = pages.after(tx, done, (int) Math.min(PAGE, last - done));
             if (page.isEmpty()) {
-                // Ids jump once per recovery epoch (cluster.md B4).
+                // Each recovery leaves a gap in the ids.
                 return last;
             }
             for (StoredEvent event : page) {
                 if (event.eventId() > last) {
-                    // Behind a jump the next one may be far.
+                    // After a gap, the next event may be far beyond the last one requested.
                     return event.eventId() - 1;
                 }
                 apply(tx, event);
@@ -63,7 +63,7 @@ final class Replay {
     void apply(Handle tx, StoredEvent event) {
         if (!schemas.knows(event.type(), event.version())) {
             throw new ApplyHaltedException("unknown event " + event.type() + "@" + event.version() + " with id "
-                    + event.eventId() + ": a newer program wrote it");
+                    + event.eventId() + ": it was written by a newer version");
         }
         StoredEvent lifted = schemas.lift(event);
         for (Projection projection : projections) {

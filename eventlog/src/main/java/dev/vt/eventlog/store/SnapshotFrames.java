@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * The frames of a snapshot on its way: kind, length, CRC-32C, bytes. Whether what came is also true, the hash chain and a replay
- * tell at the end.
+ * The wire format of a snapshot: frames of kind, length, CRC-32C and bytes. The checksum detects only damage in
+ * transit; the hash chain and a replay verify the content at the end.
  */
 final class SnapshotFrames {
     static final byte HEADER = 'H';
@@ -22,7 +22,7 @@ final class SnapshotFrames {
 
     static final byte END = 'E';
 
-    /** About this much before a frame is sent. */
+    /** The approximate number of bytes per frame. */
     static final int CHUNK = 1024 * 1024;
 
     /** One row may be a side record of a few MiB in hexadecimal. */
@@ -60,14 +60,14 @@ final class SnapshotFrames {
 
     private SnapshotFrames() {}
 
-    /** @throws IOException also if the stream ends early or a byte is not what was sent */
+    /** @throws IOException also if the stream ends early or the checksum is wrong */
     static Frame read(InputStream in) throws IOException {
         DataInputStream data = new DataInputStream(in);
         byte kind = data.readByte();
         int length = data.readInt();
         int expected = data.readInt();
         if (length < 0 || length > MAX) {
-            throw new IOException("a frame of " + length + " bytes is no part of a snapshot");
+            throw new IOException("a frame of " + length + " bytes is not valid in a snapshot");
         }
         byte[] bytes = in.readNBytes(length);
         if (bytes.length < length) {

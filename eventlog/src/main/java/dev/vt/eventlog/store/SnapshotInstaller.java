@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes another server's snapshot in (V9, S20). Events are set aside chunk by chunk as they come, so that a transfer which broke
- * off goes on where it was; everything else, and the verification of it all, is one transaction. Used by the thread that applies.
+ * Installs another server's snapshot. Events are staged chunk by chunk, so that an interrupted transfer can resume. All
+ * other data is installed and verified in one transaction. Used by the apply thread.
  */
 public final class SnapshotInstaller {
     private static final Logger log = LoggerFactory.getLogger(SnapshotInstaller.class);
@@ -50,7 +50,7 @@ public final class SnapshotInstaller {
         this.verifier = new Verifier(database, schemas, projections);
     }
 
-    /** What to ask for, counting what an earlier transfer left. */
+    /** Returns the request for a snapshot, taking into account the events that an earlier transfer staged. */
     public SnapshotRequest request() {
         try (Handle handle = database.connect(Database.LIVE)) {
             LogHead head = LogHead.read(handle);
@@ -68,7 +68,7 @@ public final class SnapshotInstaller {
         }
     }
 
-    /** Whether what was set aside follows the log without a gap but those of recoveries. */
+    /** Whether the staged events continue the log without gaps, other than those of recoveries. */
     private static boolean isContinued(Handle handle, long head) {
         return handle.createQuery("SELECT count(*) FROM (SELECT event_type, event_id - lag(event_id, 1, ?) OVER"
                                 + " (ORDER BY event_id) AS step FROM log.incoming_events) steps"
@@ -87,16 +87,17 @@ public final class SnapshotInstaller {
     }
 
     /**
-     * Reads a snapshot to its end and makes it this server's state.
+     * Reads a whole snapshot and replaces this server's state with it.
      *
-     * @return the entry it stands for; empty if the sender has applied none, and nothing was changed
-     * @throws IOException if the transfer broke off or a frame is damaged: ask again
-     * @throws EventStoreException if what came contradicts itself or the log it belongs to; nothing of it stays
+     * @return the Raft position of the snapshot; empty if the sender has applied no entry, in which case nothing
+     *     changed
+     * @throws IOException if the transfer was interrupted or a frame is damaged; the caller should retry
+     * @throws EventStoreException if the snapshot is inconsistent with itself or its log; all of it is discarded
      */
     public Optional<LogPosition> install(InputStream in) throws IOException {
         JsonNode header = Json.parse(expect(in, SnapshotFrames.HEADER).text());
         if (header.path("format").asInt() != 1) {
-            throw new EventStoreException("a snapshot of format " + header.path("format") + " is not known here");
+            throw new EventStoreException("a snapshot of format " + header.path("format") + " is not supported");
         }
         try (Handle handle = database.connect(Database.LIVE)) {
             SnapshotFrames.Frame next = setEventsAside(handle, in);
@@ -105,7 +106,7 @@ public final class SnapshotInstaller {
                 position = handle.inTransaction(
                         tx -> swap(tx, in, next, header.path("core_views").asBoolean()));
             } catch (EventStoreException e) {
-                // What was set aside may be what is wrong.
+                // The staged events may be the cause.
                 handle.execute("TRUNCATE log.incoming_events");
                 throw e;
             }
@@ -126,7 +127,7 @@ public final class SnapshotInstaller {
         }
         Verification verification = verifier.verifyWithin(tx);
         if (!verification.ok()) {
-            throw new EventStoreException("the snapshot is not what its log says: "
+            throw new EventStoreException("the snapshot does not match its log: "
                     + verification.differences().getFirst());
         }
         return installed;
@@ -186,9 +187,9 @@ public final class SnapshotInstaller {
                     String[] words = frame.text().split(" ", 2);
                     table = words[0];
                     columns = words.length == 2 ? words[1] : "";
-                    // Both become SQL: only tables that are awaited, only plain names.
+                    // Both are inserted into SQL, so accept only expected tables and plain column names.
                     if (!wanted.remove(table) || !columns.matches("[a-z0-9_]+(,[a-z0-9_]+)*")) {
-                        throw new EventStoreException("the snapshot has a table that nobody asked for");
+                        throw new EventStoreException("the snapshot has an unexpected table");
                     }
                 }
                 case SnapshotFrames.ROWS -> rows(tx, table, columns, frame.bytes());
@@ -199,13 +200,13 @@ public final class SnapshotInstaller {
 
     private static void rows(Handle tx, @Nullable String table, String columns, byte[] rows) throws IOException {
         if (table == null) {
-            throw new IOException("rows of no table");
+            throw new IOException("the snapshot has rows before any table");
         }
         if (!table.equals("log.log_head")) {
             copyIn(tx, table, columns, rows);
             return;
         }
-        // The row is there always and its lock is held: it is changed, not replaced.
+        // The head row always exists and we hold its lock, so update it instead of replacing it.
         tx.execute("CREATE TEMPORARY TABLE incoming_head (LIKE log.log_head) ON COMMIT DROP");
         copyIn(tx, "pg_temp.incoming_head", columns, rows);
         List<String> names = List.of(columns.split(","));

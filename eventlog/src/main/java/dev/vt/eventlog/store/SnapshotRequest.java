@@ -7,11 +7,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a server that lags behind already has (V9).
+ * A request for a snapshot, which describes the state that the lagging server already has.
  *
- * @param lastEventId it needs the events after this one
- * @param chainHash of that event, so that two histories cannot be joined
- * @param coreViews the code version of each of its core projections; their rows are sent if the sender has the same code
+ * @param lastEventId the server needs the events after this one
+ * @param chainHash the hash of that event, which prevents joining two different histories
+ * @param coreViews the code version of each of its core projections; their rows are sent if the sender has the same
+ *     versions
  */
 public record SnapshotRequest(long lastEventId, String chainHash, SortedMap<String, Integer> coreViews) {
     public SnapshotRequest {
@@ -25,7 +26,7 @@ public record SnapshotRequest(long lastEventId, String chainHash, SortedMap<Stri
         return json;
     }
 
-    /** @throws IllegalArgumentException if it is none */
+    /** @throws IllegalArgumentException if the JSON is not a valid request */
     public static SnapshotRequest fromJson(JsonNode json) {
         SortedMap<String, Integer> views = new TreeMap<>();
         json.path("core_views")

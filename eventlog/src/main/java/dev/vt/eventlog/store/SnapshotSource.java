@@ -18,8 +18,8 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyOut;
 
 /**
- * Sends everything the log holds as of one applied entry, from one snapshot of the database: events that the receiver lacks,
- * aggregates, claims, side records, answers, core views, head (V9). Any number of threads may send; appends go on meanwhile.
+ * Sends the state of the log as of one applied entry, from one database snapshot: the events that the receiver lacks,
+ * aggregates, claims, side records, stored results, core views and the head. Thread-safe; appends continue meanwhile.
  */
 public final class SnapshotSource {
     /** Replaced as a whole by a snapshot, in this order. */
@@ -39,8 +39,8 @@ public final class SnapshotSource {
     /**
      * Writes a snapshot and flushes; the stream stays open.
      *
-     * @throws IOException if the receiver is gone
-     * @throws EventStoreException if the receiver's history is not ours: it must start with empty data
+     * @throws IOException if the receiver has disconnected
+     * @throws EventStoreException if the receiver has a different history; it must then start with empty data
      */
     public void write(SnapshotRequest request, OutputStream out) throws IOException {
         try (Handle handle = database.connect(Database.LIVE)) {

@@ -1,12 +1,12 @@
 package dev.vt.eventlog.store;
 
-/** Where a leader can die while it appends; tests kill it at each (state.md §14.4). */
+/** The points during an append at which tests simulate the death of the leader. */
 enum Step {
     GROUP_TAKEN,
     APPLIED,
     COMMITTED;
 
-    /** Told when the apply thread gets there; throws to kill it. */
+    /** Called when the apply thread reaches a step. Throws to simulate a crash. */
     @FunctionalInterface
     interface Probe {
         Probe NONE = step -> {};

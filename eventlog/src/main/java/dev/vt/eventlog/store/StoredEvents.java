@@ -27,9 +27,9 @@ final class StoredEvents implements EventReader {
     @Override
     public Page read(long after, int limit, EventFilter filter) {
         if (limit < 1 || limit > MAX_LIMIT || after < 0) {
-            throw new IllegalArgumentException("limit is 1 to " + MAX_LIMIT + ", a cursor is not negative");
+            throw new IllegalArgumentException("the limit must be 1 to " + MAX_LIMIT + ", and the cursor must not be negative");
         }
-        // The head comes first: an event that commits in between is then beyond scannedTo, not skipped.
+        // Read the head first: an event that commits in between is then beyond scannedTo, not skipped.
         long head = head();
         List<StoredEvent> events = views.withHandle(handle -> page(handle, after, limit, filter));
         long scannedTo = events.size() == limit

@@ -32,7 +32,7 @@ final class StoredSideRecords implements SideRecords {
     @Override
     public List<SideRecord> list(String kind, String afterKey, int limit) {
         if (limit < 1 || limit > 1000) {
-            throw new IllegalArgumentException("limit is 1 to 1000");
+            throw new IllegalArgumentException("the limit must be 1 to 1000");
         }
         return views.withHandle(handle -> handle.createQuery("SELECT kind, key, version, content, expires_at"
                         + " FROM log.side_records WHERE kind = ? AND key > ? ORDER BY key LIMIT ?")

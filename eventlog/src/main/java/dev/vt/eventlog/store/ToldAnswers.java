@@ -12,8 +12,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Answers that were given before their rows could be read. Whoever reads here after such an answer waits until they can: to the
- * callers of this server it is as if the answer had come after the commit. Thread-safe.
+ * Tracks batches that were acknowledged before their database commit. A later read on this server waits for that
+ * commit, so that to callers it appears to precede the acknowledgement. Thread-safe.
  */
 public final class ToldAnswers {
     private static final Duration HURRY_EVERY = Duration.ofMillis(5);
@@ -29,20 +29,20 @@ public final class ToldAnswers {
         this.changes = changes;
     }
 
-    /** @param action has what was told committed soon; called by readers, must not wait */
+    /** @param action requests an early commit of the acknowledged batches; called by readers, and must not block */
     public void onWait(Runnable action) {
         hurry = action;
     }
 
-    /** Somebody waits for what is not committed yet. */
+    /** Requests an early commit, because a reader is waiting. */
     void hurry() {
         hurry.run();
     }
 
     /**
-     * To be called before callers are answered.
+     * Records batches before they are acknowledged.
      *
-     * @param place of the entry in the log, ever larger
+     * @param place the index of their entry in the log; increasing
      */
     public void tell(long place, List<PreparedBatch> batches) {
         lock.lock();
@@ -51,11 +51,11 @@ public final class ToldAnswers {
         } finally {
             lock.unlock();
         }
-        // After that, so that a copy of a row which is made from now on is of the new row.
+        // Notify only now, so that a cache which reloads a row waits for the commit and reads the new row.
         batches.forEach(prepared -> changes.changed(prepared.batch()));
     }
 
-    /** Everything up to this place is committed. */
+    /** Reports that everything up to this index is committed. */
     public void readable(long place) {
         if (place <= readable) {
             return;
@@ -69,13 +69,13 @@ public final class ToldAnswers {
         }
     }
 
-    /** Nothing more will be: whoever reads sees what there is. */
+    /** Reports that nothing more will be committed. Readers no longer wait. */
     public void end() {
         readable(Long.MAX_VALUE);
     }
 
     /**
-     * Returns at once unless an answer was told whose rows are not there.
+     * Waits until all acknowledged batches are committed; usually returns immediately.
      *
      * @throws ProblemException {@code read_wait_timeout}
      */
@@ -87,13 +87,13 @@ public final class ToldAnswers {
         long deadline = System.nanoTime() + Views.READ_WAIT.toNanos();
         boolean reached = false;
         while (!reached && !Thread.currentThread().isInterrupted() && System.nanoTime() - deadline < 0) {
-            // Again if more was answered after the last time.
+            // Repeat the request, in case more batches were acknowledged since the last one.
             hurry.run();
             reached = reached(needed, HURRY_EVERY);
         }
         if (!reached) {
             throw new ProblemException(
-                    Problem.of(ErrorCode.READ_WAIT_TIMEOUT, "This server has not yet written what it has answered.")
+                    Problem.of(ErrorCode.READ_WAIT_TIMEOUT, "This server has not yet committed the writes that it acknowledged.")
                             .withHint("Try again."));
         }
     }

@@ -15,8 +15,9 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 
 /**
- * Replays the log into a scratch schema and compares (S19). All of it happens in one snapshot that is rolled back at the end:
- * appends go on meanwhile, and nothing is left behind. The chain comes first: only a log that is intact is replayed.
+ * Replays the log into a scratch schema and compares the result with the live views. It runs in one transaction that is
+ * rolled back, so appends continue and nothing is left behind. The hash chain is checked first, and only an intact log
+ * is replayed.
  */
 final class Verifier {
     private static final String SCRATCH = "verify_scratch";
@@ -45,7 +46,10 @@ final class Verifier {
         }
     }
 
-    /** As {@link #verify}, of what the caller's transaction has written so far; leaves that and nothing else. */
+    /**
+     * Like {@link #verify}, but within the caller's transaction, including its uncommitted writes. Leaves no changes of
+     * its own.
+     */
     Verification verifyWithin(Handle tx) {
         tx.execute("SET LOCAL search_path TO " + SCRATCH);
         Verification result = compare(tx);
@@ -58,8 +62,7 @@ final class Verifier {
         List<String> differences = new ArrayList<>();
         ChainCheck.run(tx, head, differences);
         if (!differences.isEmpty()) {
-            // A log that was tampered with need not even be readable as events; what it means is of no interest any
-            // more.
+            // Do not replay a log that was tampered with; its events may not even parse.
             return new Verification(head.eventId(), head.chainHash(), new TreeMap<>(), false, differences);
         }
         tx.execute("CREATE SCHEMA " + SCRATCH);
@@ -71,7 +74,8 @@ final class Verifier {
                     .bind(0, projection.name())
                     .mapTo(Long.class)
                     .one();
-            // One that lags has read core rows of another moment; the caller waits for it first.
+            // A lagging view has read core rows of another time and cannot be compared. The caller should wait for it
+            // first.
             if (reached == head.eventId()) {
                 Replay.createTables(tx, List.of(projection));
                 new Replay(schemas, List.of(projection)).run(tx, 0, reached);
@@ -84,7 +88,7 @@ final class Verifier {
                 String live = ViewDigest.of(tx, Database.LIVE, table);
                 digests.put(table.name(), live);
                 if (!live.equals(ViewDigest.of(tx, SCRATCH, table))) {
-                    differences.add("view " + table.name() + " of " + projection.name() + " is not what the log says: "
+                    differences.add("view " + table.name() + " of " + projection.name() + " does not match the log: "
                             + rows(tx, Database.LIVE, SCRATCH, table) + " only live, "
                             + rows(tx, SCRATCH, Database.LIVE, table) + " only replayed");
                 }

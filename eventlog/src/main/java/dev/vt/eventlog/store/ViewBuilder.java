@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the tables of projections and fills them from the log: beside the ones that serve, then swapped in one transaction
- * (S18). Core projections read each other's rows as of the same event, so they are always rebuilt together.
+ * Creates the tables of projections and fills them from the log. It builds them in a shadow schema and swaps them in
+ * with one transaction. Core projections read each other's rows as of the same event, so they are always rebuilt
+ * together.
  */
 final class ViewBuilder {
     private static final Logger log = LoggerFactory.getLogger(ViewBuilder.class);
@@ -44,7 +45,7 @@ final class ViewBuilder {
         this.projections = projections;
     }
 
-    /** On start: whatever was made by other code, or by a projection that is gone, is dropped and made anew. */
+    /** At start-up, rebuilds the views whose code version has changed and drops those of removed projections. */
     void bringUpToDate(Handle handle) {
         Map<String, Checkpoint> core = checkpoints(handle, "core");
         Map<String, Checkpoint> derived = checkpoints(handle, "derived");
@@ -121,7 +122,7 @@ final class ViewBuilder {
         }
     }
 
-    /** One transaction that replaces tables; gives way to readers that take long, and tries again. */
+    /** Replaces tables in one transaction. If slow readers hold the lock, it times out and retries. */
     private static void swap(Handle handle, HandleConsumer<RuntimeException> replacement) {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -139,14 +140,14 @@ final class ViewBuilder {
                 if (!readersHeldOn || attempt == SWAP_ATTEMPTS) {
                     throw e;
                 }
-                log.info("views are being read, swap is tried again attempt={}", attempt);
+                log.info("views are being read, retrying the swap attempt={}", attempt);
             }
         }
     }
 
     /**
-     * Replays without a lock while that gets closer to the head. What is left, and all of it if appends are faster than replay,
-     * is done by the swap, which holds them up.
+     * Replays without a lock for as long as that gains on the head. The swap replays the rest while it blocks appends,
+     * which matters if appends are faster than replay.
      */
     private long catchUp(Handle handle, Replay replay) {
         long done = 0;
@@ -165,7 +166,7 @@ final class ViewBuilder {
                     to = ViewWrites.naming(
                             handle,
                             () -> handle.inTransaction(tx -> {
-                                // The swap's commit is synced, and all that was written before it.
+                                // The swap's synchronous commit also flushes everything written before it.
                                 tx.execute("SET LOCAL synchronous_commit = off");
                                 return replay.run(tx, start, end, pages);
                             }));
@@ -186,7 +187,7 @@ final class ViewBuilder {
     }
 
     private static void freshSchema(Handle handle, String schema) {
-        // What a rebuild that was killed left behind.
+        // Remove the remains of an interrupted rebuild.
         handle.execute("DROP SCHEMA IF EXISTS " + schema + " CASCADE");
         handle.execute("CREATE SCHEMA " + schema);
     }

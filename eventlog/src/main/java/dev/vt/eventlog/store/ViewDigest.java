@@ -11,7 +11,7 @@ import java.util.Iterator;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.result.ResultIterator;
 
-/** SHA-256 over the rows of a table in key order, each in RFC 8785 form with a newline (S19). */
+/** Computes the SHA-256 of a table's rows in key order, each in RFC 8785 form followed by a newline. */
 final class ViewDigest {
     private static final int FETCH = 1000;
 

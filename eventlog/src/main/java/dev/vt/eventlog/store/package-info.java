@@ -1,13 +1,13 @@
 /**
- * The event store of one server: opens the database, appends in direct mode, keeps the views, answers readers.
+ * The event store of one server. It opens the database, appends in direct mode, maintains the views and serves reads.
  *
  * <pre>
- * append ─► bounded queue ─► apply thread (holds the advisory lock) ─► one transaction per group ─► answers, head signal
+ * append ─► bounded queue ─► apply thread (holds the advisory lock) ─► one transaction per group ─► results, head signal
  *                                                                             │
  *     schema "live": views ◄── core, same transaction    derived ◄── one virtual thread each, by checkpoint
  * </pre>
  *
- * Rebuild (S18) and verify (S19) replay into other schemas; the connection's search path decides which one a projection meets.
+ * Rebuild and verify replay into other schemas; the connection's search path selects the one that a projection uses.
  *
  * @see <a href="../../../../../../../../docs/adr/0001-one-append-path.md">ADR 1: one append path</a>
  */

@@ -34,8 +34,8 @@ class EmbeddedPostgresTest {
     }
 
     /**
-     * One test for the whole life, because initdb takes seconds: a directory that only root may enter, data that survive the
-     * death of this program, of the server, and an orderly stop.
+     * One test covers the whole lifecycle, because initdb takes seconds: a directory that only root may enter, and data
+     * that survives a crash of this program, a crash of the server, and a clean stop.
      */
     @Test
     void dataSurviveKillsAndTheServerIsAdopted() throws Exception {
@@ -146,7 +146,7 @@ class EmbeddedPostgresTest {
         }
     }
 
-    /** A program that starts a server and dies without a word to it. */
+    /** A program that starts a server and exits without stopping it. */
     static final class StartAndDie {
         static final int DIED = 42;
 

@@ -30,7 +30,7 @@ class ProgramsTest {
     void whatIsMissingIsNamed() {
         assertThatThrownBy(() -> Programs.choose(List.of(FIFTEEN), Optional.of(18), DATA))
                 .isInstanceOf(PostgresException.class)
-                .hasMessageContaining("made by PostgreSQL 18")
+                .hasMessageContaining("created by PostgreSQL 18")
                 .hasMessageContaining("apt-get install postgresql-18");
         assertThatThrownBy(() -> Programs.choose(List.of(OLD), Optional.empty(), DATA))
                 .isInstanceOf(PostgresException.class)

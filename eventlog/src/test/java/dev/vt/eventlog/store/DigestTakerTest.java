@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** S13: what digests may cost. */
+/** Tests the time budget of view digests. */
 class DigestTakerTest {
     private static long stride(Duration interval, Duration cost) {
         return DigestTaker.stride(interval.toNanos(), cost.toNanos());
@@ -20,7 +20,7 @@ class DigestTakerTest {
         assertThat(stride(Duration.ZERO, Duration.ofMillis(1))).isEqualTo(1024);
     }
 
-    /** Whoever takes every fourth and whoever takes every eighth have every eighth in common. */
+    /** A server that uses every fourth boundary and one that uses every eighth have every eighth in common. */
     @Test
     void serversOfDifferentSpeedMeet() {
         Duration interval = Duration.ofSeconds(1);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The transition table of scheduler.md §7, as a pure function.
+ * The state transitions of a deploy, as a pure function.
  *
  * <pre>
  * queued ──► rolling ──► succeeded | failed
@@ -17,7 +17,9 @@ public final class DeployProgress {
     private DeployProgress() {}
 
     /**
-     * @param message why, for people and programs; empty: nothing to add
+     * A change of a deploy's status.
+     *
+     * @param message the reason, for users and programs; may be empty
      * @param detail one sentence with the cause of a failure; otherwise empty
      */
     public record Transition(DeployStatus status, String message, String detail) {
@@ -26,7 +28,10 @@ public final class DeployProgress {
         }
     }
 
-    /** The transitions that are due, in order; none for a terminal state. A deploy whose target holds takes two at once. */
+    /**
+     * Returns the transitions that are due, in order; none for a terminal state. A queued deploy whose target is
+     * already reached takes two.
+     */
     public static List<Transition> due(DeployView deploy, Instant now) {
         List<Transition> due = new ArrayList<>(2);
         if (deploy.status().terminal()) {
@@ -54,7 +59,7 @@ public final class DeployProgress {
         return due;
     }
 
-    /** When {@link #due} may answer differently without any event. */
+    /** Returns when the result of {@link #due} may change without any event. */
     public static Optional<Instant> wakeAt(DeployView deploy) {
         if (deploy.status() != DeployStatus.ROLLING) {
             return Optional.empty();
@@ -84,7 +89,7 @@ public final class DeployProgress {
                 return failed("retry_limit:" + reason, target, "failed too often; the last reason was " + reason);
             }
         }
-        // Progress of any group keeps the deploy going; the timeout is of the whole.
+        // Progress in any group keeps the deploy alive; the timeout applies to the deploy as a whole.
         boolean anyMoving = targets.stream()
                 .anyMatch(target ->
                         !target.reached() && deadline(target, rollingSince).isAfter(now));

@@ -2,7 +2,7 @@ package dev.vt.scheduler.deploy;
 
 import java.util.Locale;
 
-/** States of a deploy (scheduler.md §7). */
+/** The status of a deploy. */
 public enum DeployStatus {
     QUEUED,
     ROLLING,
@@ -17,12 +17,12 @@ public enum DeployStatus {
         };
     }
 
-    /** The word of the event payload. */
+    /** Returns the value used in event payloads. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws IllegalArgumentException for a word that is no status */
+    /** @throws IllegalArgumentException if the value is not a status */
     public static DeployStatus of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }

@@ -16,18 +16,18 @@ public record DeployView(String id, DeployStatus status, Instant statusSince, Li
     }
 
     /**
-     * A group as the deploy sees it.
+     * The state of one group that a deploy targets.
      *
      * @param superseded a newer deploy set this group's release
-     * @param desiredSet the group's desired release is set by this deploy, and a pass has seen it
-     * @param wanted instances
-     * @param matchingReady matching instances that count as ready, completed ones included
+     * @param desiredSet this deploy has set the group's desired release, and a pass has seen it
+     * @param wanted the desired number of instances
+     * @param matchingReady matching instances that count as ready, including completed ones
      * @param oldLeft instances with another hash that are not stopped
-     * @param lastProgress when a matching instance last became ready, or an old one stopped, after the deploy began
-     * @param retryLimit the instance reason, if the group is stalled (K10)
+     * @param lastProgress when a matching instance last became ready, or an old one stopped, after the deploy started
+     * @param retryLimit the instance's failure reason, if the group is stalled
      * @param blocked the reason, if nothing can be placed
-     * @param progressTimeoutSeconds of the effective manifest
-     * @param drainsFirst a surge does not fit; said in the message
+     * @param progressTimeoutSeconds from the effective manifest
+     * @param drainsFirst a surge does not fit; the deploy's message mentions this
      * @param startFailure evidence that the process does not start
      * @param startingUntil until when an instance may still be starting; the progress timeout does not apply before
      */

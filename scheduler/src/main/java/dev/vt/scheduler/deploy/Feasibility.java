@@ -12,13 +12,17 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Pure: whether any node could run a process if it were idle, online and active. Current load and health are deliberately
- * ignored, because they change while a deploy waits.
+ * Checks whether any node could run a process if it were idle, online and active. Pure. Current load and health are
+ * deliberately ignored, because they change while a deploy waits.
  */
 public final class Feasibility {
     private Feasibility() {}
 
-    /** @param architectures of the image; empty: any */
+    /**
+     * The requirements of a process.
+     *
+     * @param architectures those of the image; empty: any
+     */
     public record Demand(String processType, List<String> architectures, List<LabelTerm> require, Resources resources) {
         public Demand {
             architectures = List.copyOf(architectures);
@@ -26,7 +30,11 @@ public final class Feasibility {
         }
     }
 
-    /** @param reason the code of {@link Reasons} that the scheduler would block the process with */
+    /**
+     * The reason why no node can run a process, and how to fix it.
+     *
+     * @param reason the code of {@link Reasons} with which the scheduler would block the process
+     */
     public record Obstacle(String reason, String cause, String fix) {}
 
     /** Empty if a node fits, and also if the cluster has no node yet: the deploy then waits for the first one. */

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Pure: distinguishes a process that cannot start from one that starts slowly.
+ * Distinguishes a process that cannot start from one that starts slowly. Pure.
  *
  * <p>Only the process's own behaviour counts as failure. Faults of a node, such as a failed image pull, are left to the
  * scheduler, which tries other nodes.
  *
- * @param instances of the group's desired specification
+ * @param instances the instances of the group's desired specification
  */
 public record StartCheck(RolloutRules rollout, RestartPolicy restart, List<InstanceStart> instances) {
     /** A process may exit and restart for this long, for example while its database starts. */

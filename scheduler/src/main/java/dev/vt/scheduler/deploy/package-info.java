@@ -1,4 +1,4 @@
-/** What becomes of a deploy (scheduler.md §7): its state follows from its groups, and terminal states are final. */
+/** Decides the status of a deploy from the state of its groups. Terminal states are final. */
 @NullMarked
 package dev.vt.scheduler.deploy;
 

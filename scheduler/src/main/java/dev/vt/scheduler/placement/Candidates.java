@@ -18,15 +18,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filters that do not change during a pass: activity, driver, architecture, capabilities, volumes, labels.
+ * The nodes that pass the filters which are constant during a pass: activity, driver, architecture, capabilities,
+ * volumes and labels.
  *
- * @param nodes ascending positions; empty exactly if {@code blocked} is set
- * @param drivers chosen per position
- * @param overheadBytes per position
+ * @param nodes node indexes in ascending order; empty exactly if {@code blocked} is set
+ * @param drivers the chosen driver for each of them
+ * @param overheadBytes the driver's overhead for each of them
  */
 record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement.@Nullable Blocked blocked) {
 
-    /** Groups that ask for the same get the same answer, so most passes filter all nodes once. */
+    /** Computes candidates and caches them by requirements, so that most passes filter the nodes only once. */
     static final class Source {
         private final Snapshot snapshot;
         private final SchedulerConfig config;
@@ -101,7 +102,7 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
                 }
                 for (String volumeId : spec.volumeIds()) {
                     if (!snapshot.volume(volumeId).map(VolumeView::usable).orElse(false)) {
-                        return blocked(Reasons.VOLUME_NOT_READY, volumeId + " is still being made, or is broken");
+                        return blocked(Reasons.VOLUME_NOT_READY, volumeId + " is still being created, or has failed");
                     }
                     Optional<String> holder = volumeHolder.apply(volumeId);
                     if (holder.isPresent() && !holder.get().equals(leavingId)) {
@@ -123,7 +124,7 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
             boolean silent = home.isEmpty() || home.get().health() == NodeHealth.OFFLINE;
             return silent
                     ? blocked(Reasons.VOLUME_HOME_NODE_OFFLINE, homeNode + " holds the volumes and is offline")
-                    : blocked(Reasons.VOLUME_LOCALITY_NO_NODE, homeNode + " holds the volumes and takes no new work");
+                    : blocked(Reasons.VOLUME_LOCALITY_NO_NODE, homeNode + " holds the volumes and accepts no new instances");
         }
 
         private Candidates accepted(GroupSpec spec, List<Integer> left) {

@@ -83,7 +83,10 @@ final class NodeTable {
         instances[node]++;
     }
 
-    /** Nodes by the value of a label; a node without the label shares the domain of the empty value. */
+    /**
+     * Groups nodes into spread domains by the value of a label. Nodes without the label share the domain of the empty
+     * value.
+     */
     Domains domains(String labelKey) {
         return domains.computeIfAbsent(labelKey, key -> {
             Map<String, Integer> numbers = new HashMap<>();
@@ -102,8 +105,10 @@ final class NodeTable {
     }
 
     /**
-     * @param ofNode domain number per node
-     * @param scratch per domain; whoever fills it clears it again
+     * The spread domains of one label.
+     *
+     * @param ofNode the domain number of each node
+     * @param scratch a counter per domain, which must be cleared after use
      */
     record Domains(int[] ofNode, int[] scratch) {}
 }

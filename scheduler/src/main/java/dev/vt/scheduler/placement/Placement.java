@@ -2,10 +2,12 @@ package dev.vt.scheduler.placement;
 
 import dev.vt.scheduler.view.Resources;
 
-/** Where an instance goes, or why nowhere. */
+/** The node chosen for an instance, or the reason why none fits. */
 public sealed interface Placement {
 
     /**
+     * A successful placement.
+     *
      * @param reserved the instance's resources with the driver's overhead
      * @param overheadBytes part of {@code reserved}
      */
@@ -13,8 +15,10 @@ public sealed interface Placement {
             implements Placement {}
 
     /**
-     * @param reason of {@link dev.vt.scheduler.view.Reasons}
-     * @param detail one sentence for people; may differ between passes for the same reason
+     * A failed placement.
+     *
+     * @param reason a code from {@link dev.vt.scheduler.view.Reasons}
+     * @param detail one sentence for users; may differ between passes for the same reason
      */
     record Blocked(String reason, String detail) implements Placement {}
 }

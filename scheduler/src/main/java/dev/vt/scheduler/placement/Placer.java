@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Picks nodes during one pass and remembers what it gave out. Used by the planning thread only. */
+/** Picks nodes during one pass and tracks the resources that it has reserved. Used by the planning thread only. */
 public final class Placer {
     private static final int NEUTRAL_AFFINITY = 500;
 
@@ -48,7 +48,10 @@ public final class Placer {
         }
     }
 
-    /** A silent node is never assumed stopped: only its report, or its fencing, frees a volume (I2). */
+    /**
+     * Whether the instance may still use its volumes. Only its node's report that it stopped, or fencing the node,
+     * releases them.
+     */
     public boolean holdsVolumes(InstanceView instance) {
         return switch (instance.status()) {
             case STOPPED -> false;
@@ -63,10 +66,10 @@ public final class Placer {
     }
 
     /**
-     * Finds a node for one instance and takes its memory, disk, address and quota.
+     * Finds a node for one instance and reserves its memory, disk, address and quota.
      *
-     * @param staying nodes of the group's instances that will stay; they count for spreading
-     * @param avoid nodes to use only if no other fits (K9)
+     * @param staying the nodes of the group's remaining instances, which count for spreading
+     * @param avoid nodes to use only if no other fits
      */
     public Placement place(GroupView group, GroupSpec spec, List<String> staying, Set<String> avoid) {
         Placement found = find(group, spec, staying, avoid, Freed.NOTHING);
@@ -85,18 +88,18 @@ public final class Placer {
         return found;
     }
 
-    /** Whether one instance would fit once {@code leaving} has left; takes nothing. */
+    /** Checks whether one instance would fit once {@code leaving} has stopped. Reserves nothing. */
     public Placement wouldFitWithout(GroupView group, GroupSpec spec, InstanceView leaving) {
         Freed freed = new Freed(leaving.id(), snapshot.nodeIndex(leaving.nodeId()), leaving.reserved(), 1);
         return find(group, spec, List.of(), Set.of(), freed);
     }
 
-    /** Whether one instance would fit now; takes nothing. */
+    /** Checks whether one instance would fit now. Reserves nothing. */
     public Placement wouldFit(GroupView group, GroupSpec spec) {
         return find(group, spec, List.of(), Set.of(), Freed.NOTHING);
     }
 
-    /** What a leaving instance will give back. */
+    /** The resources that a stopping instance will release. */
     private record Freed(String instanceId, int node, Resources reserved, int instances) {
         private static final Freed NOTHING = new Freed("", -1, Resources.NONE, 0);
     }
@@ -172,7 +175,9 @@ public final class Placer {
         return new Placement.Blocked(Reasons.IPAM_EXHAUSTED, "no candidate has a free overlay address");
     }
 
-    /** Position among the candidates, or -1. Candidates ascend by node id, so the first of equals has the smaller id. */
+    /**
+     * Returns the index of the best candidate, or -1. Candidates are sorted by node id, so ties go to the smaller id.
+     */
     private int best(
             GroupView group, GroupSpec spec, Candidates from, List<String> staying, Set<String> avoid, Freed freed) {
         Weights weights = Weights.of(spec.strategy());
@@ -246,7 +251,10 @@ public final class Placer {
         return nodes;
     }
 
-    /** Fills {@link #affinity}, without the neutral 500, for all nodes; answers whether there is anything to add. */
+    /**
+     * Fills {@link #affinity} for all nodes, excluding the neutral 500. Returns whether the group has any affinity
+     * rules.
+     */
     private boolean fillAffinity(GroupView group, GroupSpec spec) {
         PlacementRules rules = spec.placement();
         if (rules.prefer().isEmpty()

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What is left of each organisation's quota during one pass (scheduler.md §8). Used by the planning thread only. */
+/** Tracks each organization's remaining quota during one pass. Used by the planning thread only. */
 final class QuotaBook {
     static final String INSTANCES = "max_instances";
     static final String MEMORY = "max_total_memory_bytes";

@@ -3,9 +3,9 @@ package dev.vt.scheduler.view;
 import java.time.Instant;
 
 /**
- * A replacement already made (K10): an instance of the group's present hash was given up as failed.
+ * A past replacement of a failed instance that had the group's current hash.
  *
- * @param at when it was given up, log time
- * @param reason of the instance
+ * @param at when it was replaced, in log time
+ * @param reason the instance's failure reason
  */
 public record FailureView(String instanceId, String nodeId, Instant at, String reason) {}

@@ -5,10 +5,10 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * Addresses of a node's block that may be given out now: never used, or past their cooldown (network.md A4–A6).
+ * The addresses of a node's block that can be allocated: those never used, and those past their cooldown.
  *
- * @param block an IPv6 /80 in text; empty: none
- * @param ranges of the last 48 bits, both ends included, in the order to use them
+ * @param block an IPv6 /80 as text; empty: none
+ * @param ranges inclusive ranges of the last 48 bits, in the order to use them
  */
 public record FreeAddresses(String block, List<Range> ranges) {
     public static final FreeAddresses NONE = new FreeAddresses("", List.of());

@@ -4,15 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What every matching instance of a group is (scheduler.md §1).
+ * The desired specification of a group's instances.
  *
  * @param hash the {@code group_spec_hash}
  * @param deployId the deploy that set the desired release
- * @param driver the only driver allowed; null: any the node prefers
- * @param architectures of the release's resolved digests; empty: not known, any
- * @param capabilities that a node must have
- * @param resources of one instance, without the driver's overhead
- * @param volumeIds attached to the process; not empty: replaced in place, one instance
+ * @param driver the required driver; null: any
+ * @param architectures those of the release's resolved digests; empty if unknown, which allows any
+ * @param capabilities the capabilities that a node must have
+ * @param resources those of one instance, without the driver's overhead
+ * @param volumeIds the attached volumes; with any, the group has one instance, which is replaced in place
  * @param stopGraceSeconds between the stop signal and the kill
  */
 public record GroupSpec(

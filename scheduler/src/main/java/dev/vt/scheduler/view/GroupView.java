@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group to plan.
  *
- * @param priority 0–1000 (K6)
- * @param spec null: no desired release, or the environment is deleted
- * @param scale stored by a person; empty: {@code scalingMin} holds
- * @param instances those not finished: live, or still wanted, or not yet reported stopped
- * @param failures of the present hash since hash and wanted number last changed
+ * @param priority 0–1000; higher priorities are placed first
+ * @param spec null if there is no desired release, or the environment is deleted
+ * @param scale the count that a user set; empty: {@code scalingMin} applies
+ * @param instances the unfinished instances: live, still wanted, or not yet reported stopped
+ * @param failures the replacements since the hash or the desired count last changed
  * @param blocked null: not blocked
  */
 public record GroupView(
@@ -30,7 +30,10 @@ public record GroupView(
         failures = List.copyOf(failures);
     }
 
-    /** Replicas wanted: none without a release, else the stored scale, else the manifest's minimum (scheduler.md §1). */
+    /**
+     * Returns the desired number of replicas: 0 without a release, otherwise the stored scale or the manifest's
+     * minimum.
+     */
     public int wanted() {
         if (spec == null || envDeleted) {
             return 0;

@@ -2,7 +2,7 @@ package dev.vt.scheduler.view;
 
 import java.util.Locale;
 
-/** What the node last reported about an instance. */
+/** The status of an instance, as its node last reported it. */
 public enum InstanceStatus {
     /** Nothing reported yet. */
     ALLOCATED,
@@ -12,12 +12,12 @@ public enum InstanceStatus {
     STOPPED,
     FAILED;
 
-    /** The word of the event payload. */
+    /** Returns the value used in event payloads. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @throws IllegalArgumentException for a word that is no status */
+    /** @throws IllegalArgumentException if the value is not a status */
     public static InstanceStatus of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }

@@ -5,17 +5,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance as the log knows it.
+ * An instance as recorded in the log.
  *
- * @param specHash of the group when it was allocated
- * @param reserved what it takes on its node, overhead included, until it is reported stopped
- * @param desiredSince when the desired state was set; for running the allocation
+ * @param specHash the group's hash when it was allocated
+ * @param reserved its resources including overhead, which stay reserved until it is reported stopped
+ * @param desiredSince when the desired state was set; for running, the time of allocation
  * @param desiredReason why it is draining or stopped
- * @param statusReason of the newest report
+ * @param statusReason the reason in the latest report
  * @param allocatedAt log time
- * @param firstReadyAt null: was never ready
- * @param readySince null: is not ready now
- * @param drainGraceSeconds granted when it was told to drain
+ * @param firstReadyAt null if it was never ready
+ * @param readySince null if it is not ready now
+ * @param drainGraceSeconds the grace period set when it was told to drain
  * @param exitedWithError its node reported it stopped with an exit code other than 0
  */
 public record InstanceView(
@@ -38,7 +38,7 @@ public record InstanceView(
         volumeIds = List.copyOf(volumeIds);
     }
 
-    /** Neither reported stopped nor given up: takes part in the group. */
+    /** Whether it is neither reported stopped nor told to stop. */
     public boolean live() {
         return status != InstanceStatus.STOPPED && desired != DesiredState.STOPPED;
     }

@@ -4,7 +4,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition on labels: {@code key=value}, {@code key!=value}, {@code key} or {@code !key} (manifest.md §1).
+ * A condition on labels: {@code key=value}, {@code key!=value}, {@code key} or {@code !key}.
  *
  * @param value null: only presence counts
  * @param negated the condition must not hold; an absent key satisfies {@code key!=value}

@@ -2,17 +2,17 @@ package dev.vt.scheduler.view;
 
 import java.util.Locale;
 
-/** What was detected about a node (scheduler.md §2, cluster.md D2). */
+/** The observed health of a node. */
 public enum NodeHealth {
     ONLINE,
-    /** Silent for 15 s. */
+    /** No heartbeat for 15 s. */
     SUSPECT,
     /** The agent raised an alarm. */
     DEGRADED,
-    /** Silent for 60 s and a second signal agrees. */
+    /** No heartbeat for 60 s, confirmed by a second signal. */
     OFFLINE;
 
-    /** @throws IllegalArgumentException for a word that is no health */
+    /** @throws IllegalArgumentException if the value is not a health */
     public static NodeHealth of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }

@@ -2,9 +2,9 @@ package dev.vt.scheduler.view;
 
 import java.util.Locale;
 
-/** What people decided about a node (scheduler.md §2). */
+/** The administrative state of a node. */
 public enum NodeState {
-    /** Known, not confirmed. */
+    /** Enrolled but not yet activated. */
     ENROLLED,
     ACTIVE,
     /** Existing work is evicted. */
@@ -13,7 +13,7 @@ public enum NodeState {
     /** Final. */
     REVOKED;
 
-    /** @throws IllegalArgumentException for a word that is no state */
+    /** @throws IllegalArgumentException if the value is not a state */
     public static NodeState of(String word) {
         return valueOf(word.toUpperCase(Locale.ROOT));
     }

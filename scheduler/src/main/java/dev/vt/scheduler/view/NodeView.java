@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A node and what is taken of it.
+ * A node and its resource usage.
  *
- * @param flapping changed health too often (cluster.md D4)
- * @param clockSkew its clock is off (cluster.md D7)
- * @param fenced proven to run nothing (cluster.md H3)
- * @param drainForced the drain stops instances with volumes too
+ * @param flapping its health changed too often
+ * @param clockSkew its clock is off
+ * @param fenced it is confirmed to run nothing
+ * @param drainForced the drain also stops instances with volumes
  * @param labels with {@code arch}, {@code region} and {@code zone} where known
- * @param drivers in the node's order of preference; empty: it runs nothing
- * @param physical what the machine has
- * @param used Σ over instances and VMs not yet reported stopped, overhead included
- * @param instances how many of them
- * @param bootFailures of its instances in the last 10 min
+ * @param drivers in the node's order of preference; empty if it cannot run anything
+ * @param physical the machine's total resources
+ * @param used the sum over instances and VMs not yet reported stopped, including overhead
+ * @param instances the number of those instances and VMs
+ * @param bootFailures the boot failures of its instances in the last 10 min
  */
 public record NodeView(
         String id,
@@ -40,12 +40,15 @@ public record NodeView(
         capabilities = List.copyOf(capabilities);
     }
 
-    /** Takes new work (scheduler.md §2). */
+    /** Whether new instances may be placed on it. */
     public boolean acceptsWork() {
         return state == NodeState.ACTIVE && health == NodeHealth.ONLINE && !flapping && !clockSkew;
     }
 
-    /** Its work has to run elsewhere. A silent node counts only outside of a mass suspicion (K5). */
+    /**
+     * Whether its instances must be replaced elsewhere. An offline node does not count while most nodes are
+     * unresponsive.
+     */
     public boolean lost(boolean massSuspicion) {
         return switch (state) {
             case DISABLED, REVOKED -> true;
@@ -55,11 +58,13 @@ public record NodeView(
     }
 
     /**
-     * @param overheadBytes what the driver's self-test published; the larger of this and the configured one counts
-     * @param maxVolumes that an instance can have with it
+     * A driver of a node.
+     *
+     * @param overheadBytes as measured by the driver's self-test; the larger of this and the configured value applies
+     * @param maxVolumes the number of volumes that it supports per instance
      */
     public record DriverView(String name, long overheadBytes, int maxVolumes) {
-        /** One that takes any number of volumes. */
+        /** Creates a driver that supports any number of volumes. */
         public DriverView(String name, long overheadBytes) {
             this(name, overheadBytes, Integer.MAX_VALUE);
         }

@@ -3,9 +3,9 @@ package dev.vt.scheduler.view;
 import java.util.Map;
 
 /**
- * Quotas of an organisation, by dimension (scheduler.md §8). A dimension without limit is unlimited.
+ * The quotas of an organization, by dimension. A dimension without a limit is unlimited.
  *
- * @param usage instances not stopped count, overhead included (K17)
+ * @param usage counts all instances that are not stopped, including overhead
  */
 public record OrgView(String id, Map<String, Long> limits, Map<String, Long> usage) {
     public OrgView {

@@ -3,7 +3,7 @@ package dev.vt.scheduler.view;
 import java.util.List;
 
 /**
- * Where instances of a group may and should run.
+ * The placement constraints and preferences of a group.
  *
  * @param require hard; all must hold
  * @param prefer soft
@@ -22,6 +22,10 @@ public record PlacementRules(
         together = List.copyOf(together);
     }
 
-    /** @param weight 1–100 */
+    /**
+     * A label preference.
+     *
+     * @param weight 1–100
+     */
     public record Preference(LabelTerm term, int weight) {}
 }

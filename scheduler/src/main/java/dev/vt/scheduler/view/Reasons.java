@@ -1,8 +1,8 @@
 package dev.vt.scheduler.view;
 
-/** Reason codes of scheduler.md §3, §5 and §6, and of the gaps that are merely work in progress. */
+/** The reason codes of the scheduler, including those for gaps that are only work in progress. */
 public final class Reasons {
-    // Why nothing can be placed; the filters of §3 in their order.
+    // Why nothing can be placed, in the order of the placement filters.
     public static final String SECRETS_MISSING = "secrets_missing";
     public static final String QUOTA_PREFIX = "org_quota_exceeded:";
     public static final String NO_NODES_ACTIVE = "no_nodes_active";
@@ -29,7 +29,7 @@ public final class Reasons {
     public static final String DRAINING = "draining";
     public static final String DRAIN_FIRST = "drain_first";
 
-    // Why an instance is to go.
+    // Why an instance is stopped.
     public static final String SCALE_DOWN = "scale_down";
     public static final String ROLLOUT_REPLACE = "rollout_replace";
     public static final String NODE_DRAINING = "node_draining";
@@ -37,7 +37,7 @@ public final class Reasons {
     public static final String INSTANCE_FAILED = "instance_failed";
     public static final String ENV_DELETED = "env_deleted";
 
-    // Why an instance failed, where the scheduler is the one to say so.
+    // Why an instance failed, when the scheduler determines the reason.
     public static final String STARTUP_TIMEOUT = "startup_timeout";
     public static final String EXITED = "exited";
 
@@ -45,7 +45,7 @@ public final class Reasons {
 
     private Reasons() {}
 
-    /** Whether giving an instance up first can make room for its successor. */
+    /** Whether stopping an instance first can free enough capacity for its successor. */
     public static boolean curedByRoom(String reason) {
         return reason.equals(NO_CAPACITY_MEMORY) || reason.equals(NO_CAPACITY_DISK) || reason.startsWith(QUOTA_PREFIX);
     }

@@ -1,13 +1,13 @@
 package dev.vt.scheduler.view;
 
 /**
- * The deploy knobs of a process (manifest.md §1).
+ * The rollout settings of a process.
  *
- * @param maxSurge instances above the wanted number while old ones are replaced
+ * @param maxSurge instances allowed above the desired count while old ones are replaced
  * @param maxUnavailable ready instances that may be missing meanwhile
  * @param startupTimeoutSeconds from allocation to the first readiness
- * @param progressTimeoutSeconds without progress the deploy has failed
- * @param minReadySeconds ready that long counts as ready
+ * @param progressTimeoutSeconds the deploy fails after this long without progress
+ * @param minReadySeconds how long an instance must be ready before it counts as ready
  */
 public record RolloutRules(
         int maxSurge, int maxUnavailable, int startupTimeoutSeconds, int progressTimeoutSeconds, int minReadySeconds) {

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The numbers of scheduler.md.
+ * The settings of the scheduler.
  *
- * @param reservedMemoryBytes of a node for the system, before {@code reservedMemoryPercent}
- * @param reservedMemoryPercent of physical memory for the system
- * @param cpuOvercommitPercent CPU requests a node may hold, of its cores
- * @param driverOrder which driver a node uses when the group names none
- * @param driverOverheadBytes memory an instance takes beside its cap, at least
- * @param edgeDrainDelay between leaving the backend set and the stop signal
- * @param failureWindow in which replacements are counted
- * @param maxReplacements in the window, then the group is stalled
- * @param stalledRetry between attempts of a stalled group
- * @param firstBackoff between the first two replacements; doubles
+ * @param reservedMemoryBytes memory of a node reserved for the system, in addition to {@code reservedMemoryPercent}
+ * @param reservedMemoryPercent the share of physical memory reserved for the system
+ * @param cpuOvercommitPercent the CPU requests that a node may hold, relative to its cores
+ * @param driverOrder the order of preference when the group names no driver
+ * @param driverOverheadBytes the minimum memory that an instance needs in addition to its limit
+ * @param edgeDrainDelay the time between leaving the backend set and the stop signal
+ * @param failureWindow the window in which replacements are counted
+ * @param maxReplacements the number per window after which the group is stalled
+ * @param stalledRetry the time between attempts of a stalled group
+ * @param firstBackoff the delay between the first two replacements; it then doubles
  * @param maxBackoff the longest delay between replacements
- * @param maxEvictionsPerGroup at once, of a draining node
- * @param maxEvictionsPerNode at once
+ * @param maxEvictionsPerGroup concurrent evictions from draining nodes, per group
+ * @param maxEvictionsPerNode concurrent evictions per node
  */
 public record SchedulerConfig(
         long reservedMemoryBytes,
@@ -57,7 +57,7 @@ public record SchedulerConfig(
         driverOverheadBytes = Map.copyOf(driverOverheadBytes);
     }
 
-    /** What instances may take of a machine (scheduler.md §2); never negative. */
+    /** Returns the resources of a machine that are available to instances; never negative. */
     public Resources allocatable(Resources physical) {
         long memory = physical.memoryBytes()
                 - reservedMemoryBytes

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything one pass reads, at one event id. A pass plans every group of the snapshot. A partial snapshot holds whole
- * environments and <em>all</em> nodes, whose usage counts also what is not in the snapshot.
+ * The input of one pass, at one event id. A pass plans every group of the snapshot. A partial snapshot holds whole
+ * environments and <em>all</em> nodes, whose usage includes instances outside the snapshot.
  *
- * <p>Immutable. The order of what is handed in does not matter (K7).
+ * <p>Immutable. The order of the input lists does not matter.
  */
 public final class Snapshot {
     private final List<NodeView> nodes;
@@ -34,7 +34,7 @@ public final class Snapshot {
         for (int i = 0; i < this.nodes.size(); i++) {
             if (nodeIndex.put(this.nodes.get(i).id(), i) != null) {
                 throw new IllegalArgumentException(
-                        "node twice: " + this.nodes.get(i).id());
+                        "duplicate node: " + this.nodes.get(i).id());
             }
         }
         this.orgs = HashMap.newHashMap(orgs.size());
@@ -43,7 +43,10 @@ public final class Snapshot {
         volumes.forEach(volume -> this.volumes.put(volume.id(), volume));
     }
 
-    /** @param massSuspicion more than half of the nodes fell silent at once: nothing is replaced for silence (K5) */
+    /**
+     * @param massSuspicion more than half of the nodes became unresponsive together, so no instance is replaced for
+     *     that reason alone
+     */
     public static Snapshot of(
             List<NodeView> nodes,
             List<GroupView> groups,
@@ -87,7 +90,7 @@ public final class Snapshot {
         return Optional.empty();
     }
 
-    /** Position in {@link #nodes()}, or -1: such a node was deleted. */
+    /** Returns the index in {@link #nodes()}, or -1 if the node was deleted. */
     public int nodeIndex(String nodeId) {
         return nodeIndex.getOrDefault(nodeId, -1);
     }

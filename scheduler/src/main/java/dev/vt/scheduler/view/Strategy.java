@@ -1,6 +1,6 @@
 package dev.vt.scheduler.view;
 
-/** How nodes are preferred (scheduler.md §3). */
+/** The strategy by which nodes are scored. */
 public enum Strategy {
     SPREAD,
     BINPACK,

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A volume that a group of the snapshot needs.
  *
- * @param usable its node has it, and it is not broken
- * @param moving to another node: no instance runs with it
- * @param heldBy an instance outside of the snapshot that may still use it; null: none
+ * @param usable it exists on its node and has not failed
+ * @param moving it is moving to another node, so no instance may use it
+ * @param heldBy an instance outside the snapshot that may still use it; null: none
  */
 public record VolumeView(
         String id,

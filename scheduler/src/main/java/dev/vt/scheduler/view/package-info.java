@@ -1,8 +1,8 @@
 /**
- * What the planner sees: plain values that the control plane reads from its core views, at one event id.
+ * The input of the planner: plain values that the control plane reads from its core views, at one event id.
  *
- * <p>Nothing here knows where the values come from, and no list has a meaningful order: {@link
- * dev.vt.scheduler.view.Snapshot} sorts what it is given (K7).
+ * <p>These types do not depend on their source, and no list has a meaningful order:
+ * {@link dev.vt.scheduler.view.Snapshot} sorts its input.
  */
 @NullMarked
 package dev.vt.scheduler.view;

@@ -14,8 +14,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Mutates seeds and hands them to a target, as long as {@code vt.fuzz.seconds} says or as often as {@code vt.fuzz.inputs}, else a
- * fixed number of times with the same inputs each time.
+ * A mutation fuzzer. It runs for {@code vt.fuzz.seconds} or for {@code vt.fuzz.inputs} inputs; by default it runs a
+ * fixed, reproducible set of inputs.
  */
 public final class Fuzzing {
     private static final int ROUNDS = 100_000;
@@ -35,10 +35,9 @@ public final class Fuzzing {
     }
 
     /**
-     * @param corpus directory of hex files in {@code src/test/resources/fuzz} of the module under test
-     * @param target is given an input and random numbers of its own; throws if something is wrong with what was done to the
-     *     input
-     * @return how many inputs were tried
+     * @param corpus a directory of hex files in {@code src/test/resources/fuzz} of the module under test
+     * @param target receives an input and its own random source, and throws if the input was mishandled
+     * @return the number of inputs tried
      */
     public static long run(String corpus, BiConsumer<byte[], SplittableRandom> target) {
         long seconds = Long.getLong("vt.fuzz.seconds", 0);
@@ -87,7 +86,7 @@ public final class Fuzzing {
         }
     }
 
-    /** Mutants of mutants reach deeper; seeds are never replaced. */
+    /** Keeps some mutants to mutate them further. Seeds are never replaced. */
     private byte[] next() {
         byte[] input = corpus.get(random.nextInt(corpus.size()));
         for (int i = random.nextInt(4); i >= 0; i--) {
@@ -128,7 +127,7 @@ public final class Fuzzing {
         return out.length > LONGEST ? Arrays.copyOf(out, LONGEST) : out;
     }
 
-    /** The beginning of one and the end of another. */
+    /** Joins the start of one input to the end of another. */
     private byte[] splice(byte[] first, int at, byte[] second) {
         int from = second.length == 0 ? 0 : random.nextInt(second.length);
         byte[] out = Arrays.copyOf(first, at + second.length - from);

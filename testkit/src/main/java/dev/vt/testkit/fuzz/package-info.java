@@ -1,4 +1,7 @@
-/** Parsers of outside bytes against mutated seeds: a fixed number in tests, longer by {@code ./dev fuzz}. */
+/**
+ * Fuzzes parsers of untrusted input with mutated seeds: a fixed number of inputs in tests, and more with {@code ./dev
+ * fuzz}.
+ */
 @NullMarked
 package dev.vt.testkit.fuzz;
 

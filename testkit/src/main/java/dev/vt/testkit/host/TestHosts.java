@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hosts as network namespaces, each with one interface {@code eth0} on a common bridge, which is a namespace too: nothing of it
- * touches the machine's own network. Host {@code n} (from 1) is {@code fd99::n}. Needs root, {@code ip} and {@code nft}. Close
- * removes everything, and fails if a process is left in a host.
+ * Simulates hosts with network namespaces. Each has one interface {@code eth0} on a shared bridge in another namespace,
+ * so the machine's own network is not touched. Host {@code n} (from 1) is {@code fd99::n}. Needs root, {@code ip} and
+ * {@code nft}. Closing removes everything, and fails if a process is left in a host.
  */
 public final class TestHosts implements AutoCloseable {
     private static final String SWITCH = "sw";
@@ -43,11 +43,11 @@ public final class TestHosts implements AutoCloseable {
     }
 
     /**
-     * Gives a host a guest, as an agent wires an instance (network.md W2): a namespace of its own with one address, reached by a
-     * /128 route.
+     * Adds a guest to a host in the way that an agent connects an instance: its own namespace with one address, reached
+     * by a /128 route.
      *
-     * @param name of the guest, and of its device in the host; at most 10 characters
-     * @param group of the device (ip-link(8))
+     * @param name the name of the guest and of its device in the host; at most 10 characters
+     * @param group the device group (ip-link(8))
      */
     public void addGuest(int n, String name, String address, int group) {
         ip("netns", "add", name(name));
@@ -62,7 +62,7 @@ public final class TestHosts implements AutoCloseable {
         in(name, "ip", "-6", "route", "add", "default", "via", "fe80::1", "dev", "eth0");
     }
 
-    /** What to execute from outside, so that this runs in the guest. */
+    /** Returns the command line that runs {@code argv} in the guest. */
     public List<String> guestCommand(String name, String... argv) {
         List<String> out = new ArrayList<>(List.of("ip", "netns", "exec", name(name)));
         out.addAll(List.of(argv));
@@ -74,34 +74,34 @@ public final class TestHosts implements AutoCloseable {
         return name("h" + n);
     }
 
-    /** On the underlay. */
+    /** Returns the host's underlay address. */
     public String address(int n) {
         return "fd99::" + Integer.toHexString(n);
     }
 
     /**
-     * Runs a command in a host to its end, at most 30 s.
+     * Runs a command in a host and waits for it, for at most 30 s.
      *
-     * @return what it printed
+     * @return its output
      * @throws IllegalStateException if it failed
      */
     public String run(int n, String... argv) {
         return in("h" + n, argv);
     }
 
-    /** What to execute from outside, so that this runs in the host. */
+    /** Returns the command line that runs {@code argv} in the host. */
     public List<String> command(int n, String... argv) {
         List<String> out = new ArrayList<>(List.of("ip", "netns", "exec", host(n)));
         out.addAll(List.of(argv));
         return out;
     }
 
-    /** Nothing passes between these two until {@link #heal}. */
+    /** Drops all packets between two hosts until {@link #heal}. */
     public void cut(int a, int b) {
         rule(a, b, "drop");
     }
 
-    /** So many of a hundred packets between these two are lost, until {@link #heal}. */
+    /** Drops a percentage of the packets between two hosts until {@link #heal}. */
     public void lose(int a, int b, int percent) {
         rule(a, b, "numgen random mod 100 < " + percent + " drop");
     }
@@ -117,7 +117,7 @@ public final class TestHosts implements AutoCloseable {
         exec(text.toString(), List.of("ip", "netns", "exec", name(SWITCH), "nft", "-f", "-"));
     }
 
-    /** Everything passes again. */
+    /** Removes all partitions and packet loss. */
     public void heal() {
         exec(
                 "add table bridge cuts\ndelete table bridge cuts\n",

@@ -1,5 +1,5 @@
 /**
- * Several hosts on one machine: network namespaces on a bridge, IPv6 only, with cuts and loss between them.
+ * Simulates several hosts on one machine: IPv6-only network namespaces on a bridge, with partitions and packet loss.
  */
 @NullMarked
 package dev.vt.testkit.host;

@@ -38,7 +38,7 @@ import org.jdbi.v3.core.Handle;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What holds of the log in every mode. */
+/** The contract tests that the event log must pass in every mode. */
 public abstract class EventLogContract {
     @RegisterExtension
     protected final TestLog log;
@@ -53,14 +53,13 @@ public abstract class EventLogContract {
         return batch;
     }
 
-    /** S1, state.md §14.1. */
     @Test
     void eventsAreNeverChangedOrDeleted() throws SQLException {
         log.append(batch(Shop.created("prj_1", "a")));
         for (String statement :
                 List.of("UPDATE log.events SET payload = '{}'", "DELETE FROM log.events", "TRUNCATE log.events")) {
             assertThatThrownBy(() -> execute("SET ROLE vt_app", statement))
-                    .as("the server's role lacks the right: %s", statement)
+                    .as("the server's role lacks the permission: %s", statement)
                     .hasMessageContaining("permission denied");
             assertThatThrownBy(() -> execute(statement))
                     .as("even the owner meets the trigger: %s", statement)
@@ -68,7 +67,6 @@ public abstract class EventLogContract {
         }
     }
 
-    /** S8, state.md §14.2. */
     @Test
     void parallelAppendsAreDenseAndATailMissesNothing() throws Exception {
         int clients = 12;
@@ -135,7 +133,7 @@ public abstract class EventLogContract {
         assertThat(EventJson.read(Json.parse(Json.bytes(json)))).isEqualTo(second);
     }
 
-    /** S5: nothing of a rejected batch is there; S7: and it is rejected again, even when it would pass by now. */
+    /** A repeated batch gets its first result, even if its preconditions would now hold. */
     @Test
     void aRejectedBatchChangesNothingAndStaysRejected() {
         Batch rejected = batch(Shop.created("prj_2", "b"))
@@ -160,7 +158,6 @@ public abstract class EventLogContract {
         assertThat(log.append(batch())).isEqualTo(new AppendResult.Applied(1, 1));
     }
 
-    /** S7, S10. */
     @Test
     void expiryAndKeptAnswersFollowLogTimeOnly() {
         Instant start = log.clock().instant();
@@ -180,7 +177,7 @@ public abstract class EventLogContract {
         assertThat(log.submit(again)).isEqualTo(new AppendResult.Applied(1, 1));
         log.clock().advance(Duration.ofHours(25));
         log.append(batch());
-        // The answer is forgotten, so the batch counts as a new one: callers keep S7's 24 h.
+        // The stored result has expired, so the batch counts as new. Callers must retry within 24 h.
         assertThat(log.submit(again)).isEqualTo(new AppendResult.Applied(2, 2));
     }
 
@@ -200,7 +197,6 @@ public abstract class EventLogContract {
                 .isEqualTo(1);
     }
 
-    /** S16. */
     @Test
     void aReadWaitsForItsEventAndSaysWhenItDoesNotCome() throws Exception {
         Views views = log.store().views();

@@ -25,7 +25,7 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** state.md §14.3, §14.6, §14.15: each precondition passes, fails, and lets one of two racers win. */
+/** The contract tests of preconditions: each one passes, fails, and lets exactly one of two racing batches win. */
 public abstract class PreconditionsContract {
     @RegisterExtension
     protected final TestLog log;
@@ -109,7 +109,7 @@ public abstract class PreconditionsContract {
                 .require(new Precondition.Claim("project_name", "a", two)));
         assertThat(taken.index()).isEqualTo(2);
         assertThat(taken.facts()).containsEntry("owner_id", "prj_1").containsEntry("key", "a");
-        // What a rejected batch claimed before it failed is not claimed.
+        // The claims that a rejected batch made before it failed are discarded.
         log.append(batch().require(new Precondition.Claim("project_name", "b", one)));
         // Not the owner: nothing happens.
         log.append(batch().require(new Precondition.Release("project_name", "a", two)));
@@ -185,7 +185,7 @@ public abstract class PreconditionsContract {
                                 .require(new Precondition.Quota(Shop.ORG, Map.of("instances", 2L))))
                         .kind())
                 .isEqualTo("quota");
-        // What shrinks is never refused, whatever the limit.
+        // A decrease is never refused, whatever the limit.
         log.append(batch(Shop.quota("instances", 0)));
         log.append(batch().require(new Precondition.Quota(Shop.ORG, Map.of("instances", -1L))));
         assertThat(log.rejected(batch().require(new Precondition.Capacity("node_unknown", 1)))

@@ -54,7 +54,8 @@ public final class Scenario {
             List<Precondition> morePreconditions = new ArrayList<>();
             List<NewEvent> moreEvents = new ArrayList<>();
             part(morePreconditions, moreEvents, sides);
-            // Preconditions speak of the state before the batch, so one batch creates or deletes a thing once.
+            // Preconditions refer to the state before the batch, so a batch may create or delete an aggregate only
+            // once.
             if (moreEvents.stream()
                     .noneMatch(more ->
                             events.stream().anyMatch(event -> event.aggregate().equals(more.aggregate())))) {
@@ -110,7 +111,7 @@ public final class Scenario {
                 String node = "node_" + random.nextInt(2);
                 long bytes = random.nextInt(500);
                 AggregateKey instance = new AggregateKey("instance", "inst_" + instances++);
-                // A batch that is sent again after its answer has expired is a new one.
+                // A batch that is repeated after its stored result has expired counts as new.
                 preconditions.add(new Precondition.Seq(instance, 0));
                 preconditions.add(new Precondition.Capacity(node, bytes));
                 preconditions.add(new Precondition.Quota(Shop.ORG, Map.of("instances", 1L)));

@@ -67,7 +67,7 @@ public final class Shop {
             List.of(table("node_reservations", "node_id"), table("instances", "id")),
             Shop::capacity);
 
-    /** Reads the rows of {@link #CAPACITY}, which must be those of this very event. */
+    /** Reads the rows of {@link #CAPACITY}, which must already reflect the same event. */
     public static final Projection QUOTAS = view(
             "quotas",
             1,
@@ -251,7 +251,7 @@ public final class Shop {
         }
     }
 
-    /** A projection out of its parts, so that tests can change one. */
+    /** Builds a projection from its parts, so that tests can vary one. */
     public static Projection view(
             String name,
             int codeVersion,

@@ -1,6 +1,6 @@
 /**
- * What every mode of the event log must do, as abstract tests: a module that has a mode extends them with a
- * {@link dev.vt.testkit.LogSetup}. {@code Shop} is the small platform that they run.
+ * The contract of the event log, as abstract tests. A module that implements a mode extends them with a
+ * {@link dev.vt.testkit.LogSetup}. {@code Shop} is the small domain model that they use.
  */
 @NullMarked
 package dev.vt.testkit.log;

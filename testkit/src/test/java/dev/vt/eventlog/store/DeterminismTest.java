@@ -9,7 +9,7 @@ import java.time.Clock;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** S11: what apply is made of reads no clock, no chance, no environment. */
+/** Checks that the apply code reads no clock, random source or environment. */
 class DeterminismTest {
     @Test
     void applyReadsTheBatchAndTheDatabaseOnly() throws Exception {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** S18: what a replay reads is what everybody else reads. */
+/** Tests that a replay reads the same events as other readers. */
 class EventCopyTest {
     private static final int EVENTS = 1250;
 
@@ -79,7 +79,7 @@ class EventCopyTest {
         assertThat(EventCopy.page(handle, EVENTS, 5)).isEmpty();
     }
 
-    /** A transaction that is run again reads again what it has read before. */
+    /** A retried transaction reads the same pages again. */
     @Test
     void pagesAreReadAheadFromWhereverOneAsks() {
         try (ReadAhead pages = new ReadAhead(database, EVENTS)) {

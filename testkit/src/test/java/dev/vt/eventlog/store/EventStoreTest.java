@@ -67,7 +67,7 @@ class EventStoreTest extends EventLogContract {
         return tx.createQuery("SELECT count(*) FROM projects").mapTo(Long.class).one();
     }
 
-    /** A plan made while a table was empty would scan it, and scan it still when it is large. */
+    /** A plan that was prepared while a table was empty would keep scanning it when it is large. */
     @Test
     void applyReadsByKeyHoweverSmallTheTablesWere() {
         int appends = 12;
@@ -77,10 +77,10 @@ class EventStoreTest extends EventLogContract {
                     .mapToObj(number -> Shop.created("prj_" + number, "a" + number))
                     .toArray(NewEvent[]::new)));
         }
-        // A session that ends hands in its statistics.
+        // A session flushes its statistics when it ends.
         log.reopen();
         for (String table : List.of("batch_answers", "aggregates")) {
-            // What scans is the first sweep.
+            // The only scan is that of the first sweep.
             long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
             Scans scans = scans(table);
             while (scans.whole() + scans.byKey() < appends && System.nanoTime() < deadline) {
@@ -104,7 +104,6 @@ class EventStoreTest extends EventLogContract {
                         .one());
     }
 
-    /** S12, state.md §14.9. */
     @Test
     void anUnknownEventInTheLogHaltsWhoeverMustReplayIt() {
         log.append(batch(Shop.created("prj_1", "a")));
@@ -119,7 +118,7 @@ class EventStoreTest extends EventLogContract {
         log.reopen();
     }
 
-    /** S12: nothing is skipped, and nothing after it is applied. */
+    /** The failing event is not skipped, and nothing after it is applied. */
     @Test
     void aProjectionThatThrowsHaltsApplyAndLeavesNothingBehind() {
         Projection fragile =
@@ -141,7 +140,7 @@ class EventStoreTest extends EventLogContract {
         log.append(batch(Shop.created("prj_3", "c")));
     }
 
-    /** S3, state.md §14.10: what was bound to a statement is not in the error that reports it. */
+    /** The error for a failed statement does not contain its bound values. */
     @Test
     void errorsDoNotQuoteWhatWasBound() {
         Projection failing = Shop.view(
@@ -178,7 +177,7 @@ class EventStoreTest extends EventLogContract {
         log.reopen();
     }
 
-    /** S24, state.md §14.8: projections see the newest version only, live and in replay. */
+    /** Projections see only the latest version, both live and in a replay. */
     @Test
     void oldVersionsAreLiftedForProjections() {
         log.append(batch(Shop.created("prj_1", "old")));
@@ -257,7 +256,6 @@ class EventStoreTest extends EventLogContract {
         log.reopen();
     }
 
-    /** S18, state.md §14.13. */
     @Test
     void everyViewIsRebuiltUnderWrites() throws Exception {
         log.append(batch(Shop.enrolled("node_1", 1_000_000_000L), Shop.quota("instances", 1000)));
@@ -279,7 +277,7 @@ class EventStoreTest extends EventLogContract {
             }
             Future<Void> reader = threads.submit(() -> {
                 while (!stop.get()) {
-                    // Both tables are filled by each batch: whoever sees one half of a swap would see them differ.
+                    // Each batch writes to both tables, so a reader that saw half of a swap would see them differ.
                     log.store().views().read(tx -> {
                         long projects = projectCount(tx);
                         long instances = tx.createQuery("SELECT count(*) FROM instances")
@@ -306,7 +304,7 @@ class EventStoreTest extends EventLogContract {
         }
     }
 
-    /** S19: the harness would notice. */
+    /** Shows that the verification in the fixture detects differences. */
     @Test
     void verifyFindsAChangedRowAndAChangedEvent() throws SQLException {
         log.append(batch(Shop.created("prj_1", "a"), Shop.renamed("prj_1", "b")));

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** state.md §14.4: a leader dies at any step; the batch is appended again by its id; there is one effect. */
+/** Kills the leader at each step of an append. Retrying the batch with the same id applies it exactly once. */
 class LeaderKilledTest {
     private TestDatabase database = TestDatabase.create();
 
@@ -60,7 +60,7 @@ class LeaderKilledTest {
                 List.of());
     }
 
-    /** The thread and its connection go at once, as they do with the process. */
+    /** The thread and its connection end together, as they do when the process dies. */
     @ParameterizedTest
     @EnumSource(Step.class)
     void theNextLeaderAnswersForADeadOne(Step step) {
@@ -75,7 +75,7 @@ class LeaderKilledTest {
         }
     }
 
-    /** The database ends the session: the same server connects again and goes on. */
+    /** The database ends the session, and the same server reconnects and continues. */
     @ParameterizedTest
     @EnumSource(Step.class)
     void aLeaderThatLosesItsConnectionGoesOn(Step step) {
@@ -96,7 +96,7 @@ class LeaderKilledTest {
         }
     }
 
-    /** Many callers, a leader that dies again and again, two servers in turn: what was acknowledged is there, once. */
+    /** With many callers and two servers that die in turn, every acknowledged batch is applied exactly once. */
     @Test
     void nothingAcknowledgedIsLostOrDoubledByRepeatedKills() throws Exception {
         int batches = 60;
@@ -143,7 +143,7 @@ class LeaderKilledTest {
         }
     }
 
-    /** A server that is started again when it died. */
+    /** A server that is restarted when it dies. */
     private final class Server {
         private final Step.Probe probe;
         private EventStore store;
@@ -165,7 +165,7 @@ class LeaderKilledTest {
         }
     }
 
-    /** S8: the second server follows and takes over when the first is gone. */
+    /** The second server follows, and takes over when the first stops. */
     @Test
     void oneServerLeadsAndTheOtherFollowsThenTakesOver() throws InterruptedException {
         EventStore first = open(Step.Probe.NONE);

@@ -44,7 +44,7 @@ class LogPropertyTest {
 
     private record Outcome(List<AppendResult> answers, SortedMap<String, String> digests) {}
 
-    /** S8, S11, state.md §14.5: how batches share transactions is not to be seen in any byte, which is what Raft mode needs. */
+    /** Grouping batches into transactions does not change the result, which Raft mode relies on. */
     @Property(tries = 4, shrinking = ShrinkingMode.OFF)
     void theSameBatchesGiveTheSameBytesHoweverTheyAreGrouped(@ForAll long seed) {
         List<Batch> batches = Scenario.of(seed, BATCHES);
@@ -86,7 +86,7 @@ class LogPropertyTest {
         return digests;
     }
 
-    /** state.md §14.7: random scenarios from many callers at once, then replay equals fold, and ids stay dense. */
+    /** After random scenarios from concurrent callers, a replay equals the live views and the ids have no gaps. */
     @Property(tries = 4, shrinking = ShrinkingMode.OFF)
     void viewsAreTheFoldOfTheLogAndIdsStayDense(@ForAll long seed) throws Exception {
         try (TestDatabase database = TestDatabase.create();

@@ -36,7 +36,7 @@ class MigrationsTest {
         }
     }
 
-    /** As an earlier or a later program leaves them. */
+    /** The schema comment is one that another version would leave. */
     @Test
     void whatOtherFilesMadeIsLookedAtAgain() throws SQLException {
         try (TestDatabase database = TestDatabase.create();

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** {@code verify} names the first wrong row, whichever byte of whichever row somebody has changed (state.md §1, S19). */
+/** Tests that {@code verify} names the first corrupted row, whichever byte of it was changed. */
 class TamperTest {
     private static final List<String> TEXTS = List.of(
             "aggregate_type",
@@ -93,7 +93,7 @@ class TamperTest {
             sql.execute("DELETE FROM log.events WHERE event_id >= 3");
             assertThat(log.store().verify().differences())
                     .first()
-                    .isEqualTo("the log ends at event 1, its head says 4");
+                    .isEqualTo("the log ends at event 1, but its head is at 4");
         }
     }
 

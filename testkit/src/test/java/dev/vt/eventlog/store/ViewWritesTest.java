@@ -59,7 +59,7 @@ class ViewWritesTest {
             ViewWrites.of(handle).add(sql, arguments);
         }
 
-        /** Past Jdbi, so that nothing is sent on its account. */
+        /** Bypasses Jdbi, so that the query does not flush the buffer. */
         private long sent(String table) {
             try (Statement statement = handle.getConnection().createStatement();
                     ResultSet rows = statement.executeQuery("SELECT count(*) FROM " + table)) {
@@ -151,7 +151,10 @@ class ViewWritesTest {
                             assertThatThrownBy(() -> ViewWrites.of(read)).isInstanceOf(IllegalStateException.class));
         }
 
-        /** The same random writes one by one and together: inserts that collide, updates, deletes, reads of the other table. */
+        /**
+         * Random writes give the same rows buffered and unbuffered: conflicting inserts, updates, deletes, and reads of
+         * the other table.
+         */
         @Test
         void theRowsAreThoseOfTheSameWritesOneByOne() {
             for (int seed = 0; seed < 20; seed++) {
@@ -162,7 +165,10 @@ class ViewWritesTest {
             }
         }
 
-        /** Rows travel as columns if each value means the same in an array: kinds, nulls, times finer than the database's. */
+        /**
+         * Rows are sent as columns only if that preserves every value: mixed types, nulls, and times more precise than
+         * the database's.
+         */
         @Test
         void rowsOfEveryKindOfValueAreThoseOfTheSameWritesOneByOne() {
             handle.execute("CREATE TABLE kinds (id int PRIMARY KEY, t text, l bigint, b boolean, at timestamptz,"
@@ -262,7 +268,7 @@ class ViewWritesTest {
         @RegisterExtension
         final TestLog log = TestLog.of(ProjectionSet.core(Shop.PROJECTS), Shop.SCHEMAS);
 
-        /** Refuses {@code poison}, but only the database knows. */
+        /** Fails on {@code poison}, but only in the database. */
         private final Projection strict = Shop.view(
                 "strict",
                 1,
@@ -282,7 +288,6 @@ class ViewWritesTest {
             return batch;
         }
 
-        /** S12 */
         @Test
         void aWriteThatFailsHaltsApplyWithProjectionAndEvent() {
             log.reopen(ProjectionSet.core(strict, Shop.PROJECTS), Shop.SCHEMAS);

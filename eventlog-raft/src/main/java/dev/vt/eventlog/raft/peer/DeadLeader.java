@@ -17,17 +17,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands for election at once when the leader's process has ended, instead of after the time that a silent leader is given (V12): its
- * connections are closed, and its host refuses new ones. An election without need would do no harm but a pause; Raft's rules of
- * who may win are the same. Thread-safe.
+ * Starts an election as soon as the leader's process has exited, without waiting for the election timeout. It detects
+ * this when the leader's connections close and its host refuses new ones. An unnecessary election only causes a pause,
+ * because Raft's voting rules still apply. Thread-safe.
  */
 final class DeadLeader {
     private static final Logger log = LoggerFactory.getLogger(DeadLeader.class);
-    /** A process that ends closes one thing after the other. */
+    /** The number of probes. An exiting process closes its sockets one at a time, so the first may still connect. */
     private static final int LOOKS = 10;
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
-    /** One voter after the other, lest they stand against each other. */
+    /** The delay between voters, which avoids split votes. */
     private static final Duration HEAD_START = Duration.ofMillis(150);
 
     /** Other servers by their ids. */
@@ -44,7 +44,7 @@ final class DeadLeader {
         this.peers = peers;
     }
 
-    /** @param append the last one of a connection that ended */
+    /** @param append the last append request on a connection that has closed */
     void suspect(ByteString append) {
         try {
             RaftRpcRequestProto header =
@@ -56,7 +56,7 @@ final class DeadLeader {
                 stand(division, leader, header);
             }
         } catch (IOException e) {
-            log.debug("nobody stands for election before its time", e);
+            log.debug("cannot start an early election", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -91,8 +91,8 @@ final class DeadLeader {
         }
         Thread.sleep(HEAD_START.multipliedBy(place));
         if (follows(division, leader)) {
-            log.info("the leader's process has ended, standing for election leader={}", leader);
-            // As if the leader had asked for it when it gave its leadership away.
+            log.info("the leader's process has exited, starting an election leader={}", leader);
+            // Use the request that a leader sends when it transfers leadership.
             server.startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                     .setServerRequest(header)
                     .setLeaderLastEntry(

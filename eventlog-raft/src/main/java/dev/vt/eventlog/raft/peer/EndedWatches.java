@@ -9,13 +9,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a server from being lost in the moment in which it gets its vote. Ratis 3.3.0 changes an observer into a voter with the server's
- * lock held, and waits there for the end of the thread that watches the leader ({@code FollowerState}). If that thread has just woken, it waits
- * for the lock: then the server answers nobody any more, votes included, until it is started again. On an idle machine the two meet in microseconds of
- * each second, on a busy one often (ADR 94).
+ * Works around a deadlock in Ratis 3.3.0. When Ratis promotes an observer to a voter, it holds the server's lock while
+ * it waits for the thread that watches the leader ({@code FollowerState}) to exit. If that thread has just woken up, it
+ * is waiting for the same lock, and the server stops responding, even to votes, until it is restarted. The window is
+ * microseconds per second on an idle machine, but is hit often on a busy one (ADR 94).
  *
- * <p>A thread that was told to end does nothing more once it gets the lock, so whoever waits for it may as well go on: this says so. One
- * virtual thread looks twice a second. Goes when Ratis does not wait there any more.
+ * <p>A thread that was told to stop does nothing after it gets the lock, so this class marks it as stopped, which
+ * releases the waiter. One virtual thread checks twice a second. Remove this class once Ratis no longer waits there.
  */
 final class EndedWatches implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(EndedWatches.class);
@@ -26,7 +26,10 @@ final class EndedWatches implements AutoCloseable {
     private final Field stopped;
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    /** @throws IllegalStateException with a Ratis that has changed: then look whether this is still needed */
+    /**
+     * @throws IllegalStateException if Ratis's internals have changed; check then whether the workaround is still
+     *     needed
+     */
     EndedWatches() {
         try {
             Class<?> watch = Class.forName(WATCH);
@@ -35,7 +38,7 @@ final class EndedWatches implements AutoCloseable {
             isRunning.setAccessible(true);
             stopped.setAccessible(true);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this Ratis watches its leaders in another way", e);
+            throw new IllegalStateException("the FollowerState class of Ratis has changed", e);
         }
     }
 
@@ -66,10 +69,10 @@ final class EndedWatches implements AutoCloseable {
     private void release(Thread watch) {
         try {
             if (!isRunning.getBoolean(watch) && ((CompletableFuture<?>) stopped.get(watch)).complete(null)) {
-                log.info("a thread that ends waits for whoever waits for it, letting go thread={}", watch.getName());
+                log.info("breaking a deadlock in Ratis thread={}", watch.getName());
             }
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException("fields that were made accessible are not", e);
+            throw new IllegalStateException("cannot access the fields of FollowerState", e);
         }
     }
 

@@ -15,10 +15,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Another server, as this one calls it. Connections are kept and each serves one call at a time. Thread-safe. */
+/** A client for another server. Connections are pooled, and each serves one call at a time. Thread-safe. */
 final class Peer implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(Peer.class);
-    /** A host that does not answer is asked anew this often: it is found soon after it is back. */
+    /** Short, so that an unreachable host is retried often and found soon after it returns. */
     private static final Duration CONNECT_WITHIN = Duration.ofSeconds(1);
 
     private final PeerSockets sockets;
@@ -43,9 +43,9 @@ final class Peer implements Closeable {
     }
 
     /**
-     * A connection for one caller alone, who closes it.
+     * Opens a dedicated connection, which the caller must close.
      *
-     * @param plain not connected yet; to close it ends the attempt
+     * @param plain an unconnected socket; closing it aborts the attempt
      */
     PeerConnection connect(Socket plain) throws IOException {
         Socket socket = sockets.connect(plain, host, port, CONNECT_WITHIN, answerWithin);
@@ -61,8 +61,8 @@ final class Peer implements Closeable {
     }
 
     /**
-     * @throws PeerRefusalException if the peer answered that it failed
-     * @throws IOException if there was no answer; whether it did what it was asked for is then unknown
+     * @throws PeerRefusalException if the peer responded with an error
+     * @throws IOException if there was no response; the outcome is then unknown
      */
     ByteString call(PeerCall call, MessageLite request) throws IOException {
         PeerConnection kept = idle.pollFirst();
@@ -72,8 +72,8 @@ final class Peer implements Closeable {
             } catch (PeerRefusalException | SocketTimeoutException e) {
                 throw e;
             } catch (IOException e) {
-                // The peer has closed what was idle, or was restarted: all calls may be made twice.
-                log.debug("a kept connection was of no use any more peer={}", address(), e);
+                // The peer closed the idle connection or restarted. All calls are safe to repeat.
+                log.debug("a pooled connection is broken peer={}", address(), e);
             }
         }
         PeerConnection fresh = connect(new Socket());
@@ -104,11 +104,11 @@ final class Peer implements Closeable {
         try {
             connection.close();
         } catch (IOException e) {
-            log.debug("a connection did not close peer={}", address(), e);
+            log.debug("cannot close a connection peer={}", address(), e);
         }
     }
 
-    /** Whether its host says that nobody listens there: the process has ended, which silence would not prove. */
+    /** Whether the host refuses connections. Unlike a timeout, that proves that the process has exited. */
     boolean isRefusing() {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), (int) CONNECT_WITHIN.toMillis());
@@ -120,7 +120,7 @@ final class Peer implements Closeable {
         }
     }
 
-    /** Ends the calls that are under way. */
+    /** Aborts the calls in flight. */
     @Override
     public void close() {
         closed = true;

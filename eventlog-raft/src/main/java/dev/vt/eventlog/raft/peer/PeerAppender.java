@@ -24,19 +24,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the leader's log to one follower: a thread that sends all entries there are, waits until they are on the follower's disk,
- * and sends what has come meanwhile. That an entry is committed travels with the next one; if there is none, by itself after a
- * moment. Ratis starts and stops it.
+ * Replicates the leader's log to one follower. Its thread sends all available entries, waits until the follower has
+ * them on disk, and repeats. The commit index is sent with the next entry, or separately after a short delay. Ratis
+ * starts and stops it.
  */
 final class PeerAppender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(PeerAppender.class);
-    /** A follower hears of a commit after this at the latest, if it can hear. */
+    /** The maximum delay before a reachable follower is sent a new commit index. */
     private static final long COMMIT_NEWS_MILLIS = 4;
 
     private static final int FAILURES_IN_A_ROW = 20;
     private static final long RETRY_SOON_MILLIS = 50;
     private static final long RETRY_MILLIS = 500;
-    /** A follower that installs a snapshot is asked this often whether it has done. */
+    /** How often to poll a follower that is installing a snapshot. */
     private static final long SNAPSHOT_MILLIS = 50;
 
     private final AtomicLong calls = new AtomicLong();
@@ -61,7 +61,7 @@ final class PeerAppender extends LogAppenderBase {
         return Long::compare;
     }
 
-    /** Called for every entry and every commit: the latter alone wakes nobody, unless it is waited for. */
+    /** Called for every entry and every commit. A commit alone wakes the thread only if it is waiting for one. */
     @Override
     public void notifyLogAppender() {
         Thread running = thread;
@@ -90,8 +90,8 @@ final class PeerAppender extends LogAppenderBase {
     }
 
     /**
-     * A follower whose disk is slow answers late, but it is there: a leader that did not know would step down. Heartbeats of this
-     * thread pass the entries on a connection of their own.
+     * Sends heartbeats on a separate connection while an append is slow. Otherwise the leader would consider a follower
+     * with a slow disk unreachable, and might step down.
      */
     private void keepInTouch() {
         long interval = Math.max(1, getServer().properties().minRpcTimeoutMs() / 4);
@@ -106,13 +106,13 @@ final class PeerAppender extends LogAppenderBase {
                         getLeaderState().onAppendEntriesReply(this, reply);
                     }
                 } catch (IOException | RuntimeException e) {
-                    log.debug("a follower does not answer follower={}", getFollowerId(), e);
+                    log.debug("a follower is not responding follower={}", getFollowerId(), e);
                 }
             }
         }
     }
 
-    /** Then a heartbeat says nothing of where the follower's log should end. */
+    /** While this is true, heartbeats omit the position at which the follower's log should end. */
     @Override
     public boolean hasPendingDataRequests() {
         return appending;
@@ -128,7 +128,7 @@ final class PeerAppender extends LogAppenderBase {
     }
 
     private long untilDue() {
-        // While the follower has entries that are not known to be committed, that will be news.
+        // A follower with entries that it does not know to be committed will need the new commit index.
         boolean news = getFollower().getCommitIndex() < getFollower().getMatchIndex();
         awaitsCommit =
                 news && !isCommitBehind() && getFollower().getLastRpcSendTime().elapsedTimeMs() >= COMMIT_NEWS_MILLIS;
@@ -136,7 +136,7 @@ final class PeerAppender extends LogAppenderBase {
         return (news || isCommitBehind()) && !awaitsCommit ? Math.min(COMMIT_NEWS_MILLIS, heartbeat) : heartbeat;
     }
 
-    /** Returns for how many milliseconds to leave the follower alone. */
+    /** Sends one request, and returns the number of milliseconds to wait before the next. */
     private long step() {
         try {
             TermIndex first = shouldNotifyToInstallSnapshot();
@@ -155,9 +155,9 @@ final class PeerAppender extends LogAppenderBase {
             }
             failures++;
             if (failures == 1) {
-                log.info("a follower does not answer follower={}", getFollowerId(), e);
+                log.info("a follower is not responding follower={}", getFollowerId(), e);
             } else {
-                log.debug("a follower does not answer follower={}", getFollowerId(), e);
+                log.debug("a follower is not responding follower={}", getFollowerId(), e);
             }
             if (!(e instanceof PeerRefusalException)) {
                 disconnect();
@@ -207,12 +207,12 @@ final class PeerAppender extends LogAppenderBase {
                 getFollower().setNextIndex(getNextIndexForInconsistency(first, reply.getNextIndex()));
             }
             case UNRECOGNIZED ->
-                log.warn("a follower answered in a way that is not known follower={}", getFollowerId());
+                log.warn("unrecognized response from a follower follower={}", getFollowerId());
         }
         getLeaderState().onAppendEntriesReply(this, reply);
     }
 
-    /** Tells the follower that it needs a snapshot, which it then gets by itself; true once it has what it needs. */
+    /** Notifies the follower that it needs a snapshot, which it fetches itself. Returns true once it is done. */
     private boolean offerSnapshot(TermIndex firstInLog) throws IOException {
         getFollower().updateLastRpcSendTime(false);
         InstallSnapshotReplyProto reply = InstallSnapshotReplyProto.parseFrom(
@@ -245,7 +245,7 @@ final class PeerAppender extends LogAppenderBase {
             Socket fresh = new Socket();
             socket = fresh;
             if (!isRunning()) {
-                // It was stopped before the socket could be seen.
+                // It was stopped before the socket was published.
                 fresh.close();
             }
             open = ((PeerRpc) getServerRpc()).peer(getFollowerId()).connect(fresh);
@@ -265,12 +265,12 @@ final class PeerAppender extends LogAppenderBase {
             try {
                 open.close();
             } catch (IOException e) {
-                log.debug("a connection did not close", e);
+                log.debug("cannot close a connection", e);
             }
         }
     }
 
-    /** Ratis waits for the end of the thread, which must not wait for a follower then. */
+    /** Also closes the socket: Ratis waits for the thread to exit, so it must not stay blocked on a follower. */
     @Override
     public CompletableFuture<LifeCycle.State> stopAsync() {
         CompletableFuture<LifeCycle.State> stopped = super.stopAsync();

@@ -11,7 +11,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** What one server may ask of another. */
+/** The types of calls between servers. */
 enum PeerCall {
     APPEND(1) {
         @Override
@@ -52,25 +52,25 @@ enum PeerCall {
         this.code = (byte) code;
     }
 
-    /** @throws IOException if no server of this version asks for that */
+    /** @throws IOException if the code is unknown to this version */
     static PeerCall of(byte code) throws IOException {
         for (PeerCall call : values()) {
             if (call.code == code) {
                 return call;
             }
         }
-        throw new IOException("a call of kind " + code);
+        throw new IOException("unknown call type " + code);
     }
 
-    /** As it is on the wire, for ever. */
+    /** Returns the wire code, which must never change. */
     byte code() {
         return code;
     }
 
     /**
-     * Has this server answer it.
+     * Executes the call on this server.
      *
-     * @throws IOException if the request is damaged, or refused
+     * @throws IOException if the request is malformed or refused
      */
     abstract CompletableFuture<? extends MessageLite> on(RaftServer server, ByteString request) throws IOException;
 }

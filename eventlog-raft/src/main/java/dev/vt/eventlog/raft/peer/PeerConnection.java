@@ -13,19 +13,26 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** Frames on one socket, on either side. One thread reads; any may write a frame, and any may close. */
+/**
+ * Reads and writes frames on one socket, on the client or server side. One thread reads; any thread may write a frame
+ * or close it.
+ */
 final class PeerConnection implements Closeable {
     /** "vtr" and the version of the protocol. */
     static final int PROTOCOL = 0x76747201;
 
-    /** Above the largest message that a leader makes; see {@code RaftSettings}. */
+    /** Larger than any message that a leader sends; see {@code RaftSettings}. */
     static final int MAX_FRAME = 32 * 1024 * 1024;
 
     private static final byte DONE = 0;
     private static final byte FAILED = 1;
     private static final int HEADER = 5;
 
-    /** @param kind what the byte after the length says */
+    /**
+     * One frame.
+     *
+     * @param kind the byte after the length
+     */
     record Frame(byte kind, ByteString message) {}
 
     private final Socket socket;
@@ -40,12 +47,12 @@ final class PeerConnection implements Closeable {
         this.out = socket.getOutputStream();
     }
 
-    /** The caller's side of the first four bytes. */
+    /** Sends the four-byte protocol identifier, as the client. */
     void greet() throws IOException {
         out.write(ByteBuffer.allocate(4).putInt(PROTOCOL).array());
     }
 
-    /** The other side of {@link #greet}. */
+    /** Reads and checks the protocol identifier, as the server. */
     void expectGreeting() throws IOException {
         int greeting = in.readInt();
         if (greeting != PROTOCOL) {
@@ -54,10 +61,10 @@ final class PeerConnection implements Closeable {
     }
 
     /**
-     * Asks and waits for the answer.
+     * Sends a request and waits for the response.
      *
-     * @throws PeerRefusalException if the peer answered that it failed; the connection stays good
-     * @throws IOException if there was no answer; the connection is then of no use any more
+     * @throws PeerRefusalException if the peer responded with an error; the connection stays usable
+     * @throws IOException if there was no response; the connection is then unusable
      */
     ByteString call(PeerCall call, MessageLite request) throws IOException {
         write(call.code(), request);
@@ -106,15 +113,15 @@ final class PeerConnection implements Closeable {
             throw new IOException("a frame of " + size + " bytes");
         }
         byte kind = in.readByte();
-        // Not allocated at once: what is announced may never come.
+        // Do not allocate the announced size up front; the bytes may never arrive.
         byte[] message = in.readNBytes(size);
         if (message.length < size) {
-            throw new IOException("the peer ended within a frame");
+            throw new IOException("the connection was closed within a frame");
         }
         return new Frame(kind, UnsafeByteOperations.unsafeWrap(message));
     }
 
-    /** Whoever reads or writes is told by an exception. */
+    /** Closes the socket. Blocked reads and writes throw. */
     @Override
     public void close() throws IOException {
         socket.close();

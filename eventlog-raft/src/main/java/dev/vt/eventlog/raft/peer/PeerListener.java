@@ -18,24 +18,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers other servers: a platform thread per connection, for a virtual one would change threads once more for each call. An
- * append is answered by the thread that has brought it to disk; the one that reads does not wait for it.
+ * Serves calls from other servers. Each connection has a platform thread, because a virtual thread would add a thread
+ * switch to each call. The response to an append is written by the thread that synced it; the reading thread does not
+ * wait.
  */
 final class PeerListener implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(PeerListener.class);
     private static final int MAX_CONNECTIONS = 256;
     private static final Duration GREETING_WITHIN = Duration.ofSeconds(5);
-    /** A leader is never silent for so long; other connections are made anew when they are needed. */
+    /** The idle timeout. A leader is never idle this long, and other clients reconnect when necessary. */
     private static final Duration SILENT_AT_MOST = Duration.ofMinutes(1);
 
-    /** What this server says when it is asked. */
+    /** Handles the calls that this server receives. */
     @FunctionalInterface
     interface Answers {
-        /** @throws IOException if the request is damaged, or refused */
+        /** @throws IOException if the request is malformed or refused */
         CompletableFuture<? extends MessageLite> to(PeerCall call, ByteString request) throws IOException;
     }
 
-    /** Hears of servers that have gone: with the last append they sent on a connection that ended. Called on that one's thread. */
+    /** Receives the last append request of a connection that has closed. Called on that connection's thread. */
     @FunctionalInterface
     interface Ends {
         void after(ByteString append);
@@ -49,7 +50,7 @@ final class PeerListener implements Closeable {
     private final Semaphore room = new Semaphore(MAX_CONNECTIONS);
     private volatile boolean closed;
 
-    /** Binds the address; nothing is answered before {@link #start}. */
+    /** Binds the address. Connections are not accepted before {@link #start}. */
     PeerListener(PeerSockets sockets, InetSocketAddress address, Answers answers, Ends ends) throws IOException {
         this.sockets = sockets;
         this.answers = answers;
@@ -78,7 +79,7 @@ final class PeerListener implements Closeable {
                 }
             } catch (IOException e) {
                 if (!closed) {
-                    log.warn("no connection was accepted", e);
+                    log.warn("cannot accept a connection", e);
                 }
             }
         }
@@ -101,12 +102,12 @@ final class PeerListener implements Closeable {
                 answer(connection, call, frame);
             }
         } catch (SocketTimeoutException e) {
-            log.debug("a peer is silent", e);
+            log.debug("a peer connection timed out", e);
             append = ByteString.EMPTY;
         } catch (EOFException e) {
             log.debug("a peer has closed its connection", e);
         } catch (IOException e) {
-            // Whoever could not connect says why; here it may be anybody who tried the port.
+            // Debug level only: a real peer logs its own failure, and anyone can connect to the port.
             log.debug("a connection ended peer={}", accepted.getRemoteSocketAddress(), e);
         } finally {
             forget(accepted);
@@ -133,8 +134,8 @@ final class PeerListener implements Closeable {
                     connection.refuse(failure.toString());
                 }
             } catch (IOException e) {
-                // Whoever reads from it will see that, too.
-                log.debug("an answer could not be written call={}", call, e);
+                // The reading thread will also see the failure.
+                log.debug("cannot write a response call={}", call, e);
             }
         });
     }
@@ -144,7 +145,7 @@ final class PeerListener implements Closeable {
         try {
             accepted.close();
         } catch (IOException e) {
-            log.debug("a connection did not close", e);
+            log.debug("cannot close a connection", e);
         }
     }
 

@@ -2,7 +2,7 @@ package dev.vt.eventlog.raft.peer;
 
 import java.io.IOException;
 
-/** The peer was reached and did not do what it was asked for. */
+/** Thrown if the peer was reached but responded with an error. */
 final class PeerRefusalException extends IOException {
     private static final long serialVersionUID = 1L;
 

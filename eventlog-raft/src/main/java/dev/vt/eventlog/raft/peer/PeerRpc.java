@@ -34,7 +34,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.TimeDuration;
 
-/** This server's side of the conversation, as Ratis wants it. Thread-safe. */
+/** Implements the Ratis RPC interface on top of {@link Peer} and {@link PeerListener}. Thread-safe. */
 final class PeerRpc implements RaftServerRpc {
     private final RpcType type;
     private final PeerSockets sockets;
@@ -94,7 +94,7 @@ final class PeerRpc implements RaftServerRpc {
     Peer peer(RaftPeerId id) throws IOException {
         Peer peer = peers.get(id);
         if (peer == null) {
-            throw new IOException("no address is known of " + id);
+            throw new IOException("no known address for " + id);
         }
         return peer;
     }

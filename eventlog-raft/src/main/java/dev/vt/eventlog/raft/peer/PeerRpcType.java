@@ -13,7 +13,10 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/** What Ratis is configured with, by the name of this class: it makes one itself, so all else comes as parameters. */
+/**
+ * The RPC type that Ratis is configured with. Ratis instantiates it by class name, so its settings are passed as
+ * parameters.
+ */
 public final class PeerRpcType implements RpcType {
     private static final String ADDRESS = "vt.address";
     private static final String KEYS = "vt.keys";
@@ -27,7 +30,7 @@ public final class PeerRpcType implements RpcType {
         parameters.put(ADDRESS, address, InetSocketAddress.class);
     }
 
-    /** Without this there is no TLS, on either side. */
+    /** Enables TLS for both incoming and outgoing connections. */
     public static void secure(Parameters parameters, X509ExtendedKeyManager keys, X509ExtendedTrustManager trust) {
         parameters.put(KEYS, keys, X509ExtendedKeyManager.class);
         parameters.put(TRUST, trust, X509ExtendedTrustManager.class);

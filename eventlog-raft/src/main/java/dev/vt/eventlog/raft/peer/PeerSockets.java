@@ -18,7 +18,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the sockets of both sides: TLS 1.3 with certificates on both, or plain ones for loopback. Thread-safe. */
+/** Creates client and server sockets: mutual TLS 1.3, or plain sockets for loopback. Thread-safe. */
 final class PeerSockets {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
@@ -41,7 +41,7 @@ final class PeerSockets {
             context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
             return new PeerSockets(new Tls(context, trust));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no TLS 1.3", e);
+            throw new IllegalStateException("TLS 1.3 is not available", e);
         }
     }
 
@@ -63,18 +63,18 @@ final class PeerSockets {
         }
     }
 
-    /** On the accepting side, before anything is read: returns once the other side has shown who it is. */
+    /** Authenticates an accepted connection. Must be called before anything is read. */
     void admit(Socket accepted) throws IOException {
         if (tls == null || !(accepted instanceof SSLSocket secure)) {
             return;
         }
         secure.startHandshake();
-        // Whoever resumes a session is not asked for a certificate again, but may have been removed since.
+        // A resumed session skips certificate validation, but the peer may have been removed since.
         X509Certificate[] chain = Arrays.stream(secure.getSession().getPeerCertificates())
                 .map(X509Certificate.class::cast)
                 .toArray(X509Certificate[]::new);
         try {
-            // Not with the socket: a handshake that is over has no session of its own any more.
+            // Do not pass the socket: it has no handshake session once the handshake is complete.
             tls.trust().checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
         } catch (CertificateException e) {
             throw new SSLPeerUnverifiedException(String.valueOf(e.getMessage()));
@@ -82,8 +82,8 @@ final class PeerSockets {
     }
 
     /**
-     * @param plain not connected yet; whoever closes it ends the attempt, and the connection later
-     * @param readWithin how long the other side may be silent
+     * @param plain an unconnected socket; closing it aborts the attempt, or later the connection
+     * @param readWithin the read timeout
      */
     Socket connect(Socket plain, String host, int port, Duration within, Duration readWithin) throws IOException {
         try {

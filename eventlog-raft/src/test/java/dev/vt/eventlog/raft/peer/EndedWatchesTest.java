@@ -28,7 +28,7 @@ import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What happens when an observer gets its vote in the moment in which it looks for its leader, step by step. */
+/** Reproduces the deadlock step by step: an observer is promoted while it is checking for its leader. */
 class EndedWatchesTest {
     private static final Duration WITHIN = Duration.ofSeconds(60);
 
@@ -44,7 +44,7 @@ class EndedWatchesTest {
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, soon.multiply(2));
         Parameters parameters = new Parameters();
         PeerRpcType.listen(parameters, new InetSocketAddress("127.0.0.1", 0));
-        // Nobody is at the other address, so this server never leads.
+        // No server is at the other address, so this one never becomes the leader.
         return RaftServer.newBuilder()
                 .setServerId(RaftPeerId.valueOf("a"))
                 .setGroup(RaftGroup.valueOf(group, peer("a", 1), peer("b", 2)))

@@ -27,7 +27,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code RaftTls} decides must be asked at each connection, also when TLS would rather not. */
+/** Tests that the trust manager is consulted for every connection, including resumed TLS sessions. */
 class PeerSocketsTest {
     private static final char[] PASSWORD = "changeit".toCharArray();
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -50,7 +50,7 @@ class PeerSocketsTest {
         }
     }
 
-    /** The first byte that the other side sends once it was let in. */
+    /** Returns the first byte that the client sends after it was admitted. */
     private static CompletableFuture<Integer> admitted(PeerSockets sockets, ServerSocket listening) throws Exception {
         CompletableFuture<Integer> first = new CompletableFuture<>();
         Thread accepting = Thread.ofVirtual().start(() -> {
@@ -68,7 +68,7 @@ class PeerSocketsTest {
             // The session can be resumed only after something was read.
             caller.getInputStream().read();
         } catch (IOException refused) {
-            // The accepting side says why.
+            // The accepting side reports the reason.
         }
         accepting.join();
         return first;
@@ -131,7 +131,7 @@ class PeerSocketsTest {
             check();
         }
 
-        /** Towards who was removed we still connect. */
+        /** Outgoing connections to a removed server are still allowed. */
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type) {}
 

@@ -39,7 +39,7 @@ class PeerTest {
         return new Peer(PeerSockets.plain(), "127.0.0.1:" + listener.address().getPort(), LIMIT);
     }
 
-    /** The term comes back as the index. */
+    /** Returns the request's term as the response's index. */
     private static CompletableFuture<MessageLite> echo(PeerCall call, ByteString request) throws IOException {
         long term = AppendEntriesRequestProto.parseFrom(request).getLeaderTerm();
         if (term == 13) {
@@ -88,7 +88,7 @@ class PeerTest {
         }
     }
 
-    /** Whoever gets as far as that has a certificate; still it must not cost memory or a thread for long. */
+    /** Even an authenticated peer must not be able to tie up memory or a thread for long. */
     @Property(tries = 50)
     void foreignBytesEndTheConnection(@ForAll byte[] bytes) throws IOException {
         try (PeerListener listener = listen(PeerTest::echo);
@@ -116,7 +116,7 @@ class PeerTest {
         }
     }
 
-    /** How many bytes came; a reset is an end, too. */
+    /** Returns the number of bytes received. A reset also counts as the end. */
     private static int readToEnd(Socket socket) {
         try {
             return new DataInputStream(socket.getInputStream()).readAllBytes().length;
