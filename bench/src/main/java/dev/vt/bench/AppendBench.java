@@ -36,10 +36,10 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Appends per second and their latency in direct mode, on an embedded PostgreSQL that syncs to disk, and how fast views are
- * rebuilt (state.md §13). Clients are virtual threads that append one batch after the other.
+ * Measures append throughput and latency in direct mode, on a durable embedded PostgreSQL, and the speed of view
+ * rebuilds. Clients are virtual threads that append batches sequentially.
  *
- * <p>Arguments: seconds per round (default 10), directory for the database (default: the temporary one).
+ * <p>Arguments: seconds per round (default 10), directory for the database (default: the temporary directory).
  */
 public final class AppendBench {
     private static final int EVENTS_TO_REBUILD = 100_000;
@@ -215,7 +215,7 @@ public final class AppendBench {
         }
     }
 
-    /** A view as features write them: one statement per event. */
+    /** A typical view, with one statement per event. */
     static final class Instances implements Projection {
         @Override
         public String name() {

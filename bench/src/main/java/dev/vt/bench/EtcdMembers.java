@@ -23,13 +23,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Three members of etcd on loopback, and clients that put values of the size of a batch, each after the other. The clients talk
- * to the leader; etcd answers when a majority has the value in its log on disk.
+ * A three-member etcd cluster on loopback, with clients that sequentially put values of the size of a batch. The
+ * clients call the leader, which responds when a majority has the value in its log on disk.
  */
 final class EtcdMembers implements AutoCloseable {
     private static final int VALUE_BYTES = 640;
 
-    /** Requests are written by hand, so that no generated code is needed for two calls. */
+    /** Requests are encoded manually, which avoids generated code for two calls. */
     private static final MethodDescriptor.Marshaller<byte[]> BYTES = new MethodDescriptor.Marshaller<>() {
         @Override
         public InputStream stream(byte[] value) {
@@ -91,7 +91,7 @@ final class EtcdMembers implements AutoCloseable {
                 .build();
     }
 
-    /** The status of a member names itself in field 1.2 and the leader in field 4. */
+    /** A member's status has its own id in field 1.2 and the leader's in field 4. */
     private void awaitLeader() throws InterruptedException {
         MethodDescriptor<byte[], byte[]> status = method("etcdserverpb.Maintenance/Status");
         for (int attempt = 0; attempt < 300; attempt++) {
@@ -105,7 +105,7 @@ final class EtcdMembers implements AutoCloseable {
                         return;
                     }
                 } catch (StatusRuntimeException e) {
-                    // It does not listen yet.
+                    // It is not listening yet.
                 }
             }
             Thread.sleep(100);

@@ -4,7 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Single fields of a protobuf message without its schema. */
+/** Reads single fields of a protobuf message without its schema. */
 final class ProtoFields {
     private ProtoFields() {}
 

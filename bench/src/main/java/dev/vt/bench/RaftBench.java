@@ -26,13 +26,14 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acknowledged appends per second and their latency: Raft with three voters, a JVM and a PostgreSQL each; three members of etcd;
- * direct mode. All on one disk of one machine, in turn, so that what else the machine does meets all of them. Clients of vt are
- * threads of the leader, as handlers are; clients of etcd are one gRPC connection away. Servers run for long, so programs are
- * measured warm.
+ * Compares append throughput and latency of Raft mode (three voters, each with a JVM and a PostgreSQL), a three-member
+ * etcd, and direct mode. They take turns on the same machine and disk, so that background load affects all alike. The
+ * vt clients are threads of the leader, as handlers are; the etcd clients use one gRPC connection. Servers are
+ * long-running, so all are measured after a warm-up.
  *
- * <p>Arguments: rounds (default 5), seconds per round (default 4), directory (default: the temporary one), numbers of
- * clients (default: 1,16,256). The program etcd is taken from the environment variable ETCD or the path; without it the rest is measured.
+ * <p>Arguments: rounds (default 5), seconds per round (default 4), directory (default: the temporary directory),
+ * numbers of clients (default: 1,16,256). The etcd binary is taken from the environment variable ETCD or the path;
+ * without it, the rest is still measured.
  */
 public final class RaftBench {
     private static final Duration WARM_UP = Duration.ofSeconds(20);
@@ -50,7 +51,7 @@ public final class RaftBench {
         Voter(Path home, int number, List<Integer> ports) throws IOException {
             List<String> command = new ArrayList<>(List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    // As the launcher starts a server.
+                    // The options with which the launcher starts a server.
                     "-XX:+UseSerialGC",
                     "-Xms64m",
                     "-Xmx768m",
@@ -68,7 +69,7 @@ public final class RaftBench {
             in = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8);
         }
 
-        /** The next answer; what the program logs in between is passed over. */
+        /** Returns the next line with one of the prefixes, skipping log output. */
         String expect(String... beginnings) throws IOException {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 for (String beginning : beginnings) {
@@ -77,7 +78,7 @@ public final class RaftBench {
                     }
                 }
             }
-            throw new IOException("a voter ended:\n" + Files.readString(log));
+            throw new IOException("a voter exited:\n" + Files.readString(log));
         }
 
         void say(String line) throws IOException {
@@ -102,7 +103,7 @@ public final class RaftBench {
                 .mapToInt(Integer::parseInt)
                 .toArray();
         Path home = Files.createTempDirectory(parent, "vt-raft-bench-");
-        // PostgreSQL runs as another user than root.
+        // PostgreSQL runs as an unprivileged user.
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxr-xr-x"));
         PrintStream out = System.out;
         out.println("cores " + Runtime.getRuntime().availableProcessors() + ", load before " + AppendBench.load());
@@ -179,7 +180,7 @@ public final class RaftBench {
         }
     }
 
-    /** A JVM that has just started interprets its code: until it is compiled, an append costs it tens of times as much. */
+    /** Until the JIT has compiled the code, an append costs tens of times as much. */
     private static void warmUp(Voter leader, EventStore direct) throws IOException, InterruptedException {
         remote(leader, 256, (double) WARM_UP.toSeconds());
         remote(leader, 1, (double) WARM_UP.toSeconds());
@@ -202,7 +203,7 @@ public final class RaftBench {
         return sum;
     }
 
-    /** Unlike appends per second, it says little of what else the machine does. */
+    /** Returns a process's CPU time, which depends less on background load than throughput does. */
     static long cpuMillis(ProcessHandle process) {
         return process.info().totalCpuDuration().map(Duration::toMillis).orElse(0L);
     }
@@ -216,7 +217,10 @@ public final class RaftBench {
         return sorted[sorted.length / 2];
     }
 
-    /** From {@code kill -9} until another voter has answered an append; then the dead one comes back. */
+    /**
+     * Measures the time from {@code kill -9} until another voter acknowledges an append, then restarts the killed
+     * voter.
+     */
     private static void killLeader(
             List<Voter> voters, Path home, List<Integer> ports, List<AutoCloseable> running, PrintStream out)
             throws IOException, InterruptedException {
@@ -227,7 +231,7 @@ public final class RaftBench {
         long start = System.nanoTime();
         old.process.destroyForcibly().waitFor();
         remote(leader(others), 1, 0.001);
-        out.printf("leader killed: writes went on after %.2f s%n", (System.nanoTime() - start) / 1e9);
+        out.printf("leader killed: writes resumed after %.2f s%n", (System.nanoTime() - start) / 1e9);
         Voter back = new Voter(home, number + 1, ports);
         running.add(back);
         voters.set(number, back);
@@ -254,7 +258,7 @@ public final class RaftBench {
                 clients, 1, appends, appends, Long.parseLong(words[2]), 0, Long.parseLong(words[3]));
     }
 
-    /** The medians of the rounds, and how far the rounds lay apart. */
+    /** Prints the medians of the rounds and their range. */
     private static void print(PrintStream out, String name, int clients, List<AppendBench.Round> rounds) {
         List<AppendBench.Round> sorted = rounds.stream()
                 .sorted(Comparator.comparingDouble(AppendBench.Round::appends))

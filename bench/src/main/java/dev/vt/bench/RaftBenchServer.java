@@ -18,8 +18,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * One voter of {@link RaftBench}, a JVM of its own with a PostgreSQL of its own. Arguments: directory, its number, the ports of
- * all voters. Reads commands from standard input: {@code run CLIENTS SECONDS}, {@code lead?}, {@code cpu?},
+ * One voter of {@link RaftBench}, in its own JVM with its own PostgreSQL. Arguments: directory, its number, the ports
+ * of all voters. Reads commands from standard input: {@code run CLIENTS SECONDS}, {@code lead?}, {@code cpu?},
  * {@code end}.
  */
 final class RaftBenchServer {
@@ -74,7 +74,7 @@ final class RaftBenchServer {
         }
     }
 
-    /** Of this process and its database, whose sessions last as long as it does. */
+    /** Returns the CPU time of this process and its database, whose sessions last for the whole run. */
     private static long cpuMillis(EmbeddedPostgres postgres) {
         return Stream.concat(
                         Stream.of(ProcessHandle.current()),

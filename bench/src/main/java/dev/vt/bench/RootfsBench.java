@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
-/** From layers on the disk to a root file system that a VM can start from (RT28): what a node does after a pull. */
+/** Measures how long a node takes after a pull to turn image layers into a root file system for a VM. */
 public final class RootfsBench {
     private RootfsBench() {}
 

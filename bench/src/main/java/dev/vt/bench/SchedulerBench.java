@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The planner's figures (scheduler.md §10), on one thread. Snapshots are built beforehand, as the reconciler does while it
- * reads; a figure is the time of one {@link Planner#plan} call.
+ * Measures the planner on one thread. Snapshots are built in advance, as the reconciler does while it reads; each
+ * figure is the time of one {@link Planner#plan} call.
  */
 @SuppressWarnings("UnnecessaryLambda")
 public final class SchedulerBench {
@@ -42,9 +42,9 @@ public final class SchedulerBench {
 
     private SchedulerBench() {}
 
-    /** Prints one line per measure: its name, p50 and p99 in milliseconds, and what is to be reached. */
+    /** Prints one line per measurement: its name, p50 and p99 in milliseconds, and the target. */
     public static void main(String[] args) {
-        System.out.printf("%-58s %10s %10s %12s%n", "measure", "p50 ms", "p99 ms", "to reach");
+        System.out.printf("%-58s %10s %10s %12s%n", "measure", "p50 ms", "p99 ms", "target");
         measure("place 100 instances on 100 nodes", 400, "p99 < 20", placeHundred(), 100);
         measure("place 1 of 100 000 instances on 10 000 nodes", 300, "p99 < 5", placeOne(), 1);
         measure("no-op pass over 20 000 groups", 30, "< 500", noOp(), 0);
@@ -80,7 +80,7 @@ public final class SchedulerBench {
         return () -> snapshot(nodes(100, 0, 0), List.of(group(0, 100, List.of())));
     }
 
-    /** The one environment that a trigger names, among nodes whose usage counts all others. */
+    /** A partial snapshot of one environment, with nodes whose usage includes all the others. */
     private static Supplier<Snapshot> placeOne() {
         return () -> snapshot(nodes(10_000, 10, 0), List.of(group(0, 6, instances(0, 5, 10_000))));
     }

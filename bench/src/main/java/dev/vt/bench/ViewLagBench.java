@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * How long after the answer to an append a derived view has its event (state.md §13): at a steady rate, and as fast as 16 clients
- * can append. Direct mode, on an embedded PostgreSQL that syncs to disk.
+ * Measures the delay between the acknowledgement of an append and its arrival in a derived view, at steady rates and at
+ * the maximum rate of 16 clients. Uses direct mode on a durable embedded PostgreSQL.
  *
- * <p>Arguments: seconds per round (default 10), directory for the database (default: the temporary one).
+ * <p>Arguments: seconds per round (default 10), directory for the database (default: the temporary directory).
  */
 public final class ViewLagBench {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -56,7 +56,7 @@ public final class ViewLagBench {
         }
     }
 
-    /** @param rate of all clients together; 0 without a pause */
+    /** @param rate the total rate of all clients; 0 for unlimited */
     private static long[] run(EventStore store, int clients, int rate, Duration length) {
         long end = System.nanoTime() + length.toNanos();
         List<Future<List<Long>>> running = new ArrayList<>();
@@ -89,7 +89,7 @@ public final class ViewLagBench {
             }
             long answered = System.nanoTime();
             if (!store.awaitDerived(last, LIMIT)) {
-                throw new IllegalStateException("the view did not come to event " + last);
+                throw new IllegalStateException("the view did not reach event " + last);
             }
             lags.add(System.nanoTime() - answered);
         }

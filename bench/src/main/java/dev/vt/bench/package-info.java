@@ -1,4 +1,4 @@
-/** Benches behind the numbers of SPECIFICATION.md; each is a main class that prints the machine's load beside its figures. */
+/** The performance benchmarks. Each is a main class that prints the machine's load with its figures. */
 @NullMarked
 package dev.vt.bench;
 

@@ -28,35 +28,35 @@ import org.jspecify.annotations.Nullable;
 /**
  * Buffers view writes whose result is not needed and sends them together, so that a view does not cost a round trip per
  * event. The buffer is flushed before any other statement on the handle, before its commit, and when it holds
- * {@value #MOST} writes, so buffering is not observable. A rollback discards it. One per handle; used by the handle's
+ * {@value #MAX_BUFFERED} writes, so buffering is not observable. A rollback discards it. One per handle; used by the handle's
  * thread.
  *
  * <p><b>Architecture Invariant:</b> the resulting rows do not depend on how writes are grouped. Only writes to
- * different tables that read no other table are reordered ({@link WriteText}).
+ * different tables that read no other table are reordered ({@link WriteStatement}).
  */
 public final class ViewWrites implements StatementBuilder {
     /** The maximum number of buffered writes. */
-    public static final int MOST = 1000;
+    public static final int MAX_BUFFERED = 1000;
 
     /** Up to this many writes are sent in order as one multi-statement, in one round trip. */
-    private static final int FEW = 8;
+    private static final int SMALL_BATCH = 8;
 
     /** The limit of the statement cache, which is well above the number of statements in the program. */
-    private static final int TEXTS = 2000;
+    private static final int MAX_CACHED_STATEMENTS = 2000;
 
     private record Author(String projection, StoredEvent event) {}
 
     private record Write(
-            WriteText text,
+            WriteStatement text,
             @Nullable Author author,
             @Nullable Object[] arguments) {}
 
     private final Handle handle;
     private final StatementBuilder statements;
-    private final Map<String, WriteText> texts = new HashMap<>();
+    private final Map<String, WriteStatement> texts = new HashMap<>();
     private List<Write> waiting = new ArrayList<>();
     private @Nullable Author author;
-    private int most = MOST;
+    private int bufferLimit = MAX_BUFFERED;
     private boolean unclear;
 
     private ViewWrites(Handle handle, StatementBuilder statements) {
@@ -94,10 +94,10 @@ public final class ViewWrites implements StatementBuilder {
 
     /** A write whose named parameters are being bound. */
     public final class Named {
-        private final WriteText text;
+        private final WriteStatement text;
         private final Map<String, @Nullable Object> values = new HashMap<>();
 
-        private Named(WriteText text) {
+        private Named(WriteStatement text) {
             this.text = text;
         }
 
@@ -119,19 +119,19 @@ public final class ViewWrites implements StatementBuilder {
         }
     }
 
-    private WriteText text(String sql) {
-        if (texts.size() >= TEXTS) {
+    private WriteStatement text(String sql) {
+        if (texts.size() >= MAX_CACHED_STATEMENTS) {
             texts.clear();
         }
-        return texts.computeIfAbsent(sql, WriteText::new);
+        return texts.computeIfAbsent(sql, WriteStatement::new);
     }
 
-    private void add(WriteText text, @Nullable Object... arguments) {
+    private void add(WriteStatement text, @Nullable Object... arguments) {
         if (!handle.isInTransaction()) {
             throw new IllegalStateException("views must be written in a transaction");
         }
         waiting.add(new Write(text, author, arguments));
-        if (waiting.size() >= most) {
+        if (waiting.size() >= bufferLimit) {
             send();
         }
     }
@@ -158,7 +158,7 @@ public final class ViewWrites implements StatementBuilder {
      * Runs work that consists of whole transactions. If writes that were sent together fail, it runs the work again
      * without buffering, so that the exception names the projection and event.
      */
-    public static <T> T naming(Handle handle, Supplier<T> work) {
+    public static <T> T withPreciseErrors(Handle handle, Supplier<T> work) {
         ViewWrites writes = of(handle);
         writes.unclear = false;
         try {
@@ -167,7 +167,7 @@ public final class ViewWrites implements StatementBuilder {
             if (!writes.unclear) {
                 throw e;
             }
-            writes.most = 1;
+            writes.bufferLimit = 1;
             try {
                 return work.get();
             } catch (ApplyHaltedException named) {
@@ -176,19 +176,19 @@ public final class ViewWrites implements StatementBuilder {
                 e.addSuppressed(other);
                 throw e;
             } finally {
-                writes.most = MOST;
+                writes.bufferLimit = MAX_BUFFERED;
             }
         }
     }
 
     /** Runs whole transactions without buffering. */
-    public static void each(Handle handle, Runnable work) {
+    public static void unbuffered(Handle handle, Runnable work) {
         ViewWrites writes = of(handle);
-        writes.most = 1;
+        writes.bufferLimit = 1;
         try {
             work.run();
         } finally {
-            writes.most = MOST;
+            writes.bufferLimit = MAX_BUFFERED;
         }
     }
 
@@ -203,7 +203,7 @@ public final class ViewWrites implements StatementBuilder {
         }
         List<Write> writes = waiting;
         waiting = new ArrayList<>();
-        if (writes.size() <= FEW) {
+        if (writes.size() <= SMALL_BATCH) {
             sendAsOne(writes);
             return;
         }
@@ -249,8 +249,8 @@ public final class ViewWrites implements StatementBuilder {
     }
 
     private void sendRun(List<Write> run) {
-        WriteText text = run.getFirst().text();
-        if (run.size() > FEW && text.sizes().size() > 1) {
+        WriteStatement text = run.getFirst().text();
+        if (run.size() > SMALL_BATCH && text.sizes().size() > 1) {
             Optional<WriteColumns> columns =
                     WriteColumns.of(run.stream().map(Write::arguments).toList());
             if (columns.isPresent()) {

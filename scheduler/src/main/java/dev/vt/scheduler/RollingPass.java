@@ -225,7 +225,7 @@ final class RollingPass extends GroupPass {
 
     /** If the surge does not fit, stops one old instance, provided that a new one would fit in its place. */
     private boolean drainFirst(GroupSpec spec) {
-        boolean roomWouldHelp = blocked != null && Reasons.curedByRoom(blocked.reason());
+        boolean roomWouldHelp = blocked != null && Reasons.isCapacityShortage(blocked.reason());
         boolean settled = leaving.isEmpty() && waiting == 0 && placedNodes.isEmpty();
         if (!roomWouldHelp || !settled || ready(keepers) < keepers.size()) {
             return false;
@@ -252,13 +252,14 @@ final class RollingPass extends GroupPass {
             return backoff(replacements.nextAt());
         }
         boolean starting = keepers.size() + placedNodes.size() > ready(keepers);
-        boolean roomComes = blocked != null && Reasons.curedByRoom(blocked.reason()) && oldOutgoing > 0 && starting;
+        boolean roomComes =
+                blocked != null && Reasons.isCapacityShortage(blocked.reason()) && oldOutgoing > 0 && starting;
         if (drainFirst || roomComes) {
             return Missing.progress(
                     Reasons.DRAIN_FIRST, "a surge does not fit, so an old instance stops before its successor starts");
         }
         if (blocked != null) {
-            return !leaving.isEmpty() && Reasons.curedByRoom(blocked.reason())
+            return !leaving.isEmpty() && Reasons.isCapacityShortage(blocked.reason())
                     ? Missing.progress(Reasons.DRAINING, "waiting for free capacity: " + blocked.detail())
                     : Missing.of(blocked);
         }

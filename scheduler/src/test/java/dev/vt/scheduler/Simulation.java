@@ -404,18 +404,24 @@ final class Simulation {
 
     private void checkAllocation(World.Group group, Action.Allocate allocate) {
         World.Node node = Objects.requireNonNull(world.nodes.get(allocate.nodeId()));
-        ensure(node.state == NodeState.ACTIVE && !node.flapping && !node.clockSkew, "I3 active", allocate);
-        ensure(group.placement.require().stream().allMatch(term -> term.holds(node.labels)), "I3 labels", allocate);
-        ensure(!group.secretsMissing, "I3 secrets", allocate);
+        ensure(
+                node.state == NodeState.ACTIVE && !node.flapping && !node.clockSkew,
+                "placed on an active node",
+                allocate);
+        ensure(
+                group.placement.require().stream().allMatch(term -> term.holds(node.labels)),
+                "required labels match",
+                allocate);
+        ensure(!group.secretsMissing, "secrets are present", allocate);
         for (String volume : group.volumes) {
-            ensure(allocate.nodeId().equals(world.volumeHomes.get(volume)), "I3 volume home", allocate);
+            ensure(allocate.nodeId().equals(world.volumeHomes.get(volume)), "placed with its volumes", allocate);
         }
         for (World.Instance other : world.instances.values()) {
             if (other.address.equals(allocate.overlayIpv6())) {
                 ensure(
                         other.stoppedAt != null
                                 && !other.stoppedAt.plus(World.COOLDOWN).isAfter(world.now),
-                        "I4",
+                        "address cooldown",
                         allocate);
             }
         }
@@ -427,7 +433,7 @@ final class Simulation {
                 case "max_total_memory_bytes" -> allocate.reserved().memoryBytes();
                 default -> allocate.reserved().cpuMillis();
             };
-            ensure(Objects.requireNonNull(usage.get(dimension)) + delta <= limit, "I8 " + dimension, allocate);
+            ensure(Objects.requireNonNull(usage.get(dimension)) + delta <= limit, "quota " + dimension, allocate);
         });
     }
 
@@ -451,7 +457,7 @@ final class Simulation {
                                 instance.desired == DesiredState.DRAINING && instance.status != InstanceStatus.STOPPED);
         ensure(
                 ready - 1 >= group.scale - group.rollout.maxUnavailable() || drainFirst,
-                "I5 ready",
+                "minimum ready instances",
                 change + " of ready " + ready);
     }
 
@@ -462,7 +468,7 @@ final class Simulation {
                         && !(instance.desired == DesiredState.DRAINING && instance.status == InstanceStatus.STOPPED))
                 .count();
         int surge = group.volumes.isEmpty() ? group.rollout.maxSurge() : 0;
-        ensure(total <= Math.max(1, group.scale) + surge, "I5 total", group.key + " has " + total);
+        ensure(total <= Math.max(1, group.scale) + surge, "maximum surge", group.key + " has " + total);
     }
 
     private void checkWorld() {
@@ -470,13 +476,13 @@ final class Simulation {
             ensure(
                     world.used(node.id).memoryBytes()
                             <= world.config.allocatable(node.physical).memoryBytes(),
-                    "I1",
+                    "memory within capacity",
                     node.id);
         }
         Map<String, String> holders = new HashMap<>();
         machines.forEach((nodeId, machine) -> machine.vms.forEach((id, vm) -> vm.volumes.forEach(volume -> {
             String other = holders.put(volume, id);
-            ensure(other == null, "I2", volume + " by " + other + " and " + id);
+            ensure(other == null, "one holder per volume", volume + " by " + other + " and " + id);
         })));
     }
 
@@ -493,7 +499,10 @@ final class Simulation {
                     .count();
             int wanted = group.volumes.isEmpty() ? group.scale : Math.min(1, group.scale);
             if (ready != wanted) {
-                ensure(explained.contains(group.key), "I9", group.key + " ready " + ready + " wanted " + wanted);
+                ensure(
+                        explained.contains(group.key),
+                        "every gap is explained",
+                        group.key + " ready " + ready + " wanted " + wanted);
             }
         }
     }
@@ -522,7 +531,7 @@ final class Simulation {
             step();
         }
         Plan plan = world.plan();
-        ensure(plan.actions().isEmpty(), "I11", plan.actions());
+        ensure(plan.actions().isEmpty(), "no actions after convergence", plan.actions());
         for (World.Group group : world.groups.values()) {
             boolean fits = plan.gaps().stream()
                     .noneMatch(gap -> gap.group().equals(group.key)
@@ -530,8 +539,11 @@ final class Simulation {
                                     .contains(gap.reason()));
             if (fits) {
                 int wanted = group.volumes.isEmpty() ? group.scale : Math.min(1, group.scale);
-                ensure(world.running(group).size() == wanted, "I10", group.key + " " + plan.gaps());
-                ensure(plan.gaps().stream().noneMatch(gap -> gap.group().equals(group.key)), "I10", plan.gaps());
+                ensure(world.running(group).size() == wanted, "convergence", group.key + " " + plan.gaps());
+                ensure(
+                        plan.gaps().stream().noneMatch(gap -> gap.group().equals(group.key)),
+                        "convergence",
+                        plan.gaps());
             }
         }
     }

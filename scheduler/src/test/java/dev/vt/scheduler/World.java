@@ -431,7 +431,8 @@ final class World {
             case Action.SetDesiredState change -> {
                 Instance instance = Objects.requireNonNull(instances.get(change.instanceId()));
                 if (instance.desired.compareTo(change.desired()) >= 0) {
-                    throw new AssertionError("I7: " + change + " of an instance that is " + instance.desired);
+                    throw new AssertionError(
+                            "invalid transition: " + change + " of an instance that is " + instance.desired);
                 }
                 instance.desired = change.desired();
                 instance.desiredSince = now;

@@ -70,7 +70,7 @@ public final class TestDatabase implements AutoCloseable {
     /** Started when first used. */
     private static final class Server {
         static final EmbeddedPostgres POSTGRES = start();
-        private static final int ANSWERS_WITHIN_SECONDS = 5;
+        private static final int VALIDATION_TIMEOUT_SECONDS = 5;
 
         private static @Nullable Connection administration;
         /** The names of the template databases, by the views that they contain. */
@@ -114,7 +114,7 @@ public final class TestDatabase implements AutoCloseable {
         static synchronized void execute(String sql) {
             try {
                 Connection connection = administration;
-                if (connection == null || !connection.isValid(ANSWERS_WITHIN_SECONDS)) {
+                if (connection == null || !connection.isValid(VALIDATION_TIMEOUT_SECONDS)) {
                     connection = POSTGRES.address("postgres").dataSource().getConnection();
                     administration = connection;
                 }

@@ -24,9 +24,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * scratch schema, and the test fails if any view or the hash chain differs.
  */
 public final class TestLog implements BeforeEachCallback, AfterEachCallback {
-    private static final Duration DERIVED_WITHIN = Duration.ofSeconds(20);
+    private static final Duration DERIVED_VIEW_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(60);
+    private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(60);
 
     private final LogSetup setup;
     private final ProjectionSet projections;
@@ -87,7 +87,7 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
         long head = store().events().head();
         Verification first = null;
         for (EventStore one : running().stores()) {
-            assertThat(one.events().awaitBeyond(head - 1, DERIVED_WITHIN)).isGreaterThanOrEqualTo(head);
+            assertThat(one.events().awaitBeyond(head - 1, DERIVED_VIEW_TIMEOUT)).isGreaterThanOrEqualTo(head);
             Verification verification = verify(one);
             if (first == null) {
                 first = verification;
@@ -99,13 +99,11 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
 
     private static Verification verify(EventStore current) throws InterruptedException {
         assertThat(current.halted()).isEmpty();
-        assertThat(current.awaitDerived(current.events().head(), DERIVED_WITHIN))
-                .as("derived views follow within %s: %s", DERIVED_WITHIN, current.derivedCheckpoints())
+        assertThat(current.awaitDerived(current.events().head(), DERIVED_VIEW_TIMEOUT))
+                .as("derived views follow within %s: %s", DERIVED_VIEW_TIMEOUT, current.derivedCheckpoints())
                 .isTrue();
         Verification verification = current.verify();
-        assertThat(verification.differences())
-                .as("views match the log")
-                .isEmpty();
+        assertThat(verification.differences()).as("views match the log").isEmpty();
         return verification;
     }
 
@@ -157,7 +155,7 @@ public final class TestLog implements BeforeEachCallback, AfterEachCallback {
 
     /** Appends to the leader, retrying until the outcome is known. */
     public AppendResult submit(Batch batch) {
-        long deadline = System.nanoTime() + ANSWER_WITHIN.toNanos();
+        long deadline = System.nanoTime() + APPEND_TIMEOUT.toNanos();
         AppendResult result = store().log().append(batch);
         while (result instanceof AppendResult.Unknown && System.nanoTime() < deadline) {
             result = store().log().append(batch);

@@ -2,7 +2,7 @@ package dev.vt.bench.edge;
 
 import dev.vt.bench.edge.EdgeBenchClients.Kind;
 import dev.vt.bench.edge.EdgeBenchClients.Result;
-import dev.vt.bench.edge.EdgeBenchRivals.Proxy;
+import dev.vt.bench.edge.EdgeBenchLauncher.Proxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,9 +27,9 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
 /**
- * The whole bench. Arguments: namespace of the proxies, their address as clients see it, address of the backend, directory for
- * files, seconds of a round, rounds, and the scenarios wanted, with commas, of {@code short, bulk, echo, idle, swaps,
- * reloads}, how many connections are idle at once, and the options with which {@code ./vt edge} starts its JVM.
+ * Runs the edge benchmark. Arguments: the proxies' namespace, their address as clients see it, the backend's address, a
+ * work directory, seconds per round, the number of rounds, a comma-separated list of scenarios ({@code short, bulk,
+ * echo, idle, swaps, reloads}), the number of idle connections, and the JVM options of {@code ./vt edge}.
  */
 final class EdgeBench {
     static final String SHORT_HOST = "short.example.com";
@@ -68,11 +68,11 @@ final class EdgeBench {
         EdgeBench bench = new EdgeBench(
                 args[1], Double.parseDouble(args[4]), Integer.parseInt(args[5]), Integer.parseInt(args[7]));
         Set<String> wanted = Set.of(args[6].split(","));
-        // Told to end, this process takes the proxies with it.
+        // Kill the proxies if this process is terminated.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> bench.proxies.forEach(proxy -> proxy.process().destroyForcibly())));
-        EdgeBenchRivals rivals = new EdgeBenchRivals(
+        EdgeBenchLauncher rivals = new EdgeBenchLauncher(
                 args[0],
                 args[1],
                 args[2],
@@ -87,8 +87,8 @@ final class EdgeBench {
             System.out.printf(
                     "vt on Java %s, %s, %s; %d cores, core 0 is the proxies'; load %s%n",
                     Runtime.version(),
-                    EdgeBenchRivals.version("haproxy", "-v"),
-                    EdgeBenchRivals.version("nginx", "-v"),
+                    EdgeBenchLauncher.version("haproxy", "-v"),
+                    EdgeBenchLauncher.version("nginx", "-v"),
                     Runtime.getRuntime().availableProcessors() + 1,
                     loadAverage());
             bench.run(wanted);
@@ -123,7 +123,7 @@ final class EdgeBench {
         return proxies.subList(0, 3);
     }
 
-    /** Rounds that take turns, after one of each that is not counted and long enough for compilers. */
+    /** Runs interleaved rounds, after one uncounted round per proxy that is long enough for JIT compilation. */
     private void compare(List<Proxy> compared, Kind kind, String host, int clients) throws Exception {
         byte[] hello = hello(host);
         for (Proxy proxy : compared) {
@@ -166,7 +166,10 @@ final class EdgeBench {
         }
     }
 
-    /** Memory is that beyond what the process had before; each round begins with short connections, so that it is in use. */
+    /**
+     * Measures the additional memory per idle connection. Each round starts with short connections, so that the
+     * baseline is warm.
+     */
     private void idle() throws Exception {
         byte[] hello = hello(ECHO_HOST);
         for (int i = 0; i < IDLE_ROUNDS; i++) {
@@ -184,7 +187,10 @@ final class EdgeBench {
         }
     }
 
-    /** Echoes at rest, while routes change, and while whole tables come, as from a server that is new to the edge; rounds take turns. */
+    /**
+     * Measures echo latency in interleaved rounds: at rest, during route changes, and during full table updates, as
+     * after connecting to a new server.
+     */
     private void swaps() throws Exception {
         Proxy vt = proxies.getFirst();
         byte[] hello = hello(ECHO_HOST);
@@ -213,7 +219,7 @@ final class EdgeBench {
         return result;
     }
 
-    /** Spread evenly over the time. */
+    /** Sends a command repeatedly, spread evenly over the given time. */
     private static void swap(Proxy vt, int times, String line, double length) {
         long period = (long) (length * 0.9 * 1e9 / times);
         long next = System.nanoTime();
@@ -228,7 +234,7 @@ final class EdgeBench {
         }
     }
 
-    /** A thousand tables while short connections come; none may fail. */
+    /** Applies a thousand tables during short connections, none of which may fail. */
     private void reloads() throws Exception {
         Proxy vt = proxies.getFirst();
         double length = Math.max(seconds, 20);

@@ -15,15 +15,15 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * What stands behind every proxy: one thread, three ports. Arguments: the address to listen on, and a file whose bytes bulk
- * streams get, over and over, by sendfile.
+ * The backend of every proxy: one thread and three ports. Arguments: the listen address, and a file whose content bulk
+ * streams receive repeatedly through sendfile.
  */
 final class EdgeBenchBackend {
     /** Answers the first bytes with 1 KiB and closes. */
     static final int SHORT_PORT = 9001;
-    /** Sends without end once something has come. */
+    /** Sends indefinitely after the first bytes arrive. */
     static final int BULK_PORT = 9002;
-    /** Sends back what comes. */
+    /** Echoes its input. */
     static final int ECHO_PORT = 9003;
 
     static final int ANSWER = 1024;
@@ -72,7 +72,7 @@ final class EdgeBenchBackend {
                 serve(key, (SocketChannel) key.channel(), kind);
             }
         } catch (IOException e) {
-            // The client is gone; its side counts failures.
+            // The client has disconnected; failures are counted on its side.
             close(key);
         }
     }

@@ -12,20 +12,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** One round of clients of one proxy: one thread with a selector. Every connection begins with a ClientHello. */
+/**
+ * The clients of one proxy for one round, run by one thread with a selector. Every connection starts with a
+ * ClientHello.
+ */
 final class EdgeBenchClients implements AutoCloseable {
     private static final int BUFFER = 1 << 19;
-    private static final int CONNECTING_AT_ONCE = 200;
+    private static final int MAX_CONNECTING = 200;
 
     /** What each connection does after its hello. */
     enum Kind {
-        /** Reads the answer to its end and begins again. */
+        /** Reads the whole response and reconnects. */
         SHORT,
         /** Reads as long as the round lasts. */
         BULK,
-        /** Sends one byte and waits for it, again and again. */
+        /** Repeatedly sends one byte and waits for its echo. */
         ECHO,
-        /** Waits for its hello to come back, and stays. */
+        /** Waits for the echo of its hello and stays open. */
         IDLE
     }
 
@@ -47,9 +50,11 @@ final class EdgeBenchClients implements AutoCloseable {
     }
 
     /**
-     * @param connections that ended as they should
-     * @param bytes received
-     * @param latencies of echoes, in nanoseconds, sorted
+     * The measurements of one round.
+     *
+     * @param connections those that completed normally
+     * @param bytes the bytes received
+     * @param latencies echo latencies in nanoseconds, sorted
      */
     record Result(long connections, long bytes, long failures, double seconds, long[] latencies) {
         /** @param share 0.99 for the 99th percentile; 0 if nothing was measured */
@@ -66,7 +71,7 @@ final class EdgeBenchClients implements AutoCloseable {
         private long sentAt;
     }
 
-    /** Keeps so many connections busy for a while, then closes them. */
+    /** Keeps the given number of connections busy for the given time. */
     Result run(int clients, double seconds) throws IOException {
         long start = System.nanoTime();
         long end = start + (long) (seconds * 1e9);
@@ -82,12 +87,16 @@ final class EdgeBenchClients implements AutoCloseable {
         return new Result(connections, bytes, failures, took, sorted);
     }
 
-    /** Opens connections that stay until this is closed. @return how many there are */
+    /**
+     * Opens connections that stay open until this is closed.
+     *
+     * @return the number of open connections
+     */
     long hold(int clients) throws IOException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(120);
         int begun = 0;
         while (connections + failures < clients && System.nanoTime() < deadline) {
-            while (begun < clients && begun - connections - failures < CONNECTING_AT_ONCE) {
+            while (begun < clients && begun - connections - failures < MAX_CONNECTING) {
                 connect();
                 begun++;
             }

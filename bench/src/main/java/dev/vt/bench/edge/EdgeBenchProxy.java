@@ -27,10 +27,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What {@code vt edge run} consists of, without servers: loops, metrics, tables that are checked, kept and put in force, and
- * the access log if wanted. Arguments: listen address, port, backend address, data directory, {@code log} or {@code none}.
- * Each line on standard input puts a table of N more routes in force, and {@code ok} answers it: {@code table N} a whole one,
- * {@code change N} by what changed in one route.
+ * The components of {@code vt edge run} without servers: event loops, metrics, table validation, storage and
+ * activation, and optionally the access log. Arguments: listen address, port, backend address, data directory,
+ * {@code log} or {@code none}. Each line on standard input activates a table with N additional routes and is answered
+ * with {@code ok}: {@code table N} sends a full table, and {@code change N} a delta of one route.
  */
 final class EdgeBenchProxy {
     private EdgeBenchProxy() {}
@@ -70,7 +70,10 @@ final class EdgeBenchProxy {
         relay.close();
     }
 
-    /** @param made texts of earlier ones without their revisions, so that making tables does not count as applying them */
+    /**
+     * @param made a cache of encoded tables without their revisions, so that building tables is not measured as
+     *     applying them
+     */
     private static InputStream table(long revision, int more, int port, String backend, Map<String, byte[]> made) {
         byte[] rest = made.computeIfAbsent(more + "/" + revision % 2, key -> {
             List<EdgeTable.Route> routes = new ArrayList<>();
@@ -86,14 +89,14 @@ final class EdgeBenchProxy {
                 new ByteArrayInputStream(first), new ByteArrayInputStream(rest, 1, rest.length - 1));
     }
 
-    /** As after a deploy: one route has another backend. */
+    /** Returns a delta that changes the backend of one route, as a deploy does. */
     private static InputStream change(long revision, int port, String backend) {
         EdgeTable before = new EdgeTable("cls_bench", revision - 1, List.of());
         EdgeTable after = new EdgeTable("cls_bench", revision, List.of(other(0, revision, port, backend)));
         return new ByteArrayInputStream(Json.bytes(EdgeTableChange.between(before, after)));
     }
 
-    /** @param revision the first route's backend is another in every second one */
+    /** @param revision the first route's backend alternates with each revision */
     private static EdgeTable.Route other(int number, long revision, int port, String backend) {
         int to = number == 0 && revision % 2 == 1 ? EdgeBenchBackend.ECHO_PORT : EdgeBenchBackend.SHORT_PORT;
         return route("host-" + number + ".example", port, backend, to);
@@ -116,7 +119,7 @@ final class EdgeBenchProxy {
                 List.of(new EdgeTable.Backend("inst_" + host, backend, to)));
     }
 
-    /** Arguments of {@link #main} by name, for the one who starts it. */
+    /** Builds the arguments of {@link #main}. */
     static List<String> arguments(String address, int port, String backend, Path data, boolean log) {
         return List.of(address, String.valueOf(port), backend, data.toString(), log ? "log" : "none");
     }

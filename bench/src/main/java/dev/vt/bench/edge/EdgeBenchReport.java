@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Raw rounds as they come, and one table of medians at the end. */
+/** Prints each round as it completes, and a table of medians at the end. */
 final class EdgeBenchReport {
     private static final List<String> NAMES = List.of("vt", "vt+log", "haproxy", "nginx");
 
-    /** What ingress.md §8 and the goals of the edge ask for, as the ratio of vt to HAProxy, or as a figure. */
+    /** The performance goals of the edge, as a ratio of vt to HAProxy or as an absolute figure. */
     private static final Map<String, String> GOALS = Map.of(
             "short: CPU us per connection", "<= 1.0 x",
             "short: connections per second", ">= 1.0 x",

@@ -34,10 +34,10 @@ final class EntryApplier implements AutoCloseable {
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final int QUEUE = 1024;
     /** How long a follower waits for more entries, so that they share a commit. */
-    private static final Duration GATHERING = Duration.ofMillis(10);
+    private static final Duration LINGER = Duration.ofMillis(10);
 
     /** With this many queued entries, the wait ends early. */
-    private static final int ENOUGH = 32;
+    private static final int LINGER_MAX_ENTRIES = 32;
 
     /** A group ends with the entry that reaches one of these. */
     private static final int GROUP_BATCHES = 512;
@@ -59,7 +59,7 @@ final class EntryApplier implements AutoCloseable {
         record Announcement(Proposal proposal) implements Work {}
 
         /** This server is no longer the leader, so its uncommitted proposals may be lost. */
-        record Deposition() implements Work {}
+        record LeadershipLost() implements Work {}
 
         /** Reached when everything added before has been applied. */
         record Marker(CompletableFuture<Void> reached) implements Work {}
@@ -84,7 +84,7 @@ final class EntryApplier implements AutoCloseable {
     private volatile long giveUpAt;
     private volatile boolean ended;
     private @Nullable Handle handle;
-    private final Foretelling foretelling;
+    private final SpeculativeApplier speculation;
     /** Work that must wait until the speculative transaction has ended. */
     private final Deque<Work> later = new ArrayDeque<>();
 
@@ -95,12 +95,12 @@ final class EntryApplier implements AutoCloseable {
         this.groups = context.groups();
         this.entries = entries;
         this.onHalt = onHalt;
-        this.foretelling = new Foretelling(groups, new Means());
-        context.told().onWait(this::hurry);
+        this.speculation = new SpeculativeApplier(groups, new ApplierAccess());
+        context.earlyAcks().onWait(this::hurry);
     }
 
-    /** The operations that {@link Foretelling} needs from this thread. */
-    private final class Means implements Foretelling.Applier {
+    /** The operations that {@link SpeculativeApplier} needs from this thread. */
+    private final class ApplierAccess implements SpeculativeApplier.Applier {
         @Override
         public Handle connected() {
             return EntryApplier.this.connected();
@@ -119,7 +119,7 @@ final class EntryApplier implements AutoCloseable {
         @Override
         public void wrote(LogPosition position) {
             applied = position;
-            context.told().readable(position.index());
+            context.earlyAcks().readable(position.index());
         }
 
         @Override
@@ -128,8 +128,8 @@ final class EntryApplier implements AutoCloseable {
         }
 
         @Override
-        public void tell(Proposal proposal) {
-            EntryApplier.this.tell(proposal);
+        public void acknowledge(Proposal proposal) {
+            EntryApplier.this.acknowledge(proposal);
         }
     }
 
@@ -166,23 +166,23 @@ final class EntryApplier implements AutoCloseable {
     }
 
     /** Reports the loss of leadership: announced proposals may never be committed. */
-    void depose() {
-        offer(new Work.Deposition());
+    void leadershipLost() {
+        offer(new Work.LeadershipLost());
     }
 
     /**
      * Completes the callers' appends before the database commit; later reads on this server wait for that commit. Any
      * thread may call it.
      */
-    void tell(Proposal proposal) {
+    void acknowledge(Proposal proposal) {
         if (groups.halted() == null) {
-            context.told()
-                    .tell(
+            context.earlyAcks()
+                    .acknowledge(
                             proposal.position().index(),
                             proposal.submissions().stream()
                                     .map(Submission::batch)
                                     .toList());
-            proposal.tell();
+            proposal.acknowledge();
         }
     }
 
@@ -246,7 +246,7 @@ final class EntryApplier implements AutoCloseable {
             halted();
         } finally {
             ended = true;
-            context.told().end();
+            context.earlyAcks().end();
             disconnect();
             List<Work> left = new ArrayList<>(later);
             queue.drainTo(left);
@@ -256,31 +256,31 @@ final class EntryApplier implements AutoCloseable {
 
     private void step() throws InterruptedException {
         if (isOverdue() && queue.isEmpty()) {
-            foretelling.forget();
+            speculation.forget();
             ended = true;
             return;
         }
         take(queue.poll(
-                foretelling.isOpen() ? foretelling.patience().toNanos() : RETRY.toNanos(), TimeUnit.NANOSECONDS));
-        while (!foretelling.isOpen() && !later.isEmpty()) {
+                speculation.isOpen() ? speculation.idleTimeout().toNanos() : RETRY.toNanos(), TimeUnit.NANOSECONDS));
+        while (!speculation.isOpen() && !later.isEmpty()) {
             alone(later.remove());
         }
-        foretelling.advance();
+        speculation.advance();
     }
 
     private void take(@Nullable Work work) throws InterruptedException {
         switch (work) {
             case null -> {
-                if (foretelling.isOpen()) {
-                    foretelling.pause();
+                if (speculation.isOpen()) {
+                    speculation.pause();
                 } else {
-                    lookAfterConnection();
+                    probeConnection();
                 }
             }
-            case Work.Announcement(Proposal proposal) -> foretelling.announce(proposal);
-            case Work.Deposition deposition -> foretelling.forget();
+            case Work.Announcement(Proposal proposal) -> speculation.announce(proposal);
+            case Work.LeadershipLost lost -> speculation.forget();
             case Work.Entry(CommittedEntry entry) -> {
-                if (!foretelling.take(entry)) {
+                if (!speculation.take(entry)) {
                     // First run the earlier work that was waiting for the open transaction.
                     while (!later.isEmpty()) {
                         alone(later.remove());
@@ -299,8 +299,8 @@ final class EntryApplier implements AutoCloseable {
 
     /** Runs the work after the speculative transaction, whose entries must first be committed in Raft. */
     private void last(Work work) {
-        foretelling.end();
-        if (foretelling.isOpen()) {
+        speculation.end();
+        if (speculation.isOpen()) {
             later.add(work);
         } else {
             alone(work);
@@ -310,8 +310,10 @@ final class EntryApplier implements AutoCloseable {
     private void alone(Work work) {
         switch (work) {
             case Work.Entry entry -> throw new IllegalStateException("an entry must be applied in a group");
-            case Work.Announcement proposal -> throw new IllegalStateException("an announcement cannot be run as a task");
-            case Work.Deposition deposition -> throw new IllegalStateException("a loss of leadership cannot be run as a task");
+            case Work.Announcement proposal ->
+                throw new IllegalStateException("an announcement cannot be run as a task");
+            case Work.LeadershipLost lost ->
+                throw new IllegalStateException("a loss of leadership cannot be run as a task");
             case Work.Marker(CompletableFuture<Void> reached) -> {
                 ApplyHaltedException halted = groups.halted();
                 if (halted == null) {
@@ -332,7 +334,7 @@ final class EntryApplier implements AutoCloseable {
     }
 
     private void halted() {
-        context.told().end();
+        context.earlyAcks().end();
         onHalt.run();
     }
 
@@ -344,7 +346,7 @@ final class EntryApplier implements AutoCloseable {
             LogPosition position = LogPosition.read(connected()).orElse(null);
             applied = position;
             if (position != null) {
-                context.told().readable(position.index());
+                context.earlyAcks().readable(position.index());
             }
             task.result().complete(result);
         } catch (RuntimeException e) {
@@ -371,13 +373,13 @@ final class EntryApplier implements AutoCloseable {
             switch (next) {
                 case Work.Entry(CommittedEntry entry) -> {
                     // No speculative transaction is open, so this only updates its bookkeeping.
-                    foretelling.take(entry);
+                    speculation.take(entry);
                     group.add(entry);
                     batches += entry.batches().size();
                     events += entry.events();
                 }
-                case Work.Announcement(Proposal proposal) -> foretelling.announce(proposal);
-                case Work.Deposition work -> other = work;
+                case Work.Announcement(Proposal proposal) -> speculation.announce(proposal);
+                case Work.LeadershipLost work -> other = work;
                 case Work.Marker work -> other = work;
                 case Work.Task<?> work -> other = work;
                 case Work.Poison work -> other = work;
@@ -392,8 +394,8 @@ final class EntryApplier implements AutoCloseable {
      * thread.
      */
     private void gather() {
-        long until = System.nanoTime() + GATHERING.toNanos();
-        for (long left = GATHERING.toNanos(); left > 0 && !urgent && queue.size() < ENOUGH; ) {
+        long until = System.nanoTime() + LINGER.toNanos();
+        for (long left = LINGER.toNanos(); left > 0 && !urgent && queue.size() < LINGER_MAX_ENTRIES; ) {
             LockSupport.parkNanos(this, left);
             left = until - System.nanoTime();
         }
@@ -426,7 +428,7 @@ final class EntryApplier implements AutoCloseable {
                                     .toList());
                     if (groups.halted() == null) {
                         applied = left.getLast().position();
-                        context.told().readable(left.getLast().position().index());
+                        context.earlyAcks().readable(left.getLast().position().index());
                     } else {
                         halted();
                     }
@@ -473,7 +475,7 @@ final class EntryApplier implements AutoCloseable {
     }
 
     /** Probes the database while idle, so that commits lost in a crash are restored promptly. */
-    private void lookAfterConnection() {
+    private void probeConnection() {
         if (groups.halted() != null) {
             return;
         }
@@ -510,7 +512,7 @@ final class EntryApplier implements AutoCloseable {
         switch (work) {
             case Work.Entry(CommittedEntry entry) -> entry.abandoned("the log is closed");
             case Work.Announcement(Proposal proposal) -> proposal.unknown("the log is closed");
-            case Work.Deposition deposition -> {}
+            case Work.LeadershipLost lost -> {}
             case Work.Marker(CompletableFuture<Void> reached) ->
                 reached.completeExceptionally(new IllegalStateException("the log is closed"));
             case Work.Task<?> task ->

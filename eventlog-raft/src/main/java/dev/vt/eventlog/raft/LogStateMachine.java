@@ -131,7 +131,7 @@ final class LogStateMachine extends BaseStateMachine {
             return CompletableFuture.completedFuture(Message.EMPTY);
         }
         if (own != null && own.commit(position, previous)) {
-            applier.tell(own);
+            applier.acknowledge(own);
         }
         previous = position;
         seen = TermIndex.valueOf(entry.getTerm(), entry.getIndex());

@@ -54,7 +54,7 @@ final class Proposal implements Message {
      * @param base otherwise the predecessor's position, or null in an empty log
      * @return whether the results are now certain and may be reported
      */
-    synchronized boolean foretell(@Nullable Proposal behind, @Nullable LogPosition base, List<AppendResult> answers) {
+    synchronized boolean speculate(@Nullable Proposal behind, @Nullable LogPosition base, List<AppendResult> answers) {
         if (this.answers != null) {
             return false;
         }
@@ -68,7 +68,7 @@ final class Proposal implements Message {
      * Records that a majority has the entry on disk.
      *
      * @param previous the position of the last entry with batches before it; null if there is none
-     * @return the same as {@link #foretell}
+     * @return the same as {@link #speculate}
      */
     synchronized boolean commit(LogPosition position, @Nullable LogPosition previous) {
         this.position = position;
@@ -112,7 +112,7 @@ final class Proposal implements Message {
     }
 
     /** Completes the callers' appends. Call it only once the results are certain. */
-    void tell() {
+    void acknowledge() {
         List<AppendResult> certain;
         synchronized (this) {
             certain = Objects.requireNonNull(answers, "no speculative results");

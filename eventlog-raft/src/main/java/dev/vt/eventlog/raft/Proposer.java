@@ -22,12 +22,12 @@ import org.slf4j.LoggerFactory;
 final class Proposer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Proposer.class);
     /** One entry is applied while the next is replicated. */
-    private static final int UNDER_WAY = 2;
+    private static final int MAX_IN_FLIGHT = 2;
 
     private static final int ENTRY_BATCHES = 512;
     private static final int ENTRY_BYTES = 1024 * 1024;
-    private static final Duration LOOK_AROUND = Duration.ofSeconds(1);
-    private static final Duration CLOSE_WITHIN = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The log that receives proposals. */
     @FunctionalInterface
@@ -38,7 +38,7 @@ final class Proposer implements AutoCloseable {
 
     private final Target target;
     private final BlockingQueue<Submission> queue;
-    private final Semaphore free = new Semaphore(UNDER_WAY);
+    private final Semaphore free = new Semaphore(MAX_IN_FLIGHT);
     private final Thread thread =
             Thread.ofPlatform().name("raft-propose").daemon().unstarted(this::run);
     private volatile boolean closing;
@@ -65,7 +65,7 @@ final class Proposer implements AutoCloseable {
     private void run() {
         try {
             while (!closing) {
-                Submission first = queue.poll(LOOK_AROUND.toMillis(), TimeUnit.MILLISECONDS);
+                Submission first = queue.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 if (first != null) {
                     try {
                         awaitTurn();
@@ -93,7 +93,7 @@ final class Proposer implements AutoCloseable {
 
     /** Waits for a free slot. Ratis completes every request that it accepted, at the latest when it closes. */
     private void awaitTurn() throws InterruptedException {
-        while (!closing && !free.tryAcquire(LOOK_AROUND.toMillis(), TimeUnit.MILLISECONDS)) {
+        while (!closing && !free.tryAcquire(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
             log.debug("still waiting for entries in flight");
         }
     }
@@ -147,7 +147,7 @@ final class Proposer implements AutoCloseable {
         closing = true;
         thread.interrupt();
         try {
-            thread.join(CLOSE_WITHIN.toMillis());
+            thread.join(CLOSE_TIMEOUT.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -49,10 +49,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftEventLog implements LogEngine {
     private static final Logger log = LoggerFactory.getLogger(RaftEventLog.class);
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
-    private static final Duration STEP_DOWN_WITHIN = Duration.ofSeconds(3);
-    private static final Duration SNAPSHOT_WITHIN = Duration.ofMinutes(1);
-    private static final Duration PATIENCE_WHEN_HALTED = Duration.ofMillis(500);
+    private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration HALTED_STEP_DOWN_DELAY = Duration.ofMillis(500);
     /**
      * Limits the requests pending in Ratis. Unlike Ratis's own limits, it makes callers wait instead of refusing them.
      */
@@ -162,14 +162,14 @@ public final class RaftEventLog implements LogEngine {
 
     @Override
     public AppendResult append(Batch batch) {
-        long deadline = System.nanoTime() + ANSWER_WITHIN.toNanos();
+        long deadline = System.nanoTime() + APPEND_TIMEOUT.toNanos();
         return context.metrics().measured(() -> {
             refuseWhenHalted();
             Submission submission = new Submission(context.applier().prepare(batch));
             if (leads()) {
                 return submitted(submission, deadline);
             }
-            return isLeaders(batch) ? new AppendResult.Unknown("not the leader") : toLeader(submission, deadline);
+            return isFenced(batch) ? new AppendResult.Unknown("not the leader") : toLeader(submission, deadline);
         });
     }
 
@@ -177,7 +177,7 @@ public final class RaftEventLog implements LogEngine {
      * Whether the batch is fenced by an epoch. Such a batch is a leader's own work, and a former leader must not
      * forward it to its successor.
      */
-    private static boolean isLeaders(Batch batch) {
+    private static boolean isFenced(Batch batch) {
         return batch.preconditions().stream().anyMatch(Precondition.Fence.class::isInstance);
     }
 
@@ -188,14 +188,14 @@ public final class RaftEventLog implements LogEngine {
      * @throws IllegalArgumentException if the batch is invalid or fenced
      */
     public AppendResult appendFromServer(byte[] batch) {
-        long deadline = System.nanoTime() + ANSWER_WITHIN.toNanos();
+        long deadline = System.nanoTime() + APPEND_TIMEOUT.toNanos();
         Batch read;
         try {
             read = BatchCodec.read(ByteBuffer.wrap(batch)).batch();
         } catch (UnreadableEntryException e) {
             throw new IllegalArgumentException("not a batch", e);
         }
-        if (isLeaders(read)) {
+        if (isFenced(read)) {
             throw new IllegalArgumentException("a fenced batch cannot be forwarded");
         }
         return context.metrics().measured(() -> {
@@ -257,7 +257,7 @@ public final class RaftEventLog implements LogEngine {
             try {
                 return submission.answer().get(left(deadline), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
-                submission.unknown("no answer within " + ANSWER_WITHIN.toSeconds() + " s");
+                submission.unknown("no answer within " + APPEND_TIMEOUT.toSeconds() + " s");
                 return submission.answer().get();
             }
         } catch (ExecutionException e) {
@@ -383,7 +383,7 @@ public final class RaftEventLog implements LogEngine {
                         requests.self(),
                         requests.group(),
                         requests.nextCall(),
-                        SNAPSHOT_WITHIN.toMillis(),
+                        SNAPSHOT_TIMEOUT.toMillis(),
                         1))
                 .get();
         if (!reply.isSuccess()) {
@@ -453,7 +453,7 @@ public final class RaftEventLog implements LogEngine {
         @Override
         public void leaderReady() {
             if (halted() != null) {
-                stepAside(PATIENCE_WHEN_HALTED);
+                stepAside(HALTED_STEP_DOWN_DELAY);
                 return;
             }
             applier.marker().whenComplete((reached, failure) -> {
@@ -466,7 +466,7 @@ public final class RaftEventLog implements LogEngine {
         @Override
         public void notLeader() {
             leadership.set(false);
-            applier.depose();
+            applier.leadershipLost();
         }
 
         @Override
@@ -488,7 +488,7 @@ public final class RaftEventLog implements LogEngine {
         }
         leadership.set(false);
         proposer.close();
-        applier.giveUpAfter(ANSWER_WITHIN);
+        applier.giveUpAfter(APPEND_TIMEOUT);
         try {
             requests.server().close();
         } catch (IOException e) {
@@ -507,7 +507,7 @@ public final class RaftEventLog implements LogEngine {
                 .min(Comparator.comparing(lag::get))
                 .ifPresent(best -> {
                     try {
-                        membership.transferLeadership(best, STEP_DOWN_WITHIN);
+                        membership.transferLeadership(best, STEP_DOWN_TIMEOUT);
                     } catch (MembershipException e) {
                         log.info("cannot transfer leadership, the other servers will hold an election to={}", best, e);
                     }

@@ -26,30 +26,30 @@ class ProposalTest {
 
     @Test
     void anEntryRightBehindWhatWasAppliedIsCertain() {
-        assertThat(first.foretell(null, FIRST, List.of(ANSWER)))
+        assertThat(first.speculate(null, FIRST, List.of(ANSWER)))
                 .as("not committed")
                 .isFalse();
         assertThat(first.commit(SECOND, FIRST)).isTrue();
-        first.tell();
+        first.acknowledge();
         assertThat(first.submissions().getFirst().answer()).isCompletedWithValue(ANSWER);
     }
 
     @Test
     void theMajorityMayBeFaster() {
         assertThat(first.commit(SECOND, FIRST)).isFalse();
-        assertThat(first.foretell(null, FIRST, List.of(ANSWER))).isTrue();
+        assertThat(first.speculate(null, FIRST, List.of(ANSWER))).isTrue();
     }
 
     @Test
     void theFirstEntryOfAllHasNothingBeforeIt() {
-        assertThat(first.foretell(null, null, List.of(ANSWER))).isFalse();
+        assertThat(first.speculate(null, null, List.of(ANSWER))).isFalse();
         assertThat(first.commit(FIRST, null)).isTrue();
     }
 
     @Test
     void anotherServersEntryBetweenMakesAllBehindItUncertain() {
-        first.foretell(null, FIRST, List.of(ANSWER));
-        second.foretell(first, FIRST, List.of(ANSWER));
+        first.speculate(null, FIRST, List.of(ANSWER));
+        second.speculate(first, FIRST, List.of(ANSWER));
         assertThat(first.commit(THIRD, ANOTHERS)).isFalse();
         assertThat(second.commit(new LogPosition(3, 13), THIRD))
                 .as("right behind the first, which was found with another state")
@@ -58,15 +58,15 @@ class ProposalTest {
 
     @Test
     void anEntryThatWasLostMakesThoseBehindItUncertain() {
-        first.foretell(null, FIRST, List.of(ANSWER));
-        second.foretell(first, FIRST, List.of(ANSWER));
+        first.speculate(null, FIRST, List.of(ANSWER));
+        second.speculate(first, FIRST, List.of(ANSWER));
         assertThat(second.commit(SECOND, FIRST)).isFalse();
     }
 
     @Test
     void entriesUnderWayFollowEachOther() {
-        first.foretell(null, FIRST, List.of(ANSWER));
-        second.foretell(first, FIRST, List.of(ANSWER));
+        first.speculate(null, FIRST, List.of(ANSWER));
+        second.speculate(first, FIRST, List.of(ANSWER));
         assertThat(first.commit(SECOND, FIRST)).isTrue();
         assertThat(second.commit(THIRD, SECOND)).isTrue();
     }

@@ -69,7 +69,9 @@ class DatabaseCrashTest {
                 assertThat(RaftCluster.await("all of them", () -> projects(store) == BEFORE ? true : null))
                         .isTrue();
                 assertThat(append(store, BEFORE)).isEqualTo(new AppendResult.Applied(BEFORE + 1, BEFORE + 1));
-                assertThat(append(store, 3)).as("a repeated batch gets its first result").isEqualTo(new AppendResult.Applied(4, 4));
+                assertThat(append(store, 3))
+                        .as("a repeated batch gets its first result")
+                        .isEqualTo(new AppendResult.Applied(4, 4));
                 assertThat(store.verify().differences()).isEmpty();
             }
         }

@@ -231,7 +231,9 @@ class RaftClusterTest {
             return result instanceof AppendResult.Unknown ? null : result;
         });
         assertThat(first).isInstanceOf(AppendResult.Applied.class);
-        assertThat(follower.log().append(batch("bat_f", "prj_f"))).as("S7").isEqualTo(first);
+        assertThat(follower.log().append(batch("bat_f", "prj_f")))
+                .as("a repeated batch")
+                .isEqualTo(first);
         assertThat(follower.log().append(batch("bat_g", "prj_f")))
                 .as("decided by the log, not by the follower's views")
                 .isInstanceOf(AppendResult.Rejected.class);

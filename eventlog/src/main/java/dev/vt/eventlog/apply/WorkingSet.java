@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WorkingSet {
     /** How long, in log time, the result of a batch is retained for retries. */
-    static final Duration ANSWERS_KEPT = Duration.ofHours(24);
+    static final Duration RESULT_RETENTION = Duration.ofHours(24);
 
     private record ScopedKey(String scope, String key) {}
 
@@ -485,7 +485,7 @@ final class WorkingSet {
     void sweep(Instant logTime) {
         write(new RoundTrip());
         OffsetDateTime now = logTime.atOffset(ZoneOffset.UTC);
-        OffsetDateTime oldest = now.minus(ANSWERS_KEPT);
+        OffsetDateTime oldest = now.minus(RESULT_RETENTION);
         tx.createUpdate("DELETE FROM log.side_records WHERE expires_at <= ?")
                 .bind(0, now)
                 .execute();

@@ -91,10 +91,10 @@ public final class EmbeddedPostgres implements AutoCloseable {
             }
             // Two failures are transient: another process may have taken the port since we chose it, and the sessions
             // of a killed server hold its shared memory for a moment.
-            boolean passes =
-                    result.said().contains("could not bind") || result.said().contains("shared memory block");
+            boolean passes = result.output().contains("could not bind")
+                    || result.output().contains("shared memory block");
             if (attempt == START_ATTEMPTS || !passes) {
-                throw new PostgresException("PostgreSQL did not start; its output was:\n" + result.said());
+                throw new PostgresException("PostgreSQL did not start; its output was:\n" + result.output());
             }
         }
     }
@@ -154,7 +154,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         watch();
                         return;
                     }
-                    log.warn("postgres failed to start attempt={} output={}", attempt, result.said());
+                    log.warn("postgres failed to start attempt={} output={}", attempt, result.output());
                 } catch (IOException | PostgresException e) {
                     log.warn("postgres failed to start attempt={}", attempt, e);
                 }

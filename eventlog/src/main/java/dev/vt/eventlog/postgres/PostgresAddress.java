@@ -17,7 +17,8 @@ public record PostgresAddress(String url, String user, String password) {
 
     public PostgresAddress {
         if (!url.startsWith("jdbc:postgresql:") || url.contains("password=")) {
-            throw new IllegalArgumentException("a PostgreSQL URL must start with jdbc:postgresql: and contain no password");
+            throw new IllegalArgumentException(
+                    "a PostgreSQL URL must start with jdbc:postgresql: and contain no password");
         }
     }
 

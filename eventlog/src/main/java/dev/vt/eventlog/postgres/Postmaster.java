@@ -36,7 +36,7 @@ final class Postmaster {
     }
 
     /** The result of a start attempt: a server, or its output before it exited. */
-    record Attempt(Optional<Postmaster> started, String said) {}
+    record Attempt(Optional<Postmaster> started, String output) {}
 
     /**
      * Adopts a server left by an earlier process if it has this version and these settings, and responds. Otherwise
@@ -67,16 +67,16 @@ final class Postmaster {
 
     /** @param endsWithJvm whether the kernel should stop the server when this process exits for any reason */
     static Attempt start(ServerHome home, List<String> settings, int port, boolean endsWithJvm) throws IOException {
-        DroppedRights rights = home.rights();
+        UnprivilegedUser user = home.user();
         List<String> command = new ArrayList<>();
         if (endsWithJvm) {
             // This must be the innermost command: the kernel clears the parent-death signal when the user id changes.
             command.addAll(List.of("setpriv", "--pdeathsig=INT"));
         }
         command.add(home.program("postgres").toString());
-        command.addAll(List.of("-D", rights.inside(home.data()).toString(), "-c", "port=" + port));
+        command.addAll(List.of("-D", user.inside(home.data()).toString(), "-c", "port=" + port));
         settings.forEach(setting -> command.addAll(List.of("-c", setting)));
-        Process process = spawn(rights.command(command), home);
+        Process process = spawn(user.command(command), home);
         Postmaster server = new Postmaster(home, process.toHandle(), port);
         if (server.becomesReady(process)) {
             log.info("postgres started pid={} port={}", server.pid(), port);

@@ -18,15 +18,15 @@ final class ServerHome implements AutoCloseable {
     private static final Duration INITDB_DEADLINE = Duration.ofMinutes(2);
 
     private final Path path;
-    private final Programs programs;
-    private final DroppedRights rights;
+    private final PostgresBinaries programs;
+    private final UnprivilegedUser user;
     private final HomeLock lock;
     private final String password;
 
-    private ServerHome(Path path, Programs programs, DroppedRights rights, HomeLock lock, String password) {
+    private ServerHome(Path path, PostgresBinaries programs, UnprivilegedUser user, HomeLock lock, String password) {
         this.path = path;
         this.programs = programs;
-        this.rights = rights;
+        this.user = user;
         this.lock = lock;
         this.password = password;
     }
@@ -38,10 +38,10 @@ final class ServerHome implements AutoCloseable {
         path = path.toRealPath();
         HomeLock lock = HomeLock.take(path);
         try {
-            DroppedRights rights = DroppedRights.forHome(path);
+            UnprivilegedUser user = UnprivilegedUser.forHome(path);
             Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
-            Programs programs = Programs.forCluster(path.resolve("data"));
-            ServerHome home = new ServerHome(path, programs, rights, lock, password(path));
+            PostgresBinaries programs = PostgresBinaries.forCluster(path.resolve("data"));
+            ServerHome home = new ServerHome(path, programs, user, lock, password(path));
             if (!Files.exists(home.data().resolve("PG_VERSION"))) {
                 home.initialise();
             }
@@ -64,8 +64,8 @@ final class ServerHome implements AutoCloseable {
         return programs.directory().resolve(name);
     }
 
-    DroppedRights rights() {
-        return rights;
+    UnprivilegedUser user() {
+        return user;
     }
 
     String password() {
@@ -82,13 +82,13 @@ final class ServerHome implements AutoCloseable {
         byte[] salt = new byte[16];
         new SecureRandom().nextBytes(salt);
         writePrivately(passwordForInitdb, ScramVerifier.of(password, salt) + "\n");
-        rights.own(passwordForInitdb);
+        user.own(passwordForInitdb);
         try {
-            run(rights.command(List.of(
+            run(user.command(List.of(
                     program("initdb").toString(),
-                    "--pgdata=" + rights.inside(partial),
+                    "--pgdata=" + user.inside(partial),
                     "--username=" + USER,
-                    "--pwfile=" + rights.inside(passwordForInitdb),
+                    "--pwfile=" + user.inside(passwordForInitdb),
                     "--auth=scram-sha-256",
                     "--encoding=UTF8",
                     "--locale=C",

@@ -25,7 +25,7 @@ import org.jdbi.v3.postgres.PostgresPlugin;
  */
 final class Database implements AutoCloseable {
     static final String LIVE = "live";
-    private static final Set<String> ALREADY_THERE = Set.of("42710", "23505");
+    private static final Set<String> DUPLICATE_STATES = Set.of("42710", "23505");
 
     /**
      * Shared by all databases of the process for its cache: parsing a statement costs more than running it many times.
@@ -94,7 +94,7 @@ final class Database implements AutoCloseable {
                 statement.execute("CREATE ROLE vt_app NOLOGIN NOSUPERUSER NOCREATEDB NOCREATEROLE");
             } catch (SQLException e) {
                 // Roles are shared by all databases of a server, so it may already exist.
-                if (!ALREADY_THERE.contains(e.getSQLState())) {
+                if (!DUPLICATE_STATES.contains(e.getSQLState())) {
                     throw e;
                 }
             }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Computes digests of the core views at fixed boundaries of the log: after the batch that contains event 10 000, 20 000
  * and so on, which is the same batch on every server. A virtual thread reads the views in a database snapshot; the
- * apply thread waits for that snapshot for at most {@link #SNAPSHOT_WITHIN}. Only one digest runs at a time.
+ * apply thread waits for that snapshot for at most {@link #SNAPSHOT_TIMEOUT}. Only one digest runs at a time.
  *
  * <p>If digests would exceed their time budget, only every second boundary is used, or every fourth, and so on. Powers
  * of two ensure that servers of different speeds still have boundaries in common. The apply thread calls {@link #upTo}
@@ -31,12 +31,12 @@ import org.slf4j.LoggerFactory;
 public final class DigestTaker implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DigestTaker.class);
     private static final int KEPT = 8;
-    private static final Duration SNAPSHOT_WITHIN = Duration.ofMillis(250);
-    private static final Duration GIVE_UP = Duration.ofSeconds(30);
+    private static final Duration SNAPSHOT_TIMEOUT = Duration.ofMillis(250);
+    private static final Duration DIGEST_TIMEOUT = Duration.ofSeconds(30);
     /** Digests may take one part in this many of the elapsed time: a tenth of a core. */
     private static final int SHARE = 10;
 
-    private static final int MAX_LEFT_OUT = 1024;
+    private static final int MAX_STRIDE = 1024;
 
     private final Database database;
     private final ProjectionSet projections;
@@ -100,7 +100,7 @@ public final class DigestTaker implements AutoCloseable {
         CountDownLatch standing = new CountDownLatch(1);
         thread = Thread.ofVirtual().name("view-digests").start(() -> take(last, standing));
         try {
-            if (!standing.await(SNAPSHOT_WITHIN.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!standing.await(SNAPSHOT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 log.debug("skipping view digests because the snapshot is slow event={}", last);
             }
         } catch (InterruptedException e) {
@@ -111,7 +111,7 @@ public final class DigestTaker implements AutoCloseable {
     /** @param interval between two boundaries */
     static long stride(long interval, long cost) {
         long stride = 1;
-        while (stride < MAX_LEFT_OUT && stride * interval < SHARE * cost) {
+        while (stride < MAX_STRIDE && stride * interval < SHARE * cost) {
             stride *= 2;
         }
         return stride;
@@ -126,7 +126,7 @@ public final class DigestTaker implements AutoCloseable {
                 boolean thisEvent = LogHead.read(tx).eventId() == eventId;
                 standing.countDown();
                 if (thisEvent) {
-                    keep(new ViewDigests(eventId, digests(tx, start + GIVE_UP.toNanos())));
+                    keep(new ViewDigests(eventId, digests(tx, start + DIGEST_TIMEOUT.toNanos())));
                 }
             });
         } catch (RuntimeException e) {
@@ -173,7 +173,7 @@ public final class DigestTaker implements AutoCloseable {
         Thread running = thread;
         if (running != null) {
             try {
-                running.join(GIVE_UP);
+                running.join(DIGEST_TIMEOUT);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DirectEventLog implements LogEngine {
     private static final Logger log = LoggerFactory.getLogger(DirectEventLog.class);
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
+    private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration RETRY = Duration.ofMillis(250);
     private static final int QUEUE = 4096;
     private static final int GROUP_BATCHES = 512;
@@ -119,7 +119,7 @@ final class DirectEventLog implements LogEngine {
 
     @Override
     public AppendResult append(Batch batch) {
-        long deadline = System.nanoTime() + ANSWER_WITHIN.toNanos();
+        long deadline = System.nanoTime() + APPEND_TIMEOUT.toNanos();
         return metrics.measured(() -> appendUntil(batch, deadline));
     }
 
@@ -162,7 +162,7 @@ final class DirectEventLog implements LogEngine {
             return new AppendResult.Unknown(
                     untouched && !leadership.held()
                             ? "no leader"
-                            : "no answer within " + ANSWER_WITHIN.toSeconds() + " s");
+                            : "no answer within " + APPEND_TIMEOUT.toSeconds() + " s");
         } catch (ExecutionException e) {
             refuseWhenHalted();
             throw new IllegalStateException("append failed", e.getCause());
@@ -299,7 +299,7 @@ final class DirectEventLog implements LogEngine {
         closing.countDown();
         queue.offer(wakeUp);
         try {
-            thread.join(ANSWER_WITHIN);
+            thread.join(APPEND_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

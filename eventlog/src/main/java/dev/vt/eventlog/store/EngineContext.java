@@ -18,7 +18,7 @@ public final class EngineContext {
     private final ChangeListener changes;
     private final SnapshotSource snapshots;
     private final SnapshotInstaller installer;
-    private final ToldAnswers told;
+    private final EarlyAcks earlyAcks;
 
     EngineContext(
             Database database,
@@ -26,9 +26,9 @@ public final class EngineContext {
             ProjectionSet projections,
             HeadSignal head,
             EventStore.Config config,
-            ToldAnswers told,
+            EarlyAcks earlyAcks,
             Step.Probe probe) {
-        this.told = told;
+        this.earlyAcks = earlyAcks;
         this.database = database;
         this.projections = projections;
         this.applier = new BatchApplier(schemas, projections.core());
@@ -66,8 +66,8 @@ public final class EngineContext {
     }
 
     /** Returns the read barrier for an engine that acknowledges batches before it commits them. */
-    public ToldAnswers told() {
-        return told;
+    public EarlyAcks earlyAcks() {
+        return earlyAcks;
     }
 
     public LogMetrics metrics() {

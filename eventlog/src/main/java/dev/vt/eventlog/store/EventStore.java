@@ -70,16 +70,16 @@ public final class EventStore implements AutoCloseable {
         this.builder = new ViewBuilder(database, schemas, projections);
         this.verifier = new Verifier(database, schemas, projections);
         this.metrics = config.metrics();
-        ToldAnswers told = new ToldAnswers(config.changes());
-        database.beforeReads(told::await);
-        EngineContext context = new EngineContext(database, schemas, projections, head, config, told, probe);
+        EarlyAcks earlyAcks = new EarlyAcks(config.changes());
+        database.beforeReads(earlyAcks::await);
+        EngineContext context = new EngineContext(database, schemas, projections, head, config, earlyAcks, probe);
         this.log = engine == null ? new DirectEventLog(context, database, head) : engine.create(context);
         for (Projection projection : projections.derived()) {
             followers.put(projection.name(), new Follower(database, schemas, projection, head));
         }
-        this.events = new StoredEvents(database.views(), head, told);
+        this.events = new StoredEvents(database.views(), head, earlyAcks);
         this.sideRecords = new StoredSideRecords(database.views());
-        this.views = new PooledViews(database.views(), head, followers, metrics, told);
+        this.views = new PooledViews(database.views(), head, followers, metrics, earlyAcks);
     }
 
     /**

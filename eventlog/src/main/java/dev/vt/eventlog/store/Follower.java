@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class Follower implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Follower.class);
     private static final int PAGE = 500;
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Database database;
     private final EventSchemas schemas;
@@ -63,9 +63,10 @@ final class Follower implements AutoCloseable {
         while (!closing && halted == null) {
             try (Handle handle = database.connect(Database.LIVE)) {
                 while (!closing) {
-                    long done = ViewWrites.naming(handle, () -> handle.inTransaction(tx -> advance(tx, replay)));
+                    long done =
+                            ViewWrites.withPreciseErrors(handle, () -> handle.inTransaction(tx -> advance(tx, replay)));
                     reached.raise(done);
-                    head.awaitBeyond(done, LOOK_AGAIN);
+                    head.awaitBeyond(done, POLL_INTERVAL);
                 }
             } catch (InterruptedException e) {
                 return;
@@ -80,7 +81,7 @@ final class Follower implements AutoCloseable {
                 }
             }
             if (!closing && halted == null) {
-                LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
     }

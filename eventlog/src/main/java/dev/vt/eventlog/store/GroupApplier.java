@@ -101,7 +101,7 @@ public final class GroupApplier {
                 throw e;
             }
             // Retry batch by batch and without buffering, so that the error names the event that halts the log.
-            ViewWrites.each(handle, () -> separately(handle, group));
+            ViewWrites.unbuffered(handle, () -> separately(handle, group));
         } catch (Error e) {
             halt(new ApplyHaltedException("the apply thread died", e));
             throw e;
@@ -166,8 +166,8 @@ public final class GroupApplier {
     }
 
     /** Starts a transaction to which batches are added incrementally. It owns the handle until it ends. */
-    public Growing begin(Handle handle) {
-        return new Growing(handle);
+    public OpenGroup begin(Handle handle) {
+        return new OpenGroup(handle);
     }
 
     /**
@@ -175,14 +175,14 @@ public final class GroupApplier {
      * applied, in this transaction or a later one. Unlike {@link #apply}, it does not handle failures: the caller must
      * roll it back and apply the committed entries again.
      */
-    public final class Growing {
+    public final class OpenGroup {
         private final Handle handle;
         private final BatchGroup group;
         private final List<PreparedBatch> batches = new ArrayList<>();
         private final List<AppendResult> answers = new ArrayList<>();
         private long nanos;
 
-        private Growing(Handle handle) {
+        private OpenGroup(Handle handle) {
             this.handle = handle;
             handle.begin();
             this.group = applier.open(handle);

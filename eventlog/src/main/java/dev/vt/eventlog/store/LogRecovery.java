@@ -18,7 +18,7 @@ public final class LogRecovery {
     public static final String EVENT = "cluster.recovered";
 
     /** The minimum gap, which exceeds the number of events written between two backups. */
-    private static final long AT_LEAST = 1_000_000;
+    private static final long MIN_GAP = 1_000_000;
 
     /** Ids resume at a multiple of this, so that the gap is easy to recognize. */
     private static final long ROUND = 10_000_000;
@@ -27,7 +27,7 @@ public final class LogRecovery {
 
     /** Returns the id after which a recovered log continues, given the highest id known to have existed. */
     static long beyond(long eventId) {
-        return ((eventId + AT_LEAST) / ROUND + 1) * ROUND;
+        return ((eventId + MIN_GAP) / ROUND + 1) * ROUND;
     }
 
     static boolean mayJump(StoredEvent event, long after) {

@@ -20,10 +20,10 @@ final class PooledViews implements Views {
     private final HeadSignal core;
     private final Map<String, Follower> derived;
     private final LogMetrics metrics;
-    private final ToldAnswers told;
+    private final EarlyAcks earlyAcks;
 
-    PooledViews(Jdbi views, HeadSignal core, Map<String, Follower> derived, LogMetrics metrics, ToldAnswers told) {
-        this.told = told;
+    PooledViews(Jdbi views, HeadSignal core, Map<String, Follower> derived, LogMetrics metrics, EarlyAcks earlyAcks) {
+        this.earlyAcks = earlyAcks;
         this.metrics = metrics;
         this.views = views;
         this.core = core;
@@ -68,7 +68,7 @@ final class PooledViews implements Views {
         try {
             while (!reached && System.nanoTime() - deadline < 0) {
                 // The event may arrive at any time, and its commit would otherwise be delayed to group it with others.
-                told.hurry();
+                earlyAcks.hurry();
                 Duration left = HeadSignal.remaining(deadline);
                 reached = signal.awaitBeyond(minEventId - 1, left.compareTo(HURRY_EVERY) < 0 ? left : HURRY_EVERY)
                         >= minEventId;

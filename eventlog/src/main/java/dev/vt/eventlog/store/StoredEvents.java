@@ -16,18 +16,19 @@ import org.jspecify.annotations.Nullable;
 final class StoredEvents implements EventReader {
     private final Jdbi views;
     private final HeadSignal signal;
-    private final ToldAnswers told;
+    private final EarlyAcks earlyAcks;
 
-    StoredEvents(Jdbi views, HeadSignal signal, ToldAnswers told) {
+    StoredEvents(Jdbi views, HeadSignal signal, EarlyAcks earlyAcks) {
         this.views = views;
-        this.told = told;
+        this.earlyAcks = earlyAcks;
         this.signal = signal;
     }
 
     @Override
     public Page read(long after, int limit, EventFilter filter) {
         if (limit < 1 || limit > MAX_LIMIT || after < 0) {
-            throw new IllegalArgumentException("the limit must be 1 to " + MAX_LIMIT + ", and the cursor must not be negative");
+            throw new IllegalArgumentException(
+                    "the limit must be 1 to " + MAX_LIMIT + ", and the cursor must not be negative");
         }
         // Read the head first: an event that commits in between is then beyond scannedTo, not skipped.
         long head = head();
@@ -74,7 +75,7 @@ final class StoredEvents implements EventReader {
 
     @Override
     public long head() {
-        told.await();
+        earlyAcks.await();
         return signal.head();
     }
 

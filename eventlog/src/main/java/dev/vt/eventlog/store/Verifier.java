@@ -35,7 +35,7 @@ final class Verifier {
 
     Verification verify() {
         try (Handle handle = database.connect(SCRATCH)) {
-            return ViewWrites.naming(
+            return ViewWrites.withPreciseErrors(
                     handle,
                     () -> handle.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, tx -> {
                         Database.holdViews(tx);

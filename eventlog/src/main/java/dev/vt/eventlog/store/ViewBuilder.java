@@ -126,7 +126,7 @@ final class ViewBuilder {
     private static void swap(Handle handle, HandleConsumer<RuntimeException> replacement) {
         for (int attempt = 1; ; attempt++) {
             try {
-                ViewWrites.naming(
+                ViewWrites.withPreciseErrors(
                         handle,
                         () -> handle.inTransaction(tx -> {
                             Database.swapViews(tx);
@@ -163,7 +163,7 @@ final class ViewBuilder {
                 for (long to = from; to < head; ) {
                     long start = to;
                     long end = Math.min(head, start + TRANSACTION);
-                    to = ViewWrites.naming(
+                    to = ViewWrites.withPreciseErrors(
                             handle,
                             () -> handle.inTransaction(tx -> {
                                 // The swap's synchronous commit also flushes everything written before it.

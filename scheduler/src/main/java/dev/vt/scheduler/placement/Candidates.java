@@ -124,7 +124,9 @@ record Candidates(int[] nodes, String[] drivers, long[] overheadBytes, Placement
             boolean silent = home.isEmpty() || home.get().health() == NodeHealth.OFFLINE;
             return silent
                     ? blocked(Reasons.VOLUME_HOME_NODE_OFFLINE, homeNode + " holds the volumes and is offline")
-                    : blocked(Reasons.VOLUME_LOCALITY_NO_NODE, homeNode + " holds the volumes and accepts no new instances");
+                    : blocked(
+                            Reasons.VOLUME_LOCALITY_NO_NODE,
+                            homeNode + " holds the volumes and accepts no new instances");
         }
 
         private Candidates accepted(GroupSpec spec, List<Integer> left) {

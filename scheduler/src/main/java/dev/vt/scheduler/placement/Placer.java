@@ -23,7 +23,7 @@ public final class Placer {
 
     private final Snapshot snapshot;
     private final NodeTable table;
-    private final QuotaBook quotas;
+    private final QuotaTracker quotas;
     private final Candidates.Source candidates;
     private final Map<String, String> volumeHolders = new HashMap<>();
     private final Map<GroupKey, List<Integer>> added = new HashMap<>();
@@ -33,7 +33,7 @@ public final class Placer {
     public Placer(Snapshot snapshot, SchedulerConfig config) {
         this.snapshot = snapshot;
         this.table = new NodeTable(snapshot, config);
-        this.quotas = new QuotaBook(snapshot);
+        this.quotas = new QuotaTracker(snapshot);
         this.candidates = new Candidates.Source(snapshot, config, this::volumeHolder);
         this.sameGroup = new int[table.nodes.size()];
         this.affinity = new int[table.nodes.size()];

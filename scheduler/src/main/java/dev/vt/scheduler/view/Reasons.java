@@ -46,7 +46,7 @@ public final class Reasons {
     private Reasons() {}
 
     /** Whether stopping an instance first can free enough capacity for its successor. */
-    public static boolean curedByRoom(String reason) {
+    public static boolean isCapacityShortage(String reason) {
         return reason.equals(NO_CAPACITY_MEMORY) || reason.equals(NO_CAPACITY_DISK) || reason.startsWith(QUOTA_PREFIX);
     }
 }

@@ -5,7 +5,7 @@ import dev.vt.simulation.history.Operation;
 import dev.vt.simulation.history.Outcome;
 import java.util.List;
 
-/** Pure: a history in which nothing was acknowledged proves nothing. */
+/** Checks that a history contains acknowledged operations, without which the other checks prove nothing. Pure. */
 public final class Activity {
     private Activity() {}
 

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Pure: parts of histories. */
+/** Splits histories by key. Pure. */
 final class Histories {
     private Histories() {}
 

@@ -14,28 +14,32 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pure: whether there is an order of one register's calls that explains every answer, and in which a call that returned before
- * another was sent comes first.
+ * Checks that the history of one register is linearizable: some order of its calls explains every response, and a call
+ * that returned before another was sent comes first. Pure.
  *
- * <p>The search is that of Wing and Gong (1993) with Lowe's (2017) memory of what was tried: calls are taken in the order in which
- * they were sent, each as soon as the state allows it; where an answer is due that cannot be explained, the last choice is undone.
- * A call of unknown outcome has no answer that is due, so it is taken anywhere or nowhere. Refused calls have no effect and are
- * left out; that nobody reads what they wanted to write follows.
+ * <p>The search is that of Wing and Gong (1993) with Lowe's (2017) memoization. Calls are taken in the order in which
+ * they were sent, each as soon as the state allows; when a response cannot be explained, the search backtracks. A call
+ * of unknown outcome has no response to explain, so it may be taken anywhere or not at all. Refused calls have no
+ * effect and are omitted, so a read of their value is a violation.
  */
 public final class Linearizability {
-    /** What was found. */
+    /** The result of a check. */
     public sealed interface Result {
-        /** There is such an order. */
+        /** The history is linearizable. */
         record Holds() implements Result {}
 
-        /** @param core calls that have no such order, with nothing in them that is not needed for that */
+        /**
+         * The history is not linearizable.
+         *
+         * @param core a minimal set of calls that shows the violation
+         */
         record Broken(List<Operation> core) implements Result {
             public Broken {
                 core = List.copyOf(core);
             }
         }
 
-        /** The bound was reached; that is no proof of anything. */
+        /** The search reached its step limit without a result. */
         record Undecided(long steps) implements Result {}
     }
 
@@ -43,11 +47,11 @@ public final class Linearizability {
 
     private Linearizability() {}
 
-    /** What a register is; a fresh one has version 1 and an empty value. */
+    /** The state of a register. A fresh one has version 1 and an empty value. */
     record State(int version, String value) {
         static final State FRESH = new State(1, "");
 
-        /** After the call, or null if it could not have had this outcome. */
+        /** Returns the state after the call, or null if the call could not have had its outcome. */
         @Nullable
         State after(Operation operation) {
             return switch (operation.call()) {
@@ -70,7 +74,7 @@ public final class Linearizability {
         }
     }
 
-    /** @param history of one register that was fresh */
+    /** @param history the history of one register that started fresh */
     public static Result check(List<Operation> history) {
         List<Operation> relevant = history.stream()
                 .filter(Linearizability::matters)
@@ -81,8 +85,8 @@ public final class Linearizability {
     }
 
     /**
-     * The answer to a write shows the register as it is when the answer is made. If others have written by then, it is two calls: the write,
-     * and a read that came after it but before the answer.
+     * The response to a write shows the register at the time of the response. If others have written by then, it is
+     * split into two calls: the write, and a later read.
      */
     private static Stream<Operation> writeAndAnswer(Operation operation) {
         if (operation.call() instanceof Call.CompareAndSet(String key, int expected, String value)
@@ -111,7 +115,7 @@ public final class Linearizability {
         };
     }
 
-    /** A broken result's core is the whole history. */
+    /** Runs the search. The core of a broken result is the whole history. */
     static Result search(List<Operation> history, long maxSteps) {
         Timeline timeline = Timeline.of(history);
         BitSet taken = new BitSet(history.size());
@@ -137,7 +141,7 @@ public final class Linearizability {
                 }
                 continue;
             }
-            // An answer is due, or nothing is left to try, and the calls so far do not explain it.
+            // The calls so far cannot explain the next response, or nothing is left to try: backtrack.
             if (choices.isEmpty()) {
                 return new Result.Broken(history);
             }
@@ -151,7 +155,11 @@ public final class Linearizability {
         return new Result.Holds();
     }
 
-    /** @param before the state that the call met */
+    /**
+     * A backtracking point.
+     *
+     * @param before the state before the call
+     */
     private record Choice(Timeline.Moment moment, State before) {}
 
     private record Tried(BitSet taken, State state) {}
@@ -166,7 +174,7 @@ public final class Linearizability {
         return false;
     }
 
-    /** Of all registers of a history. */
+    /** Checks all registers of a history. */
     public static List<Violation> violations(List<Operation> history) {
         List<Violation> out = new ArrayList<>();
         Histories.byKey(history, Linearizability::ofRegister).forEach((key, operations) -> {

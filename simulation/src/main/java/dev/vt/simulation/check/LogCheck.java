@@ -5,16 +5,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Pure: every server has the same events with the same hashes, and the views that replay gives, equal on all (S13, S19). */
+/** Checks that all servers have the same events and hashes, and equal views that match a replay. Pure. */
 public final class LogCheck {
-    /** @param hash chained, so an equal one says that all before it is equal */
+    /**
+     * An event's id and hash.
+     *
+     * @param hash chained, so equal hashes imply equal earlier events
+     */
     public record Event(long id, String hash) {}
 
     /**
-     * One server when all is calm.
+     * The final state of one server.
      *
      * @param differences between its views and a replay of its log
-     * @param digests of its views, by table
+     * @param digests the digests of its views, by table
      */
     public record ServerLog(int server, List<Event> events, List<String> differences, Map<String, String> digests) {
         public ServerLog {

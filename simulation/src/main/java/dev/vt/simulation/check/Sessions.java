@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Pure: a client never sees an older state than it has seen (state.md S16), and a version has one value, whoever reads it. All
- * clients have seen the registers made, so that none is ever absent.
+ * Checks session consistency: a client never sees an older state than it has already seen, and each version has one
+ * value for all readers. All clients have seen the registers created, so none may be absent. Pure.
  */
 public final class Sessions {
     private Sessions() {}

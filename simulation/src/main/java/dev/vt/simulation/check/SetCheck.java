@@ -11,19 +11,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Pure: an acknowledged addition is in the final state once, a refused one never, one of unknown outcome at most once. */
+/**
+ * Checks that the final state contains an acknowledged addition exactly once, a refused one never, and one of unknown
+ * outcome at most once. Pure.
+ */
 public final class SetCheck {
     /**
-     * What the final state holds.
+     * An element of the final state.
      *
-     * @param key of the addition
-     * @param id that the program gave it
+     * @param key the key of the addition
+     * @param id the id that the server assigned
      */
     public record Element(String key, String id) {}
 
     private SetCheck() {}
 
-    /** @param where whose final state this is, for the message */
+    /** @param where names the server in messages */
     public static List<Violation> check(List<Operation> history, List<Element> state, String where) {
         Map<String, List<Operation>> additions = history.stream()
                 .filter(operation -> operation.call() instanceof Call.Add)
@@ -50,7 +53,7 @@ public final class SetCheck {
         });
         present.forEach((key, ids) -> {
             if (!additions.containsKey(key)) {
-                out.add(Violation.of("invented", where + " has " + key + ", which nobody added", ids));
+                out.add(Violation.of("invented", where + " has " + key + ", which no client added", ids));
             }
         });
         return out;

@@ -8,17 +8,17 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Pure: the calls that show why a history is broken.
+ * Reduces a non-linearizable history to the calls that show the violation. Pure.
  *
- * <p>Only what cannot make a good history bad is taken away: the end of it, and reads. What is left is cut to the neighbourhood of
- * the answer that could not be explained: older writes only say which version came before.
+ * <p>It removes only what cannot turn a valid history into an invalid one: a suffix, and reads. The rest is trimmed to
+ * the versions near the unexplained response, because older writes only establish earlier versions.
  */
 final class Shrinking {
     private static final int VERSIONS_BEFORE = 2;
 
     private Shrinking() {}
 
-    /** @param history that is broken */
+    /** @param history a non-linearizable history */
     static List<Operation> core(List<Operation> history) {
         List<Operation> shortest = shortestPrefix(history);
         Operation last = shortest.getLast();
@@ -38,7 +38,10 @@ final class Shrinking {
                 .toList();
     }
 
-    /** By the time of the answers; what has no answer yet has an unknown outcome. */
+    /**
+     * Returns the shortest broken prefix by response time. Calls that are still pending at its end get an unknown
+     * outcome.
+     */
     private static List<Operation> shortestPrefix(List<Operation> history) {
         List<Operation> byAnswer = history.stream()
                 .filter(operation -> !(operation.outcome() instanceof Outcome.Unknown))
@@ -57,7 +60,7 @@ final class Shrinking {
         return until(byAnswer.get(bad - 1), history);
     }
 
-    /** The operation comes last. */
+    /** Returns the history as of the response to {@code last}, which is its final element. */
     private static List<Operation> until(Operation last, List<Operation> history) {
         List<Operation> out = new ArrayList<>();
         for (Operation operation : history) {

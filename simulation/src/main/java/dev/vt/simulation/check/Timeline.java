@@ -7,7 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Calls and answers in the order of time, as a list from which a call and its answer can be lifted and put back. One thread. */
+/**
+ * A linked list of calls and responses in time order, from which a call and its response can be removed and restored.
+ * Not thread-safe.
+ */
 final class Timeline {
     private final Moment head;
     private final int due;
@@ -17,7 +20,7 @@ final class Timeline {
         this.due = due;
     }
 
-    /** A call of unknown outcome has no answer. */
+    /** Builds the timeline. A call of unknown outcome has no response. */
     static Timeline of(List<Operation> operations) {
         List<Moment> moments = new ArrayList<>();
         int due = 0;
@@ -31,7 +34,7 @@ final class Timeline {
                 due++;
             }
         }
-        // At the same nanosecond calls come first: then they may have overlapped.
+        // At equal times calls come first, so that the operations count as overlapping.
         moments.sort(Comparator.comparingLong((Moment moment) -> moment.time).thenComparing(moment -> !moment.call));
         Moment head = new Moment(null, -1, Long.MIN_VALUE, false);
         Moment last = head;
@@ -43,7 +46,7 @@ final class Timeline {
         return new Timeline(head, due);
     }
 
-    /** Answers that must be explained. */
+    /** Returns the number of responses to explain. */
     int due() {
         return due;
     }
@@ -53,7 +56,7 @@ final class Timeline {
         return head.next;
     }
 
-    /** When a call was sent, or its answer came. */
+    /** The moment at which a call was sent or its response arrived. */
     static final class Moment {
         private final @Nullable Operation operation;
         private final int index;
@@ -76,7 +79,7 @@ final class Timeline {
 
         Operation operation() {
             if (operation == null) {
-                throw new IllegalStateException("the head is no moment");
+                throw new IllegalStateException("the list head has no operation");
             }
             return operation;
         }
@@ -95,7 +98,7 @@ final class Timeline {
             return next;
         }
 
-        /** Takes the call and its answer out; they keep their neighbours. */
+        /** Unlinks the call and its response. They keep their own links, for {@link #unlift}. */
         void lift() {
             unlink();
             if (answer != null) {

@@ -3,10 +3,10 @@ package dev.vt.simulation.check;
 import java.util.List;
 
 /**
- * A broken promise.
+ * A violated guarantee.
  *
- * @param rule that is broken, for example {@code lost}
- * @param evidence as few lines as show it
+ * @param rule the violated rule, for example {@code lost}
+ * @param evidence a few lines that show it
  */
 public record Violation(String rule, String what, List<String> evidence) {
     private static final int SHOWN = 12;

@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Pure: how long nobody's write went through (cluster.md V12). */
+/** Measures how long writes were unavailable. Pure. */
 public final class WriteGap {
     private WriteGap() {}
 
     /**
-     * From a moment to the first acknowledgement of a write that was sent after it; empty if there is none.
+     * Returns the time from a moment to the first acknowledgement of a write that was sent after it; empty if there is
+     * none.
      *
-     * @param moment in the history's time
+     * @param moment on the history's clock
      */
     public static Optional<Duration> after(long moment, List<Operation> history) {
         return history.stream()

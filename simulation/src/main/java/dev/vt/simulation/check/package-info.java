@@ -1,14 +1,14 @@
 /**
- * Pure: histories and logs in, violations out. Nothing here waits, asks or retries, so that a saved history can be judged again.
+ * Pure checkers that find violations in histories and logs. They do no I/O, so a saved history can be checked again.
  *
  * <ul>
- *   <li>{@link dev.vt.simulation.check.Linearizability}: registers, as if each call took effect at one moment (cluster.md V11)
- *   <li>{@link dev.vt.simulation.check.Sessions}: what a client has seen, it never sees undone (state.md S16)
- *   <li>{@link dev.vt.simulation.check.SetCheck}: what was acknowledged is there once (V2, V10)
- *   <li>{@link dev.vt.simulation.check.LogCheck}: every server has the same events, and views that replay gives (S13, S19)
+ * <li>{@link dev.vt.simulation.check.Linearizability}: each call on a register appears to take effect at one instant
+ * <li>{@link dev.vt.simulation.check.Sessions}: a client never sees an older state than it has already seen
+ * <li>{@link dev.vt.simulation.check.SetCheck}: every acknowledged addition is present exactly once
+ * <li>{@link dev.vt.simulation.check.LogCheck}: all servers have the same events, and views that match a replay
  * </ul>
  *
- * <p>Each has tests with histories that must fail: a checker that cannot fail proves nothing.
+ * <p>Each has tests with histories that must fail, because a checker that cannot fail proves nothing.
  */
 @NullMarked
 package dev.vt.simulation.check;

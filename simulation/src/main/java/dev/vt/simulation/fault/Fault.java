@@ -2,44 +2,44 @@ package dev.vt.simulation.fault;
 
 import java.time.Duration;
 
-/** Something that happens to one server for a while, and then is over (cluster.md §10). */
+/** A temporary fault of one server. */
 public sealed interface Fault {
     Target target();
 
     /**
-     * SIGKILL; when it is over the server is started again.
+     * SIGKILL. The server is restarted when the fault ends.
      *
-     * @param withDatabase its PostgreSQL too, as when a machine loses power; else that is asked to stop
+     * @param withDatabase also kills its PostgreSQL, as a power failure does; otherwise that is asked to stop
      */
     record Kill9(Target target, boolean withDatabase) implements Fault {}
 
     /**
      * SIGSTOP, then SIGCONT.
      *
-     * @param withDatabase as when a machine freezes; else as in a long collection of garbage
+     * @param withDatabase true simulates a frozen machine, false a long garbage collection pause
      */
     record Pause(Target target, boolean withDatabase) implements Fault {}
 
-    /** No packet passes between it and the other servers; clients reach it. */
+    /** Drops all packets between it and the other servers. Clients can still reach it. */
     record Partition(Target target) implements Fault {}
 
-    /** Packets pass one way only between it and the other servers. */
+    /** Drops packets in one direction between it and the other servers. */
     record OneWay(Target target, Direction direction) implements Fault {}
 
-    /** Which way is cut. */
+    /** The direction in which packets are dropped. */
     enum Direction {
-        /** It hears nobody. */
+        /** Incoming packets are dropped. */
         DEAF,
-        /** Nobody hears it. */
+        /** Outgoing packets are dropped. */
         MUTE
     }
 
-    /** The file system of its data directory has no room. */
+    /** The file system of its data directory is full. */
     record DiskFull(Target target) implements Fault {}
 
-    /** Each sync of a file takes so much longer. */
+    /** Each file sync is delayed. */
     record SlowSync(Target target, Duration delay) implements Fault {}
 
-    /** Its wall clock is so far ahead, or behind. */
+    /** Its wall clock is shifted forwards or backwards. */
     record ClockSkew(Target target, Duration offset) implements Fault {}
 }

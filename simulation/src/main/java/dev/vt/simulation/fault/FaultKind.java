@@ -4,7 +4,7 @@ import dev.vt.simulation.fault.Fault.Direction;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** One kind of fault, dealt with random particulars. */
+/** A kind of fault, from which faults with random parameters are generated. */
 public enum FaultKind {
     KILL_9 {
         @Override

@@ -9,15 +9,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Pure: faults one after the other. The kinds are dealt like cards, so that each comes once before any comes again; half of the
- * faults hit the leader.
+ * A sequence of faults. The kinds are drawn from a shuffled deck, so each occurs once before any repeats; half of the
+ * faults hit the leader. Pure.
  *
- * @param seed the whole plan comes from it
+ * @param seed determines the whole plan
  */
 public record FaultPlan(long seed, List<Step> steps) {
     /**
-     * @param calm before it, once all servers agree
-     * @param lasting from its begin to its end
+     * One fault and its timing.
+     *
+     * @param calm the pause before it, once all servers agree
+     * @param lasting its duration
      */
     public record Step(Duration calm, Fault fault, Duration lasting) {
         @Override
@@ -27,7 +29,10 @@ public record FaultPlan(long seed, List<Step> steps) {
     }
 
     private static final int MIN_MILLIS = 1000;
-    /** Beyond the longest election and S17's five seconds. */
+    /**
+     * Longer than the longest election, and than the five seconds after which a server without a leader refuses
+     * requests.
+     */
     private static final int MAX_MILLIS = 7000;
 
     private static final int CALM_MILLIS = 2000;
@@ -37,7 +42,7 @@ public record FaultPlan(long seed, List<Step> steps) {
     }
 
     public static FaultPlan of(long seed, Set<FaultKind> kinds, int count) {
-        // The algorithm of this class is part of its contract: a seed means the same plan on every JDK.
+        // The algorithm of java.util.Random is specified, so a seed gives the same plan on every JDK.
         Random random = new Random(seed);
         List<Step> steps = new ArrayList<>();
         List<FaultKind> deck = new ArrayList<>();
@@ -57,7 +62,7 @@ public record FaultPlan(long seed, List<Step> steps) {
         return new FaultPlan(seed, steps);
     }
 
-    /** The part that was reached. */
+    /** Returns the first steps of the plan. */
     public FaultPlan first(int count) {
         return new FaultPlan(seed, steps.subList(0, count));
     }

@@ -1,6 +1,9 @@
 package dev.vt.simulation.fault;
 
-/** Who is hit, told apart when it happens: a plan does not know who will lead. */
+/**
+ * The server that a fault hits, by role. It is resolved at run time, because a plan cannot know which server will be
+ * the leader.
+ */
 public enum Target {
     LEADER,
     FIRST_FOLLOWER,

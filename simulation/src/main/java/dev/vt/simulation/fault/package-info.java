@@ -1,6 +1,6 @@
 /**
- * What is done to servers, as data: a {@link dev.vt.simulation.fault.FaultPlan} comes from its seed alone. Who executes it is
- * {@code dev.vt.simulation.run}.
+ * Faults as data. A {@link dev.vt.simulation.fault.FaultPlan} is determined by its seed, and
+ * {@code dev.vt.simulation.run} executes it.
  */
 @NullMarked
 package dev.vt.simulation.fault;

@@ -1,24 +1,24 @@
 package dev.vt.simulation.history;
 
-/** What a client asked for. */
+/** A client's request. */
 public sealed interface Call {
-    /** What it is about; calls with different keys do not touch each other. */
+    /** The register or set element. Calls with different keys are independent. */
     String key();
 
-    /** Of a register. */
+    /** Reads a register. */
     record Read(String key, Consistency consistency) implements Call {}
 
     /**
-     * Of a register: {@code value} if its version is {@code expected}, which then is one higher.
+     * Sets a register to {@code value} and increments its version, if the version is {@code expected}.
      *
-     * @param value given to no other call, so that who wrote what was read is known
+     * @param value unique to this call, so that a read identifies its writer
      */
     record CompareAndSet(String key, int expected, String value) implements Call {}
 
-    /** Of a set; all calls with one key are the same addition, repeated. */
+    /** Adds an element to the set. Calls with the same key are retries of the same addition. */
     record Add(String key) implements Call {}
 
-    /** What was promised to a read (cluster.md V11). */
+    /** The consistency that a read requested. */
     enum Consistency {
         LINEARIZABLE,
         SESSION

@@ -1,16 +1,16 @@
 package dev.vt.simulation.history;
 
 /**
- * One call of one client.
+ * One call of one client, with its timing and outcome.
  *
- * @param server that was asked
- * @param invoked just before it was sent, in nanoseconds since the run began
+ * @param server the server that was called
+ * @param invoked just before it was sent, in nanoseconds since the run started
  * @param returned just after its outcome was known
  */
 public record Operation(int client, int server, Call call, long invoked, long returned, Outcome outcome) {
     public Operation {
         if (returned < invoked) {
-            throw new IllegalArgumentException("an answer before its question: " + call);
+            throw new IllegalArgumentException("the response precedes the call: " + call);
         }
     }
 
@@ -18,7 +18,7 @@ public record Operation(int client, int server, Call call, long invoked, long re
         return call.key();
     }
 
-    /** One line for people. */
+    /** Returns a one-line description. */
     @Override
     public String toString() {
         return "client %d at server %d, %d..%d us: %s -> %s"

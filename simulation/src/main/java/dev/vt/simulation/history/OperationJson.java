@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 
-/** A line of a history's file, both ways. */
+/** Converts an operation to and from a line of a history file. */
 final class OperationJson {
     private OperationJson() {}
 

@@ -1,8 +1,8 @@
 package dev.vt.simulation.history;
 
-/** What is certain after a call. */
+/** What the client knows for certain after a call. */
 public sealed interface Outcome {
-    /** The register as it was read, or as it became. */
+    /** The state of the register that was read or written. */
     record Seen(int version, String value) implements Outcome {}
 
     /** The set has the element, under this id. */
@@ -11,6 +11,6 @@ public sealed interface Outcome {
     /** It had no effect, and will have none. */
     record Refused(String code) implements Outcome {}
 
-    /** It had its effect, or will have it at any time, or never. */
+    /** It may have taken effect, may do so at any later time, or may never. */
     record Unknown(String why) implements Outcome {}
 }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Appends operations as they end, to memory and to a file of JSON lines. Thread-safe. */
+/** Records completed operations in memory and in a file of JSON lines. Thread-safe. */
 public final class Recorder implements AutoCloseable {
     private final Path file;
     private final BufferedWriter out;
@@ -26,7 +26,7 @@ public final class Recorder implements AutoCloseable {
         return new Recorder(file, Files.newBufferedWriter(file));
     }
 
-    /** What a recorder wrote. */
+    /** Reads a file that a recorder wrote. */
     public static List<Operation> read(Path file) throws IOException {
         try (var lines = Files.lines(file)) {
             return lines.map(line -> OperationJson.read(Json.parse(line.getBytes(StandardCharsets.UTF_8))))
@@ -34,7 +34,7 @@ public final class Recorder implements AutoCloseable {
         }
     }
 
-    /** Nanoseconds since the run began; the clock of all operations. */
+    /** Returns the nanoseconds since the run started, which is the clock of all operations. */
     public long now() {
         return System.nanoTime() - began;
     }

@@ -1,8 +1,8 @@
 /**
- * What clients saw: each call with the moments between which it took effect, if it did.
+ * The history that clients observed: each call, with the interval in which it took effect, if it did.
  *
- * <p>A checker knows nothing but a history. So whoever records says only what is certain: an answer that does not exclude an effect
- * is {@link dev.vt.simulation.history.Outcome.Unknown}, and stays so for ever.
+ * <p>Checkers see only the history, so it must record only what is certain. A response that does not rule out an effect
+ * is permanently {@link dev.vt.simulation.history.Outcome.Unknown}.
  */
 @NullMarked
 package dev.vt.simulation.history;

@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a program of the system to its end, within a bound. */
+/** Runs a system command to completion, with a timeout. */
 public final class Command {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private Command() {}
 
     /**
-     * What it printed.
+     * Runs the command and returns its output.
      *
-     * @throws HostException if it fails, or does not end in time
+     * @throws HostException if it fails or times out
      */
     public static String run(String... command) throws InterruptedException {
         return run(List.of(command));
@@ -34,11 +34,11 @@ public final class Command {
                         .start();
                 if (!process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
                     process.destroyForcibly();
-                    throw new HostException(command + " did not end within " + LIMIT.toSeconds() + " s");
+                    throw new HostException(command + " did not exit within " + LIMIT.toSeconds() + " s");
                 }
                 String said = Files.readString(output, StandardCharsets.UTF_8);
                 if (process.exitValue() != 0) {
-                    throw new HostException(command + " ended with " + process.exitValue() + ": " + said);
+                    throw new HostException(command + " exited with " + process.exitValue() + ": " + said);
                 }
                 return said;
             } finally {

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A file system of its own for a data directory, so that it can be full. */
+/** A separate file system for a data directory, so that it can be filled. */
 final class DataDisk {
     private static final long BYTES = 1L << 30;
-    /** The server writes while the disk is being filled. */
+    /** Allows for the server's writes while the disk is being filled. */
     private static final long MARGIN = 16L << 20;
 
     private static final int PAGE = 4096;
@@ -34,7 +34,7 @@ final class DataDisk {
         return directory.resolve("ballast");
     }
 
-    /** Takes all the room that is left, also what the server takes meanwhile. */
+    /** Uses up all free space, even while the server is writing. */
     void fill() throws IOException, InterruptedException {
         long most = Files.getFileStore(directory).getUsableSpace() - MARGIN;
         Command.run(
@@ -50,7 +50,7 @@ final class DataDisk {
             }
             throw e;
         }
-        throw new HostException(directory + " does not get full");
+        throw new HostException(directory + " could not be filled");
     }
 
     void free() throws IOException {

@@ -11,8 +11,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 
 /**
- * An {@code /etc} of a host's own, by which {@code simulation/src/main/c/faults.c} gets into all its processes, PostgreSQL too: the
- * environment would not do, because the program clears it for its database.
+ * Controls the clock and sync faults of a host. It gives the host a private {@code /etc} that preloads
+ * {@code simulation/src/main/c/faults.c} into all its processes, including PostgreSQL. An environment variable would
+ * not work, because the server clears the environment of its database.
  */
 final class FaultControl {
     static final String LIBRARY = "vt-faults.so";
@@ -26,8 +27,8 @@ final class FaultControl {
     }
 
     /**
-     * @param etc is made
-     * @param library readable by everybody
+     * @param etc the directory to create
+     * @param library must be world-readable
      */
     static FaultControl make(Path etc, Path library) throws IOException, InterruptedException {
         Command.run("cp", "-a", "/etc", etc.toString());

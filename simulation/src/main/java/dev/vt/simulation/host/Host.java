@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One machine of the network.
+ * One simulated machine.
  *
  * @param number from 1
- * @param namespace of its network
+ * @param namespace its network namespace
  */
 public record Host(int number, String namespace) {
     private static final String FILTER = "add table inet faults; add chain inet faults in"
@@ -18,14 +18,17 @@ public record Host(int number, String namespace) {
         return "fd76:7400::" + number;
     }
 
-    /** The command, run on this host; what it mounts, only it sees. */
+    /** Returns the command line that runs a command on this host. Its mounts are private. */
     List<String> on(String... command) {
         List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
         all.addAll(Arrays.asList(command));
         return all;
     }
 
-    /** All that run on it. A database that outlived its server is no child of the next one. */
+    /**
+     * Returns all processes on the host, including a database that outlived its server and is not a child of the next
+     * one.
+     */
     List<Long> processes() throws InterruptedException {
         return Command.run("ip", "netns", "pids", namespace)
                 .lines()
@@ -44,12 +47,12 @@ public record Host(int number, String namespace) {
         here("nft", FILTER);
     }
 
-    /** Drops what comes from another host, also on connections that exist. */
+    /** Drops all packets from another host, including those of established connections. */
     public void ignore(Host other) throws InterruptedException {
         here("nft", "add rule inet faults in ip6 saddr " + other.address() + " drop");
     }
 
-    public void hearAll() throws InterruptedException {
+    public void acceptAll() throws InterruptedException {
         here("nft", "flush chain inet faults in");
     }
 }

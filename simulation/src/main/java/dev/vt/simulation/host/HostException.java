@@ -1,6 +1,6 @@
 package dev.vt.simulation.host;
 
-/** The machine under the servers did not do what the harness wanted: no finding about vt. */
+/** Thrown if the harness cannot set up or control a host. It does not indicate a bug in vt. */
 public final class HostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

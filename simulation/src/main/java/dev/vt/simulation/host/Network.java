@@ -2,7 +2,7 @@ package dev.vt.simulation.host;
 
 import java.util.List;
 
-/** The bridge that joins all hosts; made from inside the hub's namespace. */
+/** Creates the bridge that connects all hosts. Must run in the hub's namespace. */
 public final class Network {
     private static final String BRIDGE = "hub0";
     private static final String HUB_ADDRESS = "fd76:7400::ff/64";

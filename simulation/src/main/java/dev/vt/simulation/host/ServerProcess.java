@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The real program, run as a server of a host. One thread. */
+/** A real server process on a host. Not thread-safe. */
 public final class ServerProcess implements AutoCloseable {
-    /** V7 promises 30 s. */
+    /** A server must stop within 30 s; this adds a margin. */
     private static final int STOP_SECONDS = 40;
 
     private final Host host;
@@ -32,10 +32,11 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * On a new, empty disk; nothing runs yet.
+     * Prepares a server on a new, empty disk without starting it.
      *
      * @param program {@code vt}
-     * @param home of the run, with the library of faults: others may enter it, because the database runs as another user
+     * @param home the run's directory, with the fault library; others must be able to enter it, because the database
+     *     runs as another user
      */
     public static ServerProcess on(Host host, Path program, Path home) throws IOException, InterruptedException {
         return new ServerProcess(
@@ -90,7 +91,7 @@ public final class ServerProcess implements AutoCloseable {
                 .start();
     }
 
-    /** Returns at once. */
+    /** Starts the server without waiting for it. */
     public void start() throws IOException {
         process = launch(command("run", "--mode", "raft"));
     }
@@ -153,9 +154,9 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Faults that do not happen would prove nothing.
+     * Checks that faults can be injected, because a run without them would prove nothing.
      *
-     * @throws HostException if a process of this host, the database's too, is without the library of faults
+     * @throws HostException if any process of this host, including the database, has not loaded the fault library
      */
     public void requireFaultsInAll() throws InterruptedException {
         for (long pid : host.processes()) {
@@ -166,7 +167,7 @@ public final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Empty if it has ended. */
+    /** Returns an empty string if the process has exited. */
     private static String maps(long pid) {
         try {
             return Files.readString(Path.of("/proc", Long.toString(pid), "maps"));
@@ -183,7 +184,7 @@ public final class ServerProcess implements AutoCloseable {
         control.clockOffset(offset);
     }
 
-    /** SIGTERM; the program's exit code (V7). */
+    /** Sends SIGTERM and returns the exit code. */
     public int stop() throws InterruptedException {
         Process running = running();
         running.destroy();
@@ -193,7 +194,7 @@ public final class ServerProcess implements AutoCloseable {
         return running.exitValue();
     }
 
-    /** If it still runs, it is killed; the rest of its namespace is for whoever made that. */
+    /** Kills the server if it is still running. The creator of the namespace cleans up the rest. */
     @Override
     public void close() {
         if (alive()) {

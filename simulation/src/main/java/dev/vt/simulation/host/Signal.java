@@ -3,7 +3,7 @@ package dev.vt.simulation.host;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Signals to processes, all at once. */
+/** A signal that is sent to several processes with one command. */
 enum Signal {
     KILL,
     STOP,
@@ -15,7 +15,7 @@ enum Signal {
         try {
             Command.run(command);
         } catch (HostException e) {
-            // One of them has ended meanwhile; that the others got it, the caller sees.
+            // One of the processes has already exited; the others still receive the signal.
             if (!String.valueOf(e.getMessage()).contains("No such process")) {
                 throw e;
             }

@@ -1,5 +1,5 @@
 /**
- * Machines to break: network namespaces, data directories with a file system each, and the real program in them.
+ * The simulated machines: network namespaces, data directories on separate file systems, and real servers in them.
  *
  * <pre>
  *   hub (the harness and its clients, bridge fd76:7400::ff)
@@ -8,8 +8,9 @@
  *    └── host 3 fd76:7400::3
  * </pre>
  *
- * <p>The namespaces are made and removed by {@code e2e/faults.sh}, which outlives this program; what is mounted here is seen by
- * nobody else and goes with its last process.
+ * <p>{@code e2e/faults.sh}, which outlives this program, creates and removes the namespaces. Mounts are private and
+ * disappear
+ * with their last process.
  */
 @NullMarked
 package dev.vt.simulation.host;

@@ -9,10 +9,10 @@ import dev.vt.simulation.history.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The set as personal tokens; the key of an addition is the token's name and the idempotency key (A8). */
+/** Implements the set with personal tokens. The key of an addition is both the token's name and the idempotency key. */
 public final class Additions {
     private static final String TOKENS = "/v1/auth/tokens";
-    /** What the harness makes for itself has other names. */
+    /** Distinguishes set elements from the harness's own tokens. */
     static final String PREFIX = "element-";
 
     private final Api api;
@@ -25,31 +25,31 @@ public final class Additions {
         ObjectNode body = Json.object().put("name", add.key());
         body.putArray("scopes").add("orgs:read");
         Api.Answer answer = api.send(server, "POST", TOKENS, body, "Idempotency-Key", add.key());
-        if (answer instanceof Api.Answer.Heard heard && heard.ok()) {
+        if (answer instanceof Api.Answer.Response response && response.ok()) {
             return new Outcome.Added(
-                    heard.body().path("receipt").path("ids").path("token").asText());
+                    response.body().path("receipt").path("ids").path("token").asText());
         }
-        return Certainty.of(answer);
+        return FailureClassifier.of(answer);
     }
 
-    /** All that a server has. */
+    /** Returns all elements that a server has. */
     public List<SetCheck.Element> all(int server) throws InterruptedException {
         List<SetCheck.Element> out = new ArrayList<>();
         String cursor = "";
         while (true) {
             String path = TOKENS + "?limit=200" + (cursor.isEmpty() ? "" : "&cursor=" + cursor);
             Api.Answer answer = api.send(server, "GET", path, null);
-            if (!(answer instanceof Api.Answer.Heard heard && heard.ok())) {
-                throw new LoadException("server " + server + " does not list tokens: " + answer);
+            if (!(answer instanceof Api.Answer.Response response && response.ok())) {
+                throw new LoadException("server " + server + " failed to list tokens: " + answer);
             }
-            for (JsonNode token : heard.body().required("items")) {
+            for (JsonNode token : response.body().required("items")) {
                 String name = token.required("name").textValue();
                 if (name.startsWith(PREFIX)) {
                     out.add(new SetCheck.Element(name, token.required("id").textValue()));
                 }
             }
-            cursor = heard.body().path("next_cursor").asText("");
-            if (heard.body().path("next_cursor").isNull() || cursor.isEmpty()) {
+            cursor = response.body().path("next_cursor").asText("");
+            if (response.body().path("next_cursor").isNull() || cursor.isEmpty()) {
                 return out;
             }
         }

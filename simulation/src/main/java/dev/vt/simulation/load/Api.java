@@ -22,16 +22,16 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** One client's connections to all servers. Never asks twice by itself, but for reads. Thread-safe. */
+/** One client's connections to all servers. Only reads are ever retried automatically. Thread-safe. */
 public final class Api implements AutoCloseable {
-    private static final Duration CONNECT_WITHIN = Duration.ofSeconds(2);
-    /** Longer than a server takes to say that it does not know (A11), so that most outcomes come from it. */
-    private static final Duration ANSWER_WITHIN = Duration.ofSeconds(15);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
+    /** Longer than the server's own commit timeout, so that most outcomes are reported by the server. */
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
 
-    /** What came back. */
+    /** The result of an HTTP request. */
     public sealed interface Answer {
-        /** With a body, also of a refusal. */
-        record Heard(int status, JsonNode body, Map<String, List<String>> headers) implements Answer {
+        /** A response with its body, which may be an error. */
+        record Response(int status, JsonNode body, Map<String, List<String>> headers) implements Answer {
             public boolean ok() {
                 return status / 100 == 2;
             }
@@ -41,10 +41,10 @@ public final class Api implements AutoCloseable {
             }
         }
 
-        /** The request did not leave. */
+        /** The request was not sent. */
         record NotSent(String why) implements Answer {}
 
-        /** It left, or may have. */
+        /** The request may have been sent, but there was no response. */
         record Lost(String why) implements Answer {}
     }
 
@@ -58,7 +58,7 @@ public final class Api implements AutoCloseable {
         this.token = token;
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_WITHIN)
+                .connectTimeout(CONNECT_TIMEOUT)
                 .sslContext(trust)
                 .build();
     }
@@ -76,7 +76,7 @@ public final class Api implements AutoCloseable {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException("not an authority's certificate: " + authority, e);
+            throw new IOException("not a CA certificate: " + authority, e);
         }
     }
 
@@ -92,7 +92,7 @@ public final class Api implements AutoCloseable {
             throws InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(
                         servers.get(server - 1).resolve(path))
-                .timeout(ANSWER_WITHIN)
+                .timeout(RESPONSE_TIMEOUT)
                 .header("Content-Type", "application/json")
                 .method(
                         method,
@@ -108,7 +108,8 @@ public final class Api implements AutoCloseable {
         try {
             HttpResponse<byte[]> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
             JsonNode said = answer.body().length == 0 ? Json.object() : Json.parse(answer.body());
-            return new Answer.Heard(answer.statusCode(), said, answer.headers().map());
+            return new Answer.Response(
+                    answer.statusCode(), said, answer.headers().map());
         } catch (ConnectException | HttpConnectTimeoutException e) {
             return new Answer.NotSent(e.toString());
         } catch (IOException | IllegalArgumentException e) {

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 
-/** One client: one call after the other, each at any server. Runs on its own thread. */
+/** A client that makes sequential calls to random servers. Runs on its own thread. */
 final class Client {
     private static final int MAX_PAUSE_MILLIS = 60;
-    /** After an outcome that is unknown, as the server's hint says; bounded, so that some stay unknown. */
+    /** The number of retries after an unknown outcome. It is limited, so that some outcomes stay unknown. */
     private static final int REPEATS = 3;
 
     private final int number;
@@ -28,19 +28,19 @@ final class Client {
     private long session;
     private int made;
 
-    Client(int number, long seed, Api api, Scene scene, Recorder recorder) {
+    Client(int number, long seed, Api api, Fixture fixture, Recorder recorder) {
         this.number = number;
         this.random = new Random(seed + number);
         this.api = api;
-        this.registers = new Registers(api, scene.org());
+        this.registers = new Registers(api, fixture.org());
         this.additions = new Additions(api);
-        this.keys = scene.registers();
-        this.session = scene.event();
+        this.keys = fixture.registers();
+        this.session = fixture.event();
         this.recorder = recorder;
     }
 
-    void run(BooleanSupplier goOn) throws InterruptedException {
-        while (goOn.getAsBoolean()) {
+    void run(BooleanSupplier running) throws InterruptedException {
+        while (running.getAsBoolean()) {
             int dice = random.nextInt(100);
             String key = keys.get(random.nextInt(keys.size()));
             if (dice < 35) {
@@ -82,7 +82,7 @@ final class Client {
         Registers.Result result = registers.compareAndSet(server, set);
         ended(server, set, invoked, result);
         if (!(result.outcome() instanceof Outcome.Seen)) {
-            // Somebody else was faster, or nobody knows: look before the next attempt.
+            // Another client won, or the outcome is unknown: read before the next attempt.
             read(new Call.Read(key, Consistency.LINEARIZABLE));
         }
     }
@@ -95,7 +95,7 @@ final class Client {
         }
     }
 
-    /** Now and then an addition that is known to be done is repeated at another server, too. */
+    /** Adds an element. Some additions are repeated even after their outcome is known, to test idempotency. */
     private void add() throws InterruptedException {
         Call.Add add = new Call.Add(unique(Additions.PREFIX));
         for (int tries = 0; tries <= REPEATS; tries++) {

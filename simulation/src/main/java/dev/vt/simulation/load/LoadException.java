@@ -1,6 +1,6 @@
 package dev.vt.simulation.load;
 
-/** A healthy cluster did not do what the harness needs. */
+/** Thrown if a healthy cluster fails a request that the harness depends on. */
 public final class LoadException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -6,7 +6,7 @@ import dev.vt.kernel.Json;
 import dev.vt.simulation.history.Call;
 import dev.vt.simulation.history.Outcome;
 
-/** Registers as apps: the value is the description, the version the revision (api.md A7, A10). */
+/** Implements registers with apps: the value is the description, and the version is the resource version. */
 final class Registers {
     private final Api api;
     private final String apps;
@@ -16,7 +16,7 @@ final class Registers {
         this.apps = "/v1/orgs/" + org + "/apps/";
     }
 
-    /** @param session events that the client has seen */
+    /** @param session the latest event that the client has seen */
     Result read(int server, Call.Read read, long session) throws InterruptedException {
         return result(
                 switch (read.consistency()) {
@@ -40,17 +40,21 @@ final class Registers {
         return result(api.send(server, "PATCH", apps + set.key(), body, "If-Match", "\"" + set.expected() + "\""));
     }
 
-    /** @param event the newest that the answer speaks of, or 0 */
+    /**
+     * The outcome of a call.
+     *
+     * @param event the latest event that the response reflects, or 0
+     */
     record Result(Outcome outcome, long event) {}
 
     private static Result result(Api.Answer answer) {
-        if (answer instanceof Api.Answer.Heard heard && heard.ok()) {
-            JsonNode app = heard.body().has("resource") ? heard.body().path("resource") : heard.body();
+        if (answer instanceof Api.Answer.Response response && response.ok()) {
+            JsonNode app = response.body().has("resource") ? response.body().path("resource") : response.body();
             Outcome seen = new Outcome.Seen(
                     app.required("resource_version").intValue(),
                     app.required("description").textValue());
-            return new Result(seen, Events.newest(heard));
+            return new Result(seen, Events.newest(response));
         }
-        return new Result(Certainty.of(answer), 0);
+        return new Result(FailureClassifier.of(answer), 0);
     }
 }

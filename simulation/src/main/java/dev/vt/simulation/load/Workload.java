@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Clients that go on until they are told to stop. */
+/** A set of clients that run until they are stopped. */
 public final class Workload implements AutoCloseable {
-    /** A call is bounded by the client's time limit. */
-    private static final Duration STOP_WITHIN = Duration.ofSeconds(90);
+    /** Enough for the calls in progress to time out. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(90);
 
     private final List<Thread> threads = new ArrayList<>();
     private final List<Api> apis = new ArrayList<>();
@@ -18,12 +18,12 @@ public final class Workload implements AutoCloseable {
 
     private Workload() {}
 
-    public static Workload start(int clients, long seed, Supplier<Api> api, Scene scene, Recorder recorder) {
+    public static Workload start(int clients, long seed, Supplier<Api> api, Fixture fixture, Recorder recorder) {
         Workload workload = new Workload();
         for (int number = 1; number <= clients; number++) {
             Api own = api.get();
             workload.apis.add(own);
-            Client client = new Client(number, seed, own, scene, recorder);
+            Client client = new Client(number, seed, own, fixture, recorder);
             workload.threads.add(Thread.ofVirtual().name("client-" + number).start(() -> workload.run(client)));
         }
         return workload;
@@ -42,14 +42,14 @@ public final class Workload implements AutoCloseable {
     }
 
     /**
-     * Lets each call end.
+     * Stops the clients after their current calls.
      *
-     * @throws LoadException if a client failed, or does not end
+     * @throws LoadException if a client failed or does not stop
      */
     public void stop() throws InterruptedException {
         stopped = true;
         for (Thread thread : threads) {
-            if (!thread.join(STOP_WITHIN)) {
+            if (!thread.join(STOP_TIMEOUT)) {
                 throw new LoadException(thread.getName() + " does not stop");
             }
         }
@@ -62,9 +62,9 @@ public final class Workload implements AutoCloseable {
         }
     }
 
-    /** One more client reads every register at every server; for the end, when all is calm. */
-    public static void lastReads(Api api, Scene scene, Recorder recorder) throws InterruptedException {
-        Client last = new Client(0, 0, api, scene, recorder);
+    /** Reads every register on every server with one more client. Call it at the end, after the faults. */
+    public static void lastReads(Api api, Fixture fixture, Recorder recorder) throws InterruptedException {
+        Client last = new Client(0, 0, api, fixture, recorder);
         for (int server = 1; server <= api.servers(); server++) {
             last.readAll(server);
         }

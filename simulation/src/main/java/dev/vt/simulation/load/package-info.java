@@ -1,9 +1,10 @@
 /**
- * Concurrent clients as real ones are: each asks any server, over HTTPS, and follows what api.md says of consistency, revisions and
- * idempotency keys. What they saw goes to the {@link dev.vt.simulation.history.Recorder}; they judge nothing.
+ * Concurrent clients that behave like real ones: each calls any server over HTTPS, and uses consistency headers,
+ * resource versions and idempotency keys. They pass their observations to the
+ * {@link dev.vt.simulation.history.Recorder} and check nothing.
  *
- * <p>A register is the description of an app, its version the {@code ETag}. An element of the set is a personal token, because
- * nothing else refuses a second one of the same name: only the idempotency key keeps it single.
+ * <p>A register is the description of an app, and its version is the {@code ETag}. A set element is a personal token,
+ * because token names need not be unique: only the idempotency key prevents duplicates.
  */
 @NullMarked
 package dev.vt.simulation.load;

@@ -2,9 +2,9 @@ package dev.vt.simulation.run;
 
 import java.time.Duration;
 
-/** Looks until something is so. */
+/** Polls until a condition holds. */
 final class Await {
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @FunctionalInterface
     interface Condition {
@@ -13,22 +13,22 @@ final class Await {
 
     private Await() {}
 
-    /** @throws NeverException if it is not so in time */
+    /** @throws TimedOutException on timeout */
     static void until(String what, Duration limit, Condition condition) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (!condition.holds()) {
             if (System.nanoTime() > deadline) {
-                throw new NeverException("waited " + limit.toSeconds() + " s in vain until " + what);
+                throw new TimedOutException("timed out after " + limit.toSeconds() + " s waiting until " + what);
             }
-            Thread.sleep(LOOK_AGAIN);
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    /** What should have become so did not: a finding about the program, unless the machine is to blame. */
-    static final class NeverException extends RuntimeException {
+    /** Thrown if a condition never held. It indicates a bug in vt, unless the machine is overloaded. */
+    static final class TimedOutException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        NeverException(String message) {
+        TimedOutException(String message) {
             super(message);
         }
     }

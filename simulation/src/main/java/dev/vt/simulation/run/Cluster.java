@@ -6,8 +6,8 @@ import dev.vt.kernel.Json;
 import dev.vt.simulation.host.HostException;
 import dev.vt.simulation.host.ServerProcess;
 import dev.vt.simulation.load.Api;
+import dev.vt.simulation.load.Fixture;
 import dev.vt.simulation.load.LoadException;
-import dev.vt.simulation.load.Scene;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -25,10 +25,10 @@ import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Servers that are one cluster, and the operator's view of them. One thread. */
+/** The servers of the cluster under test, with an operator's client. Not thread-safe. */
 final class Cluster implements AutoCloseable {
-    private static final Duration START_WITHIN = Duration.ofMinutes(10);
-    private static final Duration AGREE_WITHIN = Duration.ofMinutes(10);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration AGREE_TIMEOUT = Duration.ofMinutes(10);
 
     private final List<ServerProcess> servers;
     private final SSLContext trust;
@@ -44,20 +44,20 @@ final class Cluster implements AutoCloseable {
         this.operator = new Api(uris(servers), trust, token);
     }
 
-    /** The first server makes the cluster, the others join it; returns when all vote. */
+    /** Creates the cluster on the first server and joins the others. Returns when all are voters. */
     static Cluster found(List<ServerProcess> servers) throws IOException, InterruptedException {
         ServerProcess first = servers.getFirst();
         first.start();
-        Await.until("server 1 has an authority", START_WITHIN, () -> Files.exists(first.file("ca.pem")));
+        Await.until("server 1 has a CA", START_TIMEOUT, () -> Files.exists(first.file("ca.pem")));
         SSLContext trust = Api.trusting(first.file("ca.pem"));
         Cluster cluster;
-        try (Api nobody = new Api(uris(servers), trust, "")) {
-            Await.until("server 1 is ready", START_WITHIN, () -> ok(nobody.send(1, "GET", "/readyz", null)));
+        try (Api anonymous = new Api(uris(servers), trust, "")) {
+            Await.until("server 1 is ready", START_TIMEOUT, () -> ok(anonymous.send(1, "GET", "/readyz", null)));
             ObjectNode bootstrap = Json.object()
                     .put("code", Files.readString(first.file("bootstrap-code")).trim())
                     .put("email", "owner@example.com")
                     .put("org_name", "acme");
-            JsonNode made = need(nobody.send(1, "POST", "/v1/bootstrap", bootstrap));
+            JsonNode made = need(anonymous.send(1, "POST", "/v1/bootstrap", bootstrap));
             cluster = new Cluster(
                     servers,
                     trust,
@@ -65,14 +65,14 @@ final class Cluster implements AutoCloseable {
                     made.required("resource").required("id").textValue());
         }
         cluster.liftLimits();
-        cluster.joinAtOnce(servers.subList(1, servers.size()));
-        Await.until("all servers vote", START_WITHIN, () -> cluster.voters() == servers.size());
+        cluster.joinConcurrently(servers.subList(1, servers.size()));
+        Await.until("all servers vote", START_TIMEOUT, () -> cluster.voters() == servers.size());
         cluster.agree();
         return cluster;
     }
 
-    /** The group takes one after the other; that they set themselves up takes longer. */
-    private void joinAtOnce(List<ServerProcess> others) throws InterruptedException {
+    /** Joins the servers concurrently. The group adds them one at a time, but their own set-up takes longer. */
+    private void joinConcurrently(List<ServerProcess> others) throws InterruptedException {
         ServerProcess first = servers.getFirst();
         List<Callable<Void>> joins = new ArrayList<>();
         for (ServerProcess server : others) {
@@ -98,7 +98,7 @@ final class Cluster implements AutoCloseable {
         return servers.stream().map(ServerProcess::api).toList();
     }
 
-    /** Clients here are faster than people, and servers that have caught up vote at once. */
+    /** Raises the rate limits, and promotes servers as soon as they have caught up. */
     private void liftLimits() throws InterruptedException {
         ObjectNode body = Json.object();
         ObjectNode document = body.putObject("document");
@@ -111,12 +111,12 @@ final class Cluster implements AutoCloseable {
     }
 
     private static boolean ok(Api.Answer answer) {
-        return answer instanceof Api.Answer.Heard heard && heard.ok();
+        return answer instanceof Api.Answer.Response response && response.ok();
     }
 
     private static JsonNode need(Api.Answer answer) {
-        if (answer instanceof Api.Answer.Heard heard && heard.ok()) {
-            return heard.body();
+        if (answer instanceof Api.Answer.Response response && response.ok()) {
+            return response.body();
         }
         throw new LoadException("a healthy cluster answered " + answer);
     }
@@ -125,8 +125,8 @@ final class Cluster implements AutoCloseable {
         return need(operator.send(1, "POST", path, body, "Idempotency-Key", "harness-" + System.nanoTime()));
     }
 
-    /** With fresh registers. */
-    Scene scene(int registers) throws InterruptedException {
+    /** Creates fresh registers. */
+    Fixture fixture(int registers) throws InterruptedException {
         String project = post("/v1/orgs/" + org + "/projects", Json.object().put("name", "registers"))
                 .at("/resource/id")
                 .textValue();
@@ -138,7 +138,7 @@ final class Cluster implements AutoCloseable {
             ids.add(made.at("/resource/id").textValue());
             event = made.at("/receipt/event_id").longValue();
         }
-        return new Scene(org, ids, event);
+        return new Fixture(org, ids, event);
     }
 
     List<ServerProcess> servers() {
@@ -149,7 +149,7 @@ final class Cluster implements AutoCloseable {
         return operator;
     }
 
-    /** Connections of a client's own. */
+    /** Returns a client with its own connections. */
     Api connect() {
         return new Api(uris(servers), trust, token);
     }
@@ -157,8 +157,8 @@ final class Cluster implements AutoCloseable {
     private long voters() throws InterruptedException {
         Api.Answer answer = operator.send(1, "GET", "/v1/servers", null);
         long voters = 0;
-        if (answer instanceof Api.Answer.Heard heard && heard.ok()) {
-            for (JsonNode server : heard.body().required("items")) {
+        if (answer instanceof Api.Answer.Response response && response.ok()) {
+            for (JsonNode server : response.body().required("items")) {
                 voters += server.path("member").asText().equals("voter") ? 1 : 0;
             }
         }
@@ -168,26 +168,28 @@ final class Cluster implements AutoCloseable {
     /** One server's view of the cluster, if it has one. */
     Optional<JsonNode> view(int server) throws InterruptedException {
         Api.Answer answer = operator.send(server, "GET", "/v1/cluster", null);
-        return answer instanceof Api.Answer.Heard heard && heard.ok() ? Optional.of(heard.body()) : Optional.empty();
+        return answer instanceof Api.Answer.Response response && response.ok()
+                ? Optional.of(response.body())
+                : Optional.empty();
     }
 
     /** Waits until every server gives linearizable reads, so that all follow one leader. */
     void agree() throws InterruptedException {
-        Await.until("all servers follow one leader", AGREE_WITHIN, () -> {
+        Await.until("all servers follow one leader", AGREE_TIMEOUT, () -> {
             Set<String> leaders = new HashSet<>();
             for (ServerProcess server : servers) {
                 Api.Answer answer =
                         operator.send(server.number(), "GET", "/v1/cluster", null, "Vt-Consistency", "linearizable");
-                if (!(answer instanceof Api.Answer.Heard heard && heard.ok())) {
+                if (!(answer instanceof Api.Answer.Response response && response.ok())) {
                     return false;
                 }
-                leaders.add(heard.body().required("leader_id").textValue());
+                leaders.add(response.body().required("leader_id").textValue());
             }
             return leaders.size() == 1;
         });
     }
 
-    /** The server that itself says that it leads. */
+    /** Returns the server that reports itself as the leader. */
     @Nullable
     ServerProcess leader() throws InterruptedException {
         for (ServerProcess server : servers) {

@@ -9,7 +9,7 @@ import dev.vt.simulation.history.Recorder;
 import dev.vt.simulation.host.Host;
 import dev.vt.simulation.host.Network;
 import dev.vt.simulation.host.ServerProcess;
-import dev.vt.simulation.load.Scene;
+import dev.vt.simulation.load.Fixture;
 import dev.vt.simulation.load.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,11 +23,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** {@code ./dev test faults}: started by {@code e2e/faults.sh} inside the hub's namespace. */
+/** The entry point of {@code ./dev test faults}. {@code e2e/faults.sh} starts it in the hub's namespace. */
 public final class FaultsMain {
     private static final int CLIENTS = 6;
     private static final int REGISTERS = 4;
-    /** After the leader is killed somebody writes again: within 3 s, where nothing else needs the machine. */
+    /** The time within which writes must resume after the leader is killed: 3 s on an otherwise idle machine. */
     private static final Duration LEADER_KILL_GAP =
             Duration.ofSeconds(Long.parseLong(System.getenv().getOrDefault("VT_FAULTS_GAP_SECONDS", "3")));
 
@@ -40,9 +40,11 @@ public final class FaultsMain {
     private int faults;
 
     /**
-     * @param seconds that faults are begun
-     * @param kinds of faults
-     * @param namespaces of the hosts
+     * The command-line arguments.
+     *
+     * @param seconds how long new faults are started
+     * @param kinds the kinds of faults
+     * @param namespaces the namespaces of the hosts
      */
     private record Options(
             Path program, Path home, long seed, Duration seconds, Set<FaultKind> kinds, List<String> namespaces) {
@@ -89,27 +91,27 @@ public final class FaultsMain {
                 servers.add(ServerProcess.on(host, options.program(), options.home()));
             }
             try (Cluster cluster = Cluster.found(servers)) {
-                strike(cluster, recorder);
-                violations.addAll(new Judge(cluster).ofServers(recorder.operations()));
+                injectFaults(cluster, recorder);
+                violations.addAll(new ResultChecker(cluster).ofServers(recorder.operations()));
                 stop(servers);
             } catch (RuntimeException e) {
                 failed(e);
             }
-            violations.addAll(Judge.ofHistory(recorder.operations()));
+            violations.addAll(ResultChecker.ofHistory(recorder.operations()));
             gaps(recorder);
-            return told(recorder);
+            return report(recorder);
         } finally {
             servers.forEach(ServerProcess::close);
         }
     }
 
-    private void strike(Cluster cluster, Recorder recorder) throws IOException, InterruptedException {
+    private void injectFaults(Cluster cluster, Recorder recorder) throws IOException, InterruptedException {
         for (ServerProcess server : cluster.servers()) {
             server.requireFaultsInAll();
         }
-        Scene scene = cluster.scene(REGISTERS);
+        Fixture fixture = cluster.fixture(REGISTERS);
         Injector injector = new Injector(cluster);
-        try (Workload workload = Workload.start(CLIENTS, options.seed(), cluster::connect, scene, recorder)) {
+        try (Workload workload = Workload.start(CLIENTS, options.seed(), cluster::connect, fixture, recorder)) {
             long end = recorder.now() + options.seconds().toNanos();
             for (FaultPlan.Step step : plan.steps()) {
                 if (recorder.now() > end) {
@@ -120,7 +122,7 @@ public final class FaultsMain {
             workload.stop();
         }
         cluster.agree();
-        Workload.lastReads(cluster.operator(), scene, recorder);
+        Workload.lastReads(cluster.operator(), fixture, recorder);
     }
 
     private void begins(FaultPlan.Step step, ServerProcess victim, boolean leads, Recorder recorder) {
@@ -182,7 +184,7 @@ public final class FaultsMain {
         violations.add(new Violation("run failed", "the harness gave up", causes));
     }
 
-    private boolean told(Recorder recorder) {
+    private boolean report(Recorder recorder) {
         String counts = faults + " faults, " + recorder.operations().size() + " operations, seed " + options.seed();
         if (violations.isEmpty()) {
             say("faults: passed, " + counts);

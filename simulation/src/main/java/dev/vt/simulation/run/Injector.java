@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** Does the steps of a plan, one at a time: begin, wait, end, and wait until all servers agree again. One thread. */
+/**
+ * Executes the steps of a plan one at a time: starts the fault, waits, ends it, and waits until all servers agree
+ * again. Not thread-safe.
+ */
 final class Injector {
     private final Cluster cluster;
 
@@ -17,7 +20,10 @@ final class Injector {
         this.cluster = cluster;
     }
 
-    /** Told on this thread once the fault has come: what a killed server answered while it was being looked for is not of after. */
+    /**
+     * Called on this thread after the fault has taken effect, so that a killed server's last responses do not count as
+     * recovery.
+     */
     interface Listener {
         void began(Step step, ServerProcess victim, boolean leads);
     }
@@ -93,7 +99,7 @@ final class Injector {
 
     private void reconnect() throws InterruptedException {
         for (ServerProcess server : cluster.servers()) {
-            server.host().hearAll();
+            server.host().acceptAll();
         }
     }
 }

@@ -1,11 +1,11 @@
 /**
- * One run: a cluster of real servers, clients, faults from a seed, then calm and a verdict.
+ * One run: it starts a cluster of real servers and clients, injects faults from a seed, and checks the result.
  *
  * <pre>
- * Cluster.found ── Workload.start ── Injector: step, heal, agree; step, heal, agree; … ── Workload.stop ── Judge
+ * Cluster.found ── Workload.start ── Injector: step, heal, agree; step, heal, agree; … ── Workload.stop ── ResultChecker
  * </pre>
  *
- * <p>Whatever a run finds is a finding: nothing is tried again to make it go away.
+ * <p>Every violation is reported; nothing is retried to make it disappear.
  */
 @NullMarked
 package dev.vt.simulation.run;

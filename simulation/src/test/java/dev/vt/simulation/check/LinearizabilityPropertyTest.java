@@ -15,7 +15,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
 class LinearizabilityPropertyTest {
-    /** Calls that took effect at 0, 10, 20, …, each within its interval; some writers were not told. */
+    /**
+     * Returns calls that took effect at 0, 10, 20, …, each within its interval. Some writes have an unknown outcome.
+     */
     private static List<Operation> good(Random random, int size) {
         List<Operation> out = new ArrayList<>();
         State state = State.FRESH;
@@ -66,7 +68,7 @@ class LinearizabilityPropertyTest {
                 .orElse(1);
     }
 
-    /** Random answers, most of them wrong; the search must agree with trying every order. */
+    /** With random, mostly invalid responses, the search must agree with a brute-force search over all orders. */
     @Property(tries = 2000)
     void agreesWithEveryOrderTried(@ForAll long seed) {
         Random random = new Random(seed);

@@ -23,7 +23,7 @@ final class Ops {
         return set(client, from, to, expected, value, new Outcome.Seen(expected + 1, value));
     }
 
-    /** Its answer shows a version that others wrote. */
+    /** Returns a write whose response shows a later version that another client wrote. */
     static Operation wroteAndSaw(int client, long from, long to, int expected, String value, int version, String seen) {
         return set(client, from, to, expected, value, new Outcome.Seen(version, seen));
     }

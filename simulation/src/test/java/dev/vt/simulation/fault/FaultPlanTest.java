@@ -31,7 +31,7 @@ class FaultPlanTest {
         return steps.stream().map(step -> step.fault().getClass()).distinct().count();
     }
 
-    /** Or a failure could not be done again on another day. */
+    /** Otherwise a failure could not be reproduced later. */
     @Test
     void aSeedMeansTheSamePlanForEver() {
         assertThat(FaultPlan.of(42, EnumSet.of(FaultKind.KILL_9), 2).toString()).isEqualTo("""

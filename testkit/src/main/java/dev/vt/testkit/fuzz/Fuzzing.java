@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  */
 public final class Fuzzing {
     private static final int ROUNDS = 100_000;
-    private static final int LONGEST = 20_000;
-    private static final int KEPT = 500;
+    private static final int MAX_INPUT_BYTES = 20_000;
+    private static final int MAX_MUTANTS = 500;
     private static final byte[] EDGES = {0, 1, 2, 3, 4, 0x0a, 0x0d, 0x16, 0x20, 0x21, 0x7f, (byte) 0x80, (byte) 0xfe, -1
     };
 
@@ -93,10 +93,10 @@ public final class Fuzzing {
             input = mutate(input);
         }
         if (random.nextInt(50) == 0) {
-            if (corpus.size() < seeds + KEPT) {
+            if (corpus.size() < seeds + MAX_MUTANTS) {
                 corpus.add(input);
             } else {
-                corpus.set(seeds + random.nextInt(KEPT), input);
+                corpus.set(seeds + random.nextInt(MAX_MUTANTS), input);
             }
         }
         return input;
@@ -124,7 +124,7 @@ public final class Fuzzing {
             case 5 -> out = splice(input, at, corpus.get(random.nextInt(corpus.size())));
             default -> out = splice(input, at, input);
         }
-        return out.length > LONGEST ? Arrays.copyOf(out, LONGEST) : out;
+        return out.length > MAX_INPUT_BYTES ? Arrays.copyOf(out, MAX_INPUT_BYTES) : out;
     }
 
     /** Joins the start of one input to the end of another. */

@@ -134,12 +134,12 @@ class ViewWritesTest {
         @Test
         void noMoreWaitThanTheBound() {
             handle.useTransaction(tx -> {
-                for (int i = 1; i < ViewWrites.MOST; i++) {
+                for (int i = 1; i < ViewWrites.MAX_BUFFERED; i++) {
                     add(INSERT, i, "x");
                 }
                 assertThat(sent("a")).isZero();
-                add(INSERT, ViewWrites.MOST, "x");
-                assertThat(sent("a")).isEqualTo(ViewWrites.MOST);
+                add(INSERT, ViewWrites.MAX_BUFFERED, "x");
+                assertThat(sent("a")).isEqualTo(ViewWrites.MAX_BUFFERED);
             });
         }
 
@@ -227,7 +227,7 @@ class ViewWritesTest {
             Random random = new Random(seed);
             List<String> out = new ArrayList<>();
             handle.useTransaction(tx -> {
-                int writes = 5 + random.nextInt(2 * ViewWrites.MOST);
+                int writes = 5 + random.nextInt(2 * ViewWrites.MAX_BUFFERED);
                 for (int i = 0; i < writes; i++) {
                     String table = random.nextBoolean() ? "a" : "b";
                     int id = random.nextInt(200);

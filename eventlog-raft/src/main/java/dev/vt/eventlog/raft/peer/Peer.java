@@ -19,23 +19,23 @@ import org.slf4j.LoggerFactory;
 final class Peer implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(Peer.class);
     /** Short, so that an unreachable host is retried often and found soon after it returns. */
-    private static final Duration CONNECT_WITHIN = Duration.ofSeconds(1);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     private final PeerSockets sockets;
     private final String host;
     private final int port;
-    private final Duration answerWithin;
+    private final Duration responseTimeout;
     private final ConcurrentLinkedDeque<PeerConnection> idle = new ConcurrentLinkedDeque<>();
     private final Set<PeerConnection> open = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     /** @param address {@code host:port} */
-    Peer(PeerSockets sockets, String address, Duration answerWithin) {
+    Peer(PeerSockets sockets, String address, Duration responseTimeout) {
         int colon = address.lastIndexOf(':');
         this.sockets = sockets;
         this.host = address.substring(0, colon);
         this.port = Integer.parseInt(address.substring(colon + 1));
-        this.answerWithin = answerWithin;
+        this.responseTimeout = responseTimeout;
     }
 
     String address() {
@@ -48,7 +48,7 @@ final class Peer implements Closeable {
      * @param plain an unconnected socket; closing it aborts the attempt
      */
     PeerConnection connect(Socket plain) throws IOException {
-        Socket socket = sockets.connect(plain, host, port, CONNECT_WITHIN, answerWithin);
+        Socket socket = sockets.connect(plain, host, port, CONNECT_TIMEOUT, responseTimeout);
         PeerConnection connection;
         try {
             connection = new PeerConnection(socket);
@@ -111,7 +111,7 @@ final class Peer implements Closeable {
     /** Whether the host refuses connections. Unlike a timeout, that proves that the process has exited. */
     boolean isRefusing() {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host, port), (int) CONNECT_WITHIN.toMillis());
+            socket.connect(new InetSocketAddress(host, port), (int) CONNECT_TIMEOUT.toMillis());
             return false;
         } catch (ConnectException e) {
             return true;

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 final class PeerAppender extends LogAppenderBase {
     private static final Logger log = LoggerFactory.getLogger(PeerAppender.class);
     /** The maximum delay before a reachable follower is sent a new commit index. */
-    private static final long COMMIT_NEWS_MILLIS = 4;
+    private static final long COMMIT_NOTIFY_MILLIS = 4;
 
     private static final int FAILURES_IN_A_ROW = 20;
     private static final long RETRY_SOON_MILLIS = 50;
@@ -73,7 +73,7 @@ final class PeerAppender extends LogAppenderBase {
     @Override
     public void run() {
         thread = Thread.currentThread();
-        Thread touch = Thread.ofVirtual().name("raft-heartbeat").start(this::keepInTouch);
+        Thread touch = Thread.ofVirtual().name("raft-heartbeat").start(this::sendHeartbeats);
         try {
             while (isRunning()) {
                 long pause = isDue() ? step() : 0;
@@ -93,7 +93,7 @@ final class PeerAppender extends LogAppenderBase {
      * Sends heartbeats on a separate connection while an append is slow. Otherwise the leader would consider a follower
      * with a slow disk unreachable, and might step down.
      */
-    private void keepInTouch() {
+    private void sendHeartbeats() {
         long interval = Math.max(1, getServer().properties().minRpcTimeoutMs() / 4);
         while (isRunning() && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(interval));
@@ -124,16 +124,16 @@ final class PeerAppender extends LogAppenderBase {
 
     private boolean isDue() {
         return shouldSendAppendEntries()
-                || (isCommitBehind() && getFollower().getLastRpcSendTime().elapsedTimeMs() >= COMMIT_NEWS_MILLIS);
+                || (isCommitBehind() && getFollower().getLastRpcSendTime().elapsedTimeMs() >= COMMIT_NOTIFY_MILLIS);
     }
 
     private long untilDue() {
         // A follower with entries that it does not know to be committed will need the new commit index.
         boolean news = getFollower().getCommitIndex() < getFollower().getMatchIndex();
         awaitsCommit =
-                news && !isCommitBehind() && getFollower().getLastRpcSendTime().elapsedTimeMs() >= COMMIT_NEWS_MILLIS;
+                news && !isCommitBehind() && getFollower().getLastRpcSendTime().elapsedTimeMs() >= COMMIT_NOTIFY_MILLIS;
         long heartbeat = Math.max(1, getHeartbeatWaitTimeMs());
-        return (news || isCommitBehind()) && !awaitsCommit ? Math.min(COMMIT_NEWS_MILLIS, heartbeat) : heartbeat;
+        return (news || isCommitBehind()) && !awaitsCommit ? Math.min(COMMIT_NOTIFY_MILLIS, heartbeat) : heartbeat;
     }
 
     /** Sends one request, and returns the number of milliseconds to wait before the next. */
@@ -206,8 +206,7 @@ final class PeerAppender extends LogAppenderBase {
                         request.getEntriesCount() > 0 ? request.getEntries(0).getIndex() : RaftLog.INVALID_LOG_INDEX;
                 getFollower().setNextIndex(getNextIndexForInconsistency(first, reply.getNextIndex()));
             }
-            case UNRECOGNIZED ->
-                log.warn("unrecognized response from a follower follower={}", getFollowerId());
+            case UNRECOGNIZED -> log.warn("unrecognized response from a follower follower={}", getFollowerId());
         }
         getLeaderState().onAppendEntriesReply(this, reply);
     }

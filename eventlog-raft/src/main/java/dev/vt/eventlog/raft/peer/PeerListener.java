@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 final class PeerListener implements Closeable {
     private static final Logger log = LoggerFactory.getLogger(PeerListener.class);
     private static final int MAX_CONNECTIONS = 256;
-    private static final Duration GREETING_WITHIN = Duration.ofSeconds(5);
+    private static final Duration GREETING_TIMEOUT = Duration.ofSeconds(5);
     /** The idle timeout. A leader is never idle this long, and other clients reconnect when necessary. */
-    private static final Duration SILENT_AT_MOST = Duration.ofMinutes(1);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
     /** Handles the calls that this server receives. */
     @FunctionalInterface
@@ -88,11 +88,11 @@ final class PeerListener implements Closeable {
     private void serve(Socket accepted) {
         ByteString append = ByteString.EMPTY;
         try {
-            accepted.setSoTimeout((int) GREETING_WITHIN.toMillis());
+            accepted.setSoTimeout((int) GREETING_TIMEOUT.toMillis());
             sockets.admit(accepted);
             PeerConnection connection = new PeerConnection(accepted);
             connection.expectGreeting();
-            accepted.setSoTimeout((int) SILENT_AT_MOST.toMillis());
+            accepted.setSoTimeout((int) IDLE_TIMEOUT.toMillis());
             while (!closed) {
                 PeerConnection.Frame frame = connection.read();
                 PeerCall call = PeerCall.of(frame.kind());

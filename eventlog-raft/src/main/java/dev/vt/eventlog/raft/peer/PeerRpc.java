@@ -39,22 +39,22 @@ final class PeerRpc implements RaftServerRpc {
     private final RpcType type;
     private final PeerSockets sockets;
     private final PeerListener listener;
-    private final Duration answerWithin;
+    private final Duration responseTimeout;
     private final Map<RaftPeerId, Peer> peers = new ConcurrentHashMap<>();
-    private final EndedWatches watches = new EndedWatches();
+    private final RatisDeadlockBreaker deadlockBreaker = new RatisDeadlockBreaker();
     private final ExecutorService waiting = Executors.newVirtualThreadPerTaskExecutor();
 
     PeerRpc(RpcType type, PeerSockets sockets, InetSocketAddress address, RaftServer server) {
         this.type = type;
         this.sockets = sockets;
         TimeDuration timeout = RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties());
-        this.answerWithin = Duration.ofMillis(timeout.toLong(TimeUnit.MILLISECONDS));
+        this.responseTimeout = Duration.ofMillis(timeout.toLong(TimeUnit.MILLISECONDS));
         try {
             this.listener = new PeerListener(
                     sockets,
                     address,
                     (call, request) -> call.on(server, request),
-                    new DeadLeader(server, this::peer)::suspect);
+                    new DeadLeaderDetector(server, this::peer)::suspect);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot listen for other servers on " + address, e);
         }
@@ -68,7 +68,7 @@ final class PeerRpc implements RaftServerRpc {
     @Override
     public void start() {
         listener.start();
-        watches.start();
+        deadlockBreaker.start();
     }
 
     @Override
@@ -86,7 +86,7 @@ final class PeerRpc implements RaftServerRpc {
                 if (before != null) {
                     before.close();
                 }
-                return new Peer(sockets, peer.getAddress(), answerWithin);
+                return new Peer(sockets, peer.getAddress(), responseTimeout);
             });
         }
     }
@@ -165,7 +165,7 @@ final class PeerRpc implements RaftServerRpc {
     @Override
     public void close() throws IOException {
         peers.values().forEach(Peer::close);
-        watches.close();
+        deadlockBreaker.close();
         waiting.shutdownNow();
         listener.close();
     }

@@ -83,12 +83,12 @@ final class PeerSockets {
 
     /**
      * @param plain an unconnected socket; closing it aborts the attempt, or later the connection
-     * @param readWithin the read timeout
+     * @param readTimeout the read timeout
      */
-    Socket connect(Socket plain, String host, int port, Duration within, Duration readWithin) throws IOException {
+    Socket connect(Socket plain, String host, int port, Duration within, Duration readTimeout) throws IOException {
         try {
             plain.connect(new InetSocketAddress(host, port), (int) within.toMillis());
-            plain.setSoTimeout((int) readWithin.toMillis());
+            plain.setSoTimeout((int) readTimeout.toMillis());
             if (tls == null) {
                 return plain;
             }

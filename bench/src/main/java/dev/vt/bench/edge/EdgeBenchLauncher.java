@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Starts the proxies in their namespace, each with one thread on core 0. */
-final class EdgeBenchRivals {
+final class EdgeBenchLauncher {
     private static final double TICKS_PER_SECOND = 100;
 
     private final String namespace;
@@ -25,11 +25,11 @@ final class EdgeBenchRivals {
     private final List<String> jvmOptions;
 
     /**
-     * @param namespace of ip-netns(8)
-     * @param connections that each proxy must be able to hold
-     * @param jvmOptions with which {@code ./vt edge} runs
+     * @param namespace see ip-netns(8)
+     * @param connections the number that each proxy must be able to hold
+     * @param jvmOptions the JVM options of {@code ./vt edge}
      */
-    EdgeBenchRivals(
+    EdgeBenchLauncher(
             String namespace, String address, String backend, Path work, int connections, List<String> jvmOptions) {
         this.namespace = namespace;
         this.address = address;
@@ -57,7 +57,7 @@ final class EdgeBenchRivals {
             }
         }
 
-        /** A command to the vt process, and its answer. */
+        /** Sends a command to the vt process and checks its response. */
         void tell(String line) throws IOException {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
             process.getOutputStream().flush();
@@ -122,7 +122,7 @@ final class EdgeBenchRivals {
         return started("nginx", List.of("nginx", "-c", config.toString()), port);
     }
 
-    /** @param log whether connections are logged, which no rival does here */
+    /** @param log whether connections are logged, which the other proxies do not do here */
     Proxy vt(String name, int port, boolean log) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));
@@ -158,7 +158,7 @@ final class EdgeBenchRivals {
         return new ProcessBuilder(all).redirectError(ProcessBuilder.Redirect.INHERIT);
     }
 
-    /** Unbuffered, so that the next line is found by the next call. */
+    /** Reads without buffering, so that the next call finds the next line. */
     private static String readLine(Process process) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int c = process.getInputStream().read();

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Tracks each organization's remaining quota during one pass. Used by the planning thread only. */
-final class QuotaBook {
+final class QuotaTracker {
     static final String INSTANCES = "max_instances";
     static final String MEMORY = "max_total_memory_bytes";
     static final String CPU = "max_total_cpu_millis";
@@ -16,7 +16,7 @@ final class QuotaBook {
     private final Snapshot snapshot;
     private final Map<String, Left> left = new HashMap<>();
 
-    QuotaBook(Snapshot snapshot) {
+    QuotaTracker(Snapshot snapshot) {
         this.snapshot = snapshot;
     }
 

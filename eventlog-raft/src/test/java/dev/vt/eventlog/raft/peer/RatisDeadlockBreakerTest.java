@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reproduces the deadlock step by step: an observer is promoted while it is checking for its leader. */
-class EndedWatchesTest {
+class RatisDeadlockBreakerTest {
     private static final Duration WITHIN = Duration.ofSeconds(60);
 
     @TempDir

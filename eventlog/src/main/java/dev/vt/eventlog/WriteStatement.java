@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The analysis of a write statement, which determines whether it may be reordered or combined with others. A statement
  * that is not recognized keeps its position and is sent alone. Not thread-safe.
  */
-final class WriteText {
+final class WriteStatement {
     /**
      * The allowed numbers of rows per statement, in descending order. There are few, so that each statement stays
      * prepared.
@@ -22,7 +22,7 @@ final class WriteText {
     private static final List<Integer> ONE = List.of(1);
 
     /** The limit of the cache of statements by column types, which is well above what a view needs. */
-    private static final int TEXTS = 100;
+    private static final int MAX_CACHED_STATEMENTS = 100;
 
     private static final Pattern TARGET =
             Pattern.compile("(?s)\\s*(?i:INSERT INTO|UPDATE|DELETE FROM)\\s+(?!(?i:ONLY)\\b)([a-z][a-z0-9_]*)\\s(.*)");
@@ -42,7 +42,7 @@ final class WriteText {
     private final Map<List<String>, String> columnTexts = new HashMap<>();
 
     /** @param written with a question mark for each argument, or with {@code :names} */
-    WriteText(String written) {
+    WriteStatement(String written) {
         this.names = NAME.matcher(written).results().map(name -> name.group(1)).toList();
         this.sql = NAME.matcher(written).replaceAll("?");
         Matcher target = TARGET.matcher(sql);
@@ -99,7 +99,7 @@ final class WriteText {
         if (parts == null) {
             throw new IllegalStateException("not an insert of plain arguments: " + sql);
         }
-        if (columnTexts.size() >= TEXTS) {
+        if (columnTexts.size() >= MAX_CACHED_STATEMENTS) {
             columnTexts.clear();
         }
         return columnTexts.computeIfAbsent(types, columns -> {

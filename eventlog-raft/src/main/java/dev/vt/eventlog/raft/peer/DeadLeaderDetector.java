@@ -21,12 +21,12 @@ import org.slf4j.LoggerFactory;
  * this when the leader's connections close and its host refuses new ones. An unnecessary election only causes a pause,
  * because Raft's voting rules still apply. Thread-safe.
  */
-final class DeadLeader {
-    private static final Logger log = LoggerFactory.getLogger(DeadLeader.class);
+final class DeadLeaderDetector {
+    private static final Logger log = LoggerFactory.getLogger(DeadLeaderDetector.class);
     /** The number of probes. An exiting process closes its sockets one at a time, so the first may still connect. */
-    private static final int LOOKS = 10;
+    private static final int MAX_PROBES = 10;
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(20);
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(20);
     /** The delay between voters, which avoids split votes. */
     private static final Duration HEAD_START = Duration.ofMillis(150);
 
@@ -39,7 +39,7 @@ final class DeadLeader {
     private final RaftServer server;
     private final Peers peers;
 
-    DeadLeader(RaftServer server, Peers peers) {
+    DeadLeaderDetector(RaftServer server, Peers peers) {
         this.server = server;
         this.peers = peers;
     }
@@ -68,11 +68,11 @@ final class DeadLeader {
     }
 
     private boolean hasEnded(RaftPeerId leader) throws IOException, InterruptedException {
-        for (int look = 0; look < LOOKS; look++) {
+        for (int look = 0; look < MAX_PROBES; look++) {
             if (peers.get(leader).isRefusing()) {
                 return true;
             }
-            Thread.sleep(BETWEEN_LOOKS);
+            Thread.sleep(PROBE_INTERVAL);
         }
         return false;
     }

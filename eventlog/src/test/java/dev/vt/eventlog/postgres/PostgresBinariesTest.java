@@ -8,31 +8,31 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class ProgramsTest {
+class PostgresBinariesTest {
     private static final Path DATA = Path.of("/var/lib/vt/postgres/data");
-    private static final Programs OLD = new Programs(Path.of("/usr/lib/postgresql/13/bin"), 13);
-    private static final Programs FIFTEEN = new Programs(Path.of("/usr/lib/postgresql/15/bin"), 15);
-    private static final Programs NEW = new Programs(Path.of("/usr/lib/postgresql/17/bin"), 17);
+    private static final PostgresBinaries OLD = new PostgresBinaries(Path.of("/usr/lib/postgresql/13/bin"), 13);
+    private static final PostgresBinaries FIFTEEN = new PostgresBinaries(Path.of("/usr/lib/postgresql/15/bin"), 15);
+    private static final PostgresBinaries NEW = new PostgresBinaries(Path.of("/usr/lib/postgresql/17/bin"), 17);
 
     @Test
     void aNewClusterTakesTheNewest() {
-        assertThat(Programs.choose(List.of(FIFTEEN, NEW, OLD), Optional.empty(), DATA))
+        assertThat(PostgresBinaries.choose(List.of(FIFTEEN, NEW, OLD), Optional.empty(), DATA))
                 .isEqualTo(NEW);
     }
 
     @Test
     void aClusterKeepsItsVersion() {
-        assertThat(Programs.choose(List.of(FIFTEEN, NEW), Optional.of(15), DATA))
+        assertThat(PostgresBinaries.choose(List.of(FIFTEEN, NEW), Optional.of(15), DATA))
                 .isEqualTo(FIFTEEN);
     }
 
     @Test
     void whatIsMissingIsNamed() {
-        assertThatThrownBy(() -> Programs.choose(List.of(FIFTEEN), Optional.of(18), DATA))
+        assertThatThrownBy(() -> PostgresBinaries.choose(List.of(FIFTEEN), Optional.of(18), DATA))
                 .isInstanceOf(PostgresException.class)
                 .hasMessageContaining("created by PostgreSQL 18")
                 .hasMessageContaining("apt-get install postgresql-18");
-        assertThatThrownBy(() -> Programs.choose(List.of(OLD), Optional.empty(), DATA))
+        assertThatThrownBy(() -> PostgresBinaries.choose(List.of(OLD), Optional.empty(), DATA))
                 .isInstanceOf(PostgresException.class)
                 .hasMessageContaining("apt-get install postgresql-15")
                 .hasMessageContaining("--postgres-url");

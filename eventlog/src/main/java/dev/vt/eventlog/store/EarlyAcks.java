@@ -15,17 +15,17 @@ import java.util.concurrent.locks.ReentrantLock;
  * Tracks batches that were acknowledged before their database commit. A later read on this server waits for that
  * commit, so that to callers it appears to precede the acknowledgement. Thread-safe.
  */
-public final class ToldAnswers {
+public final class EarlyAcks {
     private static final Duration HURRY_EVERY = Duration.ofMillis(5);
 
     private final ChangeListener changes;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
-    private volatile long told;
+    private volatile long acknowledged;
     private volatile long readable;
     private volatile Runnable hurry = () -> {};
 
-    ToldAnswers(ChangeListener changes) {
+    EarlyAcks(ChangeListener changes) {
         this.changes = changes;
     }
 
@@ -42,12 +42,12 @@ public final class ToldAnswers {
     /**
      * Records batches before they are acknowledged.
      *
-     * @param place the index of their entry in the log; increasing
+     * @param index the index of their entry in the log; increasing
      */
-    public void tell(long place, List<PreparedBatch> batches) {
+    public void acknowledge(long index, List<PreparedBatch> batches) {
         lock.lock();
         try {
-            told = Math.max(told, place);
+            acknowledged = Math.max(acknowledged, index);
         } finally {
             lock.unlock();
         }
@@ -56,13 +56,13 @@ public final class ToldAnswers {
     }
 
     /** Reports that everything up to this index is committed. */
-    public void readable(long place) {
-        if (place <= readable) {
+    public void readable(long index) {
+        if (index <= readable) {
             return;
         }
         lock.lock();
         try {
-            readable = place;
+            readable = index;
             moved.signalAll();
         } finally {
             lock.unlock();
@@ -80,7 +80,7 @@ public final class ToldAnswers {
      * @throws ProblemException {@code read_wait_timeout}
      */
     void await() {
-        long needed = told;
+        long needed = acknowledged;
         if (readable >= needed) {
             return;
         }
@@ -92,9 +92,10 @@ public final class ToldAnswers {
             reached = reached(needed, HURRY_EVERY);
         }
         if (!reached) {
-            throw new ProblemException(
-                    Problem.of(ErrorCode.READ_WAIT_TIMEOUT, "This server has not yet committed the writes that it acknowledged.")
-                            .withHint("Try again."));
+            throw new ProblemException(Problem.of(
+                            ErrorCode.READ_WAIT_TIMEOUT,
+                            "This server has not yet committed the writes that it acknowledged.")
+                    .withHint("Try again."));
         }
     }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>If the home is below a directory that this user cannot enter, such as {@code /root}, it is mounted at {@code /mnt}
  * in a private mount namespace, so that no permissions have to change.
  */
-final class DroppedRights {
+final class UnprivilegedUser {
     private static final List<String> PREFERRED = List.of("vt-postgres", "postgres", "nobody");
     private static final Path MOUNT_POINT = Path.of("/mnt");
 
@@ -33,7 +33,7 @@ final class DroppedRights {
     private final Path home;
     private final boolean mounted;
 
-    private DroppedRights(Account account, boolean root, Path home, boolean mounted) {
+    private UnprivilegedUser(Account account, boolean root, Path home, boolean mounted) {
         this.account = account;
         this.root = root;
         this.home = home;
@@ -44,10 +44,10 @@ final class DroppedRights {
      * @param home must exist; its owner becomes the user
      * @throws PostgresException if there is no such user, or the user cannot be given access
      */
-    static DroppedRights forHome(Path home) throws IOException {
+    static UnprivilegedUser forHome(Path home) throws IOException {
         int self = (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
         if (self != 0) {
-            return new DroppedRights(new Account(self, -1), false, home, false);
+            return new UnprivilegedUser(new Account(self, -1), false, home, false);
         }
         Account account = account(home.resolve("data"));
         Path parent = home.resolveSibling(".").normalize();
@@ -57,9 +57,9 @@ final class DroppedRights {
                     + " may not enter " + parent + ": choose a data directory below one with mode 0755, for"
                     + " example /var/lib/vt");
         }
-        DroppedRights rights = new DroppedRights(account, true, home, !reachable);
-        rights.own(home);
-        return rights;
+        UnprivilegedUser user = new UnprivilegedUser(account, true, home, !reachable);
+        user.own(home);
+        return user;
     }
 
     private static Account account(Path existing) throws IOException {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param directory holds {@code postgres} and {@code initdb}
  * @param major the version, as in a cluster's {@code PG_VERSION}
  */
-record Programs(Path directory, int major) {
+record PostgresBinaries(Path directory, int major) {
     /** The oldest version with which the log and its views are tested. */
     static final int OLDEST = 15;
 
@@ -32,11 +32,11 @@ record Programs(Path directory, int major) {
      *
      * @throws PostgresException if they are not installed; the message names the package to install
      */
-    static Programs forCluster(Path data) throws IOException {
+    static PostgresBinaries forCluster(Path data) throws IOException {
         return choose(installed(), madeBy(data), data);
     }
 
-    static Programs choose(List<Programs> installed, Optional<Integer> wanted, Path data) {
+    static PostgresBinaries choose(List<PostgresBinaries> installed, Optional<Integer> wanted, Path data) {
         if (wanted.isPresent()) {
             return installed.stream()
                     .filter(programs -> programs.major() == wanted.get())
@@ -46,7 +46,7 @@ record Programs(Path directory, int major) {
         }
         return installed.stream()
                 .filter(programs -> programs.major() >= OLDEST)
-                .max(Comparator.comparingInt(Programs::major))
+                .max(Comparator.comparingInt(PostgresBinaries::major))
                 .orElseThrow(() -> new PostgresException("PostgreSQL " + OLDEST
                         + " or newer is not installed: apt-get install postgresql-15 (Debian 12), or name a"
                         + " database with --postgres-url"));
@@ -59,8 +59,8 @@ record Programs(Path directory, int major) {
                 : Optional.empty();
     }
 
-    private static List<Programs> installed() throws IOException {
-        List<Programs> found = new ArrayList<>();
+    private static List<PostgresBinaries> installed() throws IOException {
+        List<PostgresBinaries> found = new ArrayList<>();
         for (Path parent : List.of(DEBIAN, RED_HAT)) {
             if (!Files.isDirectory(parent)) {
                 continue;
@@ -70,7 +70,7 @@ record Programs(Path directory, int major) {
                     Matcher name = VERSION.matcher(version.getFileName().toString());
                     Path programs = version.resolve("bin");
                     if (name.matches() && Files.isExecutable(programs.resolve("initdb"))) {
-                        found.add(new Programs(programs, Integer.parseInt(name.group(1))));
+                        found.add(new PostgresBinaries(programs, Integer.parseInt(name.group(1))));
                     }
                 }
             }

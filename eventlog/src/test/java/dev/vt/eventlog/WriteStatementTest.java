@@ -7,23 +7,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class WriteTextTest {
+class WriteStatementTest {
     @Test
     void anInsertOfArgumentsTravelsInRows() {
-        WriteText text = new WriteText("INSERT INTO apps (id, name) VALUES (?, ?) ON CONFLICT (id) DO NOTHING");
+        WriteStatement text =
+                new WriteStatement("INSERT INTO apps (id, name) VALUES (?, ?) ON CONFLICT (id) DO NOTHING");
         assertThat(text.table()).isEqualTo("apps");
         assertThat(text.sizes()).containsExactly(64, 8, 1);
         assertThat(text.of(1)).isEqualTo(text.sql());
         assertThat(text.of(8))
                 .isEqualTo("INSERT INTO apps (id, name) VALUES (?, ?)" + ", (?, ?)".repeat(7)
                         + " ON CONFLICT (id) DO NOTHING");
-        assertThat(new WriteText("INSERT INTO apps VALUES (?)").sizes()).hasSize(3);
+        assertThat(new WriteStatement("INSERT INTO apps VALUES (?)").sizes()).hasSize(3);
     }
 
     @Test
     void anInsertOfArgumentsTravelsInColumns() {
-        WriteText text =
-                new WriteText("INSERT INTO apps (id, name, at) VALUES (:id, :name, :at) ON CONFLICT DO NOTHING");
+        WriteStatement text =
+                new WriteStatement("INSERT INTO apps (id, name, at) VALUES (:id, :name, :at) ON CONFLICT DO NOTHING");
         assertThat(text.ofColumns(List.of("bigint", "", "timestamptz")))
                 .isEqualTo("INSERT INTO apps (id, name, at) SELECT c0, NULL, c1"
                         + " FROM unnest(?::bigint[], ?::timestamptz[]) AS given (c0, c1) ON CONFLICT DO NOTHING");
@@ -43,7 +44,7 @@ class WriteTextTest {
                 "DELETE FROM apps WHERE id = ?"
             })
     void otherWritesTravelByThemselvesInTheOrderOfTheirTable(String sql) {
-        WriteText text = new WriteText(sql);
+        WriteStatement text = new WriteStatement(sql);
         assertThat(text.table()).isEqualTo("apps");
         assertThat(text.sizes()).containsExactly(1);
         assertThat(text.of(1)).isEqualTo(sql);
@@ -65,7 +66,7 @@ class WriteTextTest {
                 "TRUNCATE apps"
             })
     void whatMayTouchAnotherTableKeepsItsPlaceAmongAll(String sql) {
-        assertThat(new WriteText(sql).table()).isNull();
-        assertThat(new WriteText(sql).sizes()).containsExactly(1);
+        assertThat(new WriteStatement(sql).table()).isNull();
+        assertThat(new WriteStatement(sql).sizes()).containsExactly(1);
     }
 }

@@ -21,16 +21,16 @@ import org.slf4j.LoggerFactory;
  * back and the committed entries are applied normally. Used only by the apply thread. ADR 61 explains why an early
  * result equals the one that apply computes.
  */
-final class Foretelling {
-    private static final Logger log = LoggerFactory.getLogger(Foretelling.class);
+final class SpeculativeApplier {
+    private static final Logger log = LoggerFactory.getLogger(SpeculativeApplier.class);
     /** The maximum number of batches per transaction. */
     private static final int MAX_BATCHES = 1024;
     /** The longest that readers of the log wait for an event while entries arrive continuously. */
-    private static final Duration OPEN_AT_MOST = Duration.ofMillis(25);
+    private static final Duration MAX_OPEN_TIME = Duration.ofMillis(25);
     /** When no entry is in flight, how long a commit waits for another. */
     private static final Duration PAUSE = Duration.ofMillis(1);
     /** A leader that has lost its majority must not hold a transaction open for long. */
-    private static final Duration UNDER_WAY_AT_MOST = Duration.ofSeconds(1);
+    private static final Duration MAX_IN_FLIGHT_TIME = Duration.ofSeconds(1);
 
     /** The operations that the apply thread provides. */
     interface Applier {
@@ -48,7 +48,7 @@ final class Foretelling {
         void apply(List<CommittedEntry> entries);
 
         /** Reports the proposal's results, which are now certain. */
-        void tell(Proposal proposal);
+        void acknowledge(Proposal proposal);
     }
 
     private final GroupApplier groups;
@@ -58,8 +58,8 @@ final class Foretelling {
     /** The entries of the open transaction: those that Raft has committed, followed by those in flight. */
     private final List<CommittedEntry> committed = new ArrayList<>();
 
-    private final Deque<Proposal> underWay = new ArrayDeque<>();
-    private GroupApplier.@Nullable Growing open;
+    private final Deque<Proposal> inFlight = new ArrayDeque<>();
+    private GroupApplier.@Nullable OpenGroup open;
     private @Nullable LogPosition base;
     private @Nullable Proposal newest;
     private long since;
@@ -68,7 +68,7 @@ final class Foretelling {
 
     private boolean ending;
 
-    Foretelling(GroupApplier groups, Applier applier) {
+    SpeculativeApplier(GroupApplier groups, Applier applier) {
         this.groups = groups;
         this.applier = applier;
     }
@@ -78,8 +78,8 @@ final class Foretelling {
     }
 
     /** How long the apply thread may wait for work before it calls {@link #pause}. */
-    Duration patience() {
-        return underWay.isEmpty() ? PAUSE : UNDER_WAY_AT_MOST.dividedBy(10);
+    Duration idleTimeout() {
+        return inFlight.isEmpty() ? PAUSE : MAX_IN_FLIGHT_TIME.dividedBy(10);
     }
 
     /** Reports that this server has appended a proposal to its log. */
@@ -91,13 +91,13 @@ final class Foretelling {
 
     /** Applies as many announced proposals speculatively as possible. */
     void advance() {
-        if (!underWay.isEmpty() && openFor(UNDER_WAY_AT_MOST)) {
+        if (!inFlight.isEmpty() && openFor(MAX_IN_FLIGHT_TIME)) {
             undo();
             alone = coming.peek();
         }
         while (groups.halted() == null && !ending && !coming.isEmpty() && coming.peek() != alone) {
-            GroupApplier.Growing current = open;
-            if (current != null && (current.size() >= MAX_BATCHES || openFor(OPEN_AT_MOST))) {
+            GroupApplier.OpenGroup current = open;
+            if (current != null && (current.size() >= MAX_BATCHES || openFor(MAX_OPEN_TIME))) {
                 end();
                 continue;
             }
@@ -117,7 +117,7 @@ final class Foretelling {
                     end();
                     return;
                 }
-                foretell(next, current.add(batches));
+                speculate(next, current.add(batches));
             } catch (RuntimeException e) {
                 log.debug("speculative apply failed, the entry will be applied after its commit", e);
                 leaveAlone(next);
@@ -136,12 +136,12 @@ final class Foretelling {
         coming.addFirst(proposal);
     }
 
-    private void foretell(Proposal proposal, List<AppendResult> answers) {
+    private void speculate(Proposal proposal, List<AppendResult> answers) {
         Proposal behind = newest;
         newest = proposal;
-        underWay.add(proposal);
-        if (proposal.foretell(behind, base, answers)) {
-            applier.tell(proposal);
+        inFlight.add(proposal);
+        if (proposal.speculate(behind, base, answers)) {
+            applier.acknowledge(proposal);
         }
     }
 
@@ -154,16 +154,16 @@ final class Foretelling {
         Proposal own = entry.own();
         if (own != null) {
             own.take();
-            if (underWay.peek() == own && own.holds()) {
+            if (inFlight.peek() == own && own.holds()) {
                 committed.add(entry);
-                underWay.remove();
-                if (ending && underWay.isEmpty()) {
+                inFlight.remove();
+                if (ending && inFlight.isEmpty()) {
                     commit();
                 }
                 return true;
             }
         }
-        if (underWay.isEmpty()) {
+        if (inFlight.isEmpty()) {
             commit();
         } else {
             undo();
@@ -188,9 +188,9 @@ final class Foretelling {
         }
     }
 
-    /** Called when no work has arrived for {@link #patience}. */
+    /** Called when no work has arrived for {@link #idleTimeout}. */
     void pause() {
-        if (underWay.isEmpty()) {
+        if (inFlight.isEmpty()) {
             commit();
         }
     }
@@ -198,14 +198,14 @@ final class Foretelling {
     /** Commits as soon as Raft has committed all open entries, and accepts no more until then. */
     void end() {
         ending = true;
-        if (underWay.isEmpty()) {
+        if (inFlight.isEmpty()) {
             commit();
         }
     }
 
     /** Abandons the proposals in flight, which may never be committed. */
     void forget() {
-        if (underWay.isEmpty()) {
+        if (inFlight.isEmpty()) {
             commit();
         } else {
             undo();
@@ -214,7 +214,7 @@ final class Foretelling {
     }
 
     private void commit() {
-        GroupApplier.Growing current = open;
+        GroupApplier.OpenGroup current = open;
         if (current == null) {
             ending = false;
             return;
@@ -230,7 +230,7 @@ final class Foretelling {
             log.warn("a commit failed, applying its entries again entries={}", committed.size(), e);
             // The new connection will show whether the commit succeeded.
             applier.disconnect();
-            byTheBook();
+            applyNormally();
             return;
         }
         close();
@@ -239,7 +239,7 @@ final class Foretelling {
     }
 
     private void undo() {
-        GroupApplier.Growing current = open;
+        GroupApplier.OpenGroup current = open;
         if (current != null) {
             try {
                 current.undo();
@@ -248,13 +248,13 @@ final class Foretelling {
                 applier.disconnect();
             }
         }
-        while (!underWay.isEmpty()) {
-            coming.addFirst(underWay.removeLast());
+        while (!inFlight.isEmpty()) {
+            coming.addFirst(inFlight.removeLast());
         }
-        byTheBook();
+        applyNormally();
     }
 
-    private void byTheBook() {
+    private void applyNormally() {
         close();
         List<CommittedEntry> again = List.copyOf(committed);
         committed.clear();

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
  * <p>A thread that was told to stop does nothing after it gets the lock, so this class marks it as stopped, which
  * releases the waiter. One virtual thread checks twice a second. Remove this class once Ratis no longer waits there.
  */
-final class EndedWatches implements AutoCloseable {
-    private static final Logger log = LoggerFactory.getLogger(EndedWatches.class);
+final class RatisDeadlockBreaker implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(RatisDeadlockBreaker.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
     private static final String WATCH = "org.apache.ratis.server.impl.FollowerState";
 
@@ -30,7 +30,7 @@ final class EndedWatches implements AutoCloseable {
      * @throws IllegalStateException if Ratis's internals have changed; check then whether the workaround is still
      *     needed
      */
-    EndedWatches() {
+    RatisDeadlockBreaker() {
         try {
             Class<?> watch = Class.forName(WATCH);
             isRunning = watch.getDeclaredField("isRunning");

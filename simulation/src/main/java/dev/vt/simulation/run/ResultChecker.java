@@ -22,18 +22,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads the final state of every server, when all is calm, and has it and the history checked. One thread. */
-final class Judge {
-    private static final Duration CALM_WITHIN = Duration.ofMinutes(10);
+/** Reads the final state of every server and runs the checkers on it and on the history. Not thread-safe. */
+final class ResultChecker {
+    private static final Duration SETTLE_TIMEOUT = Duration.ofMinutes(10);
     private static final int PAGE = 1000;
 
     private final Cluster cluster;
 
-    Judge(Cluster cluster) {
+    ResultChecker(Cluster cluster) {
         this.cluster = cluster;
     }
 
-    /** What clients saw, whatever the servers say now. */
+    /** Checks what the clients observed, independently of the final state. */
     static List<Violation> ofHistory(List<Operation> history) {
         List<Violation> out = new ArrayList<>(Linearizability.violations(history));
         out.addAll(Sessions.check(history));
@@ -41,11 +41,11 @@ final class Judge {
         return out;
     }
 
-    /** What the servers have in the end, beside what clients were told. */
+    /** Checks the servers' final state against each other and against the history. */
     List<Violation> ofServers(List<Operation> history) throws InterruptedException {
         List<Violation> out = new ArrayList<>();
         List<ServerLog> logs = new ArrayList<>();
-        Await.until("all servers are verified at the same event", CALM_WITHIN, () -> {
+        Await.until("all servers are verified at the same event", SETTLE_TIMEOUT, () -> {
             logs.clear();
             return sameHead(logs);
         });
@@ -57,7 +57,7 @@ final class Judge {
         return out;
     }
 
-    /** Events that reconcilers append meanwhile make servers differ for a moment. */
+    /** Reconcilers may append events in the meantime, so the logs can briefly differ in length. */
     private boolean sameHead(List<ServerLog> logs) throws InterruptedException {
         for (ServerProcess server : cluster.servers()) {
             logs.add(log(server.number()));
@@ -70,7 +70,7 @@ final class Judge {
         JsonNode verified = need(server, "POST", "/v1/cluster/verify");
         if (!verified.required("server_id")
                 .equals(cluster.view(server).orElseThrow().required("server_id"))) {
-            throw new LoadException("server " + server + " let another one verify itself");
+            throw new LoadException("server " + server + " forwarded its verification to another server");
         }
         long head = verified.required("head_event_id").longValue();
         List<String> differences = new ArrayList<>();
@@ -101,8 +101,8 @@ final class Judge {
 
     private JsonNode need(int server, String method, String path) throws InterruptedException {
         Api.Answer answer = cluster.operator().send(server, method, path, null);
-        if (answer instanceof Api.Answer.Heard heard && heard.ok()) {
-            return heard.body();
+        if (answer instanceof Api.Answer.Response response && response.ok()) {
+            return response.body();
         }
         throw new LoadException("server " + server + " answers " + path + " with " + answer);
     }

@@ -7,16 +7,17 @@ import dev.vt.simulation.history.Outcome;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class CertaintyTest {
+class FailureClassifierTest {
     private static Outcome of(int status, String code) {
-        return Certainty.of(new Api.Answer.Heard(status, Json.object().put("code", code), Map.of()));
+        return FailureClassifier.of(
+                new Api.Answer.Response(status, Json.object().put("code", code), Map.of()));
     }
 
     @Test
     void onlyWhatExcludesAnEffectIsARefusal() {
         assertThat(of(412, "version_conflict")).isEqualTo(new Outcome.Refused("version_conflict"));
         assertThat(of(503, "no_leader")).isEqualTo(new Outcome.Refused("no_leader"));
-        assertThat(Certainty.of(new Api.Answer.NotSent("refused"))).isEqualTo(new Outcome.Refused("refused"));
+        assertThat(FailureClassifier.of(new Api.Answer.NotSent("refused"))).isEqualTo(new Outcome.Refused("refused"));
     }
 
     @Test
@@ -24,6 +25,6 @@ class CertaintyTest {
         assertThat(of(503, "commit_unknown")).isEqualTo(new Outcome.Unknown("commit_unknown"));
         assertThat(of(503, "unavailable")).isEqualTo(new Outcome.Unknown("unavailable"));
         assertThat(of(500, "internal")).isEqualTo(new Outcome.Unknown("internal"));
-        assertThat(Certainty.of(new Api.Answer.Lost("reset"))).isEqualTo(new Outcome.Unknown("reset"));
+        assertThat(FailureClassifier.of(new Api.Answer.Lost("reset"))).isEqualTo(new Outcome.Unknown("reset"));
     }
 }
