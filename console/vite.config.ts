@@ -14,7 +14,13 @@ const proxy = { '/v1': api, '/readyz': api };
 export default defineConfig({
   cacheDir: 'target/vite',
   // The content security policy forbids data: URLs and inline scripts.
-  build: { target: 'es2022', assetsInlineLimit: 0, modulePreload: { polyfill: false }, reportCompressedSize: false },
+  build: {
+    target: 'es2022',
+    assetsInlineLimit: 0,
+    manifest: true,
+    modulePreload: { polyfill: false },
+    reportCompressedSize: false,
+  },
   server: { host: '127.0.0.1', proxy },
   preview: { host: '127.0.0.1', proxy },
 });
