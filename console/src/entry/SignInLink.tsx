@@ -33,7 +33,7 @@ export function SignInLink() {
     );
   }
   return (
-    <EntryPage title="This link did not work" description="A sign-in link works once and expires after a short time.">
+    <EntryPage title="This link did not work" description="A sign-in link works once and expires after ten minutes.">
       <ErrorNotice error={error} />
       <Command words={['vt', 'dashboard']} />
       <Button href="/">Sign in with a password</Button>

@@ -23,10 +23,7 @@ function StepUp({ onFinish }: { onFinish: (confirmed: boolean) => void }) {
   const secondFactor = useSecondFactor();
   return (
     <Dialog title="Confirm your identity" onClose={() => onFinish(false)}>
-      <p class="muted">
-        This action requires a recent sign-in. If you have no password, run <code>vt dashboard</code> for a new sign-in
-        link.
-      </p>
+      <p class="muted">This action requires that you entered your password in the last ten minutes.</p>
       <Form
         fields={{
           password: { label: 'Password', type: 'password', autocomplete: 'current-password', required: true },
