@@ -3,11 +3,12 @@ import { Form } from '../ui';
 import { EntryPage } from './EntryPage';
 import { useSecondFactor } from './secondFactor';
 
-export function SignIn() {
+export function SignIn({ sessionEnded }: { sessionEnded: boolean }) {
   const secondFactor = useSecondFactor();
   return (
     <EntryPage
       title="Sign in"
+      description={sessionEnded && 'Your session has ended: it expired, was revoked, or your role changed.'}
       footer={
         <>
           No password? Run <code>vt dashboard</code> for a sign-in link, or ask an operator for an invitation.

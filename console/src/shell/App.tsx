@@ -1,4 +1,5 @@
 import { useQuery } from '@tanstack/preact-query';
+import { useRef } from 'preact/hooks';
 import { Route, Switch } from 'wouter-preact';
 import { queryClient, useGet } from '../api';
 import { callerQuery } from '../api/session';
@@ -19,6 +20,8 @@ sessionHooks.rejected = () =>
 /** Shows the console to a signed-in user, and the sign-in form at the same URL to anyone else. */
 export function App() {
   const session = useQuery(callerQuery);
+  const hadSession = useRef(false);
+  hadSession.current ||= Boolean(session.data);
   return (
     <>
       <Switch>
@@ -26,7 +29,9 @@ export function App() {
         <Route path="/signin" component={SignInLink} />
         <Route>
           <Loaded query={session}>
-            {(caller) => (caller ? <Shell key={caller.actor_id} caller={caller} /> : <SignedOut />)}
+            {(caller) =>
+              caller ? <Shell key={caller.actor_id} caller={caller} /> : <SignedOut sessionEnded={hadSession.current} />
+            }
           </Loaded>
         </Route>
       </Switch>
@@ -35,8 +40,8 @@ export function App() {
   );
 }
 
-function SignedOut() {
+function SignedOut({ sessionEnded }: { sessionEnded: boolean }) {
   const { data, isPending } = useGet('/v1/bootstrap', {});
   if (isPending) return <Loading />;
-  return data?.bootstrapped === false ? <FirstRun /> : <SignIn />;
+  return data?.bootstrapped === false ? <FirstRun /> : <SignIn sessionEnded={sessionEnded} />;
 }
