@@ -233,7 +233,7 @@ final class Fixtures {
                 .replaceFirst("\"edges\":.*", "\"edges\":[]}")
                 .replace(
                         "\"ready_backends\"",
-                        "\"detail\":\"the hostname is not proven yet; make the TXT record that verification names\","
+                        "\"detail\":\"the hostname is not verified yet; create the TXT record shown under verification\","
                                 + "\"verification\":{\"record_type\":\"TXT\",\"record_name\":\"_vt-challenge.shop.example.com\","
                                 + "\"record_value\":\"vtc_01k9ejze95es8r65rzyjka7941\"},\"ready_backends\"");
     }

@@ -93,7 +93,7 @@ public final class Schema {
     @Retention(RUNTIME)
     @Target(RECORD_COMPONENT)
     public @interface Immutable {
-        /** What the user can do instead. */
+        /** The alternative that the error message suggests. */
         String value();
     }
 
