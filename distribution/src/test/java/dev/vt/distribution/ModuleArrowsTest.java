@@ -22,13 +22,13 @@ class ModuleArrowsTest {
 
     private static final Map<String, Set<String>> MAY_USE = Map.ofEntries(
             Map.entry("kernel", Set.of()),
-            Map.entry("api", Set.of("kernel")),
+            Map.entry("api", Set.of()),
             Map.entry("manifest", Set.of("kernel")),
             Map.entry("eventlog", Set.of("kernel")),
             Map.entry("eventlog-raft", Set.of("kernel", "eventlog")),
             Map.entry("scheduler", Set.of("kernel")),
             Map.entry("images", Set.of("kernel")),
-            Map.entry("runtime", Set.of("kernel", "api", "native")),
+            Map.entry("runtime", Set.of("kernel", "native")),
             Map.entry("overlay", Set.of("kernel", "api", "runtime")),
             Map.entry("identity", Set.of("kernel", "api")),
             Map.entry("agent", Set.of("kernel", "api", "identity", "images", "runtime", "overlay", "native")),
