@@ -188,6 +188,8 @@
             <vt.root>${maven.multiModuleProjectDirectory}</vt.root>
             <vt.golden.write>${vt.golden.write}</vt.golden.write>
             <java.awt.headless>true</java.awt.headless>
+            <!-- Without it, every response of a stub built on the JDK's HTTP server waits 40 ms for a delayed ACK. -->
+            <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
             <!-- Netty passes each private key through an in-memory key store, which would stretch an empty password 10,000 times. -->
             <keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
             <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.control.testing.TestClient;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -98,15 +100,16 @@ class ClusterHandlersTest {
         JsonNode views = operator.get("/v1/cluster/views").json().path("items");
         assertThat(views).isNotEmpty();
 
-        AtomicBoolean done = new AtomicBoolean();
         AtomicInteger written = new AtomicInteger(1);
-        Thread writer = Thread.ofVirtual().start(() -> {
-            // Bound the writes, so that the test ends even if the rebuild waits for them to stop.
-            while (!done.get() && written.get() < 3000) {
-                operator.post(org + "/projects", Json.object().put("name", "p-" + written.getAndIncrement()));
-            }
-        });
         for (JsonNode view : views) {
+            AtomicBoolean done = new AtomicBoolean();
+            Thread writer = Thread.ofVirtual().start(() -> {
+                // Every rebuild replays all earlier writes, so spread a few of them over the time that it takes.
+                for (int i = 0; i == 0 || i < 8 && !done.get(); i++) {
+                    operator.post(org + "/projects", Json.object().put("name", "p-" + written.getAndIncrement()));
+                    LockSupport.parkNanos(Duration.ofMillis(40).toNanos());
+                }
+            });
             String path = "/v1/cluster/views/" + view.path("name").asText();
             assertThat(operator.send("POST", path + "/rebuild", null).status()).isEqualTo(200);
             assertThat(operator.send("POST", path + "/verify", null)
@@ -114,10 +117,10 @@ class ClusterHandlersTest {
                             .path("clean")
                             .asBoolean())
                     .isTrue();
+            done.set(true);
+            writer.join();
         }
 
-        done.set(true);
-        writer.join();
         assertThat(written.get()).isGreaterThan(views.size());
         assertThat(operator.get(org + "/projects?limit=200").json().path("items"))
                 .hasSize(Math.min(200, written.get()));

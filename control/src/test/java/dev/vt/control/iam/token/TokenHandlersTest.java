@@ -21,7 +21,7 @@ class TokenHandlersTest {
     private static final String TOKENS = "/v1/auth/tokens";
 
     @RegisterExtension
-    final TestServer server = TestServer.still();
+    static final TestServer server = TestServer.still();
 
     private TestClient operator;
 

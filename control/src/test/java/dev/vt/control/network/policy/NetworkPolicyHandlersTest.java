@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class NetworkPolicyHandlersTest {
 
     @RegisterExtension
-    final TestServer server = TestServer.still();
+    static final TestServer server = TestServer.still();
 
     private static ObjectNode opening(Shop from, int port) {
         return Json.object().put("from_env_id", from.envId()).put("port", port);
