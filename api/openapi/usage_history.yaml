@@ -1,7 +1,7 @@
 paths:
   /v1/orgs/{org_id}/envs/{env_id}/metrics:
     get:
-      operationId: envs.metrics
+      operationId: usage_history.env
       summary: Get the recent CPU, memory and request history of an environment's instances
       parameters:
         - { $ref: "#/components/parameters/UsageWindow" }
@@ -9,7 +9,7 @@ paths:
         "200": { $ref: "#/components/responses/UsageHistory" }
   /v1/nodes/{node_id}/metrics:
     get:
-      operationId: nodes.metrics
+      operationId: usage_history.node
       summary: Get the recent CPU, memory and request history of a node
       parameters:
         - { $ref: "#/components/parameters/UsageWindow" }

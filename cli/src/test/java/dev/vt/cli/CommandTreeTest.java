@@ -235,7 +235,7 @@ class CommandTreeTest {
                         "api",
                         "debug",
                         "version",
-                        "ui");
+                        "dashboard");
     }
 
     private static Set<String> notYet() throws IOException {

@@ -35,6 +35,7 @@ abstract class GoldenCases {
                 new DeployGoldens(),
                 new OutcomeGoldens(),
                 new InstanceGoldens(),
+                new TopGoldens(),
                 new TaskGoldens(),
                 new VolumeGoldens(),
                 new VmGoldens(),

@@ -1,5 +1,6 @@
 package dev.vt.edge;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.ByteString;
 import dev.vt.api.edge.EdgeCertificates;
 import dev.vt.api.edge.EdgeTable;
@@ -263,5 +264,17 @@ final class ControlPlaneFixture implements AutoCloseable {
                 edge = null;
             }
         }
+    }
+
+    /** Waits for a heartbeat that reports traffic, and returns its rates by instance id. */
+    JsonNode awaitRequestRates() throws Exception {
+        return requestRates(await(message -> !requestRates(message).isEmpty()));
+    }
+
+    private static JsonNode requestRates(FromEdge message) {
+        return message.hasHeartbeat()
+                ? Json.parse(message.getHeartbeat().getObservedJson().toByteArray())
+                        .path("requests_per_second")
+                : Json.object();
     }
 }

@@ -93,6 +93,19 @@ class EdgeTest {
     }
 
     @Test
+    void heartbeatsReportTheConnectionRateOfEachInstance() throws Exception {
+        control.send(table(5));
+        try (Edge _ = start()) {
+            control.await(FromEdge::hasRouteStatus);
+            assertThat(roundTrip()).isEqualTo("Ax");
+
+            assertThat(control.awaitRequestRates())
+                    .singleElement()
+                    .satisfies(rate -> assertThat(rate.asDouble()).isBetween(0.001, 0.25));
+        }
+    }
+
+    @Test
     void tableFromTheServerIsAppliedAndReported() throws Exception {
         control.send(table(5));
         try (Edge edge = start()) {

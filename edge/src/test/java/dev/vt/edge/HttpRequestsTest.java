@@ -12,12 +12,16 @@ import dev.vt.edge.RawHttp.Message;
 import dev.vt.edge.relay.TestBackend;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.SSLException;
@@ -58,6 +62,25 @@ class HttpRequestsTest {
     void stop() throws IOException {
         fixture.close();
         mirror.close();
+    }
+
+    @Test
+    void heartbeatsReportTheRequestRateOfEachInstance() throws Exception {
+        // Traffic must continue, because a heartbeat reports only the proxy's latest measurement.
+        try (ScheduledExecutorService traffic = Executors.newSingleThreadScheduledExecutor()) {
+            var _ = traffic.scheduleWithFixedDelay(this::getRoot, 0, 500, TimeUnit.MILLISECONDS);
+
+            assertThat(fixture.control.awaitRequestRates())
+                    .allSatisfy(rate -> assertThat(rate.asDouble()).isPositive());
+        }
+    }
+
+    private void getRoot() {
+        try {
+            fixture.get("/");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

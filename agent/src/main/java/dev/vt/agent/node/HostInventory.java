@@ -59,6 +59,10 @@ final class HostInventory {
         return memory("MemAvailable:");
     }
 
+    static long usedMemoryBytes() {
+        return memory("MemTotal:") - availableMemoryBytes();
+    }
+
     private static long memory(String word) {
         try {
             return Files.readAllLines(Path.of("/proc/meminfo")).stream()

@@ -36,6 +36,7 @@ record ObservedState(
     ObjectNode json(Inventory inventory) {
         ObjectNode json = Json.object();
         addInstances(json.putArray("instances"));
+        HostUsage.read().ifPresent(host -> json.set("host", Json.toTree(host)));
         addStarts(json.putObject("starts"));
         ObjectNode problems = json.putObject("conditions");
         conditions.active().forEach(problems::put);

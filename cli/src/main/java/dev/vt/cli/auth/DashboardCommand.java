@@ -17,7 +17,7 @@ final class DashboardCommand extends VtCommand {
 
     @Override
     protected int run(Session session) {
-        Doc link = session.api().query("/v1/auth/links", Map.of(), "creating a sign-in link");
+        Doc link = session.api().raw("POST", "/v1/auth/links", null, null, "creating a sign-in link");
         String url = session.api().server() + "/signin#" + link.str("code");
         if (session.globals().isJson()) {
             session.print(

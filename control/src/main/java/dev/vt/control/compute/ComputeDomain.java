@@ -23,6 +23,7 @@ import dev.vt.control.compute.placement.TaskCommands;
 import dev.vt.control.compute.placement.VolumeLookup;
 import dev.vt.control.compute.task.TaskFeature;
 import dev.vt.control.compute.task.Tasks;
+import dev.vt.control.compute.usage.UsageFeature;
 import dev.vt.control.compute.vm.PlacementVms;
 import dev.vt.control.compute.vm.VmFeature;
 import dev.vt.control.compute.vm.VmLocation;
@@ -53,6 +54,7 @@ public final class ComputeDomain {
     public final Tasks tasks;
     public final VmReports vmReports;
     public final ExecFeature exec;
+    public final UsageFeature usage;
     /** Not among {@link #features}: its projections read the views of later domains, so it is registered last. */
     public final PlacementFeature placement;
 
@@ -104,6 +106,8 @@ public final class ComputeDomain {
         this.vms = new Vms(state, cluster.store::featureLevel);
         this.vmOperations = new VmOperations(state);
         this.vmReports = new VmReports(vms, vmOperations, context.system(), peers.role()::executes);
+        this.usage =
+                new UsageFeature(fleet.heartbeats, fleet.presence, apps.envs, instances, fleet.nodes, context.clock());
         this.execRelays = new ExecRelays(links);
         this.logs = new LogQueries(links, context.ids());
         this.exec = new ExecFeature(
@@ -157,6 +161,7 @@ public final class ComputeDomain {
                         this::limits,
                         context.clock())),
                 exec,
+                usage,
                 new LogFeature(
                         instances,
                         logs,

@@ -214,6 +214,7 @@ public final class ControlPlane implements AutoCloseable {
             group.comparison().start();
             running.push(group.comparison());
         }
+        running.push(domains.compute.usage.start());
         if (options.reconciles()) {
             reconcile();
         }

@@ -9,15 +9,21 @@ import java.util.Map;
  * @param connections open client connections
  * @param unusableCertificates hostnames whose newest certificate could not be loaded
  * @param routes the load by route id; idle routes are omitted
+ * @param requestsPerSecond by instance id; instances without traffic are omitted
  * @param metrics in the Prometheus text format
  */
 public record ProxyReport(
-        int connections, List<String> unusableCertificates, Map<String, RouteLoad> routes, String metrics) {
-    public static final ProxyReport EMPTY = new ProxyReport(0, List.of(), Map.of(), "");
+        int connections,
+        List<String> unusableCertificates,
+        Map<String, RouteLoad> routes,
+        Map<String, Double> requestsPerSecond,
+        String metrics) {
+    public static final ProxyReport EMPTY = new ProxyReport(0, List.of(), Map.of(), Map.of(), "");
 
     public ProxyReport {
         unusableCertificates = List.copyOf(unusableCertificates);
         routes = Map.copyOf(routes);
+        requestsPerSecond = Map.copyOf(requestsPerSecond);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.vt.edge.handoff.ProxyOptions;
 import dev.vt.edge.handoff.ProxyReport;
 import dev.vt.edge.observe.Histogram;
 import dev.vt.edge.observe.JsonLogFile;
+import dev.vt.edge.table.RequestMeter;
 import dev.vt.edge.table.RoutingTable;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -28,6 +29,8 @@ final class RequestLog implements AutoCloseable {
     private final LongAdder resends = new LongAdder();
     private final LongAdder connectFailures = new LongAdder();
     private final LongAdder handshakeFailures = new LongAdder();
+    /** Used only by {@link #report}, on the main thread. */
+    private final RequestMeter meter = new RequestMeter(System.nanoTime());
 
     RequestLog(ProxyOptions options) {
         String path = options.accessLog();
@@ -82,7 +85,8 @@ final class RequestLog implements AutoCloseable {
                 totals.put(route.id(), route.state().opened());
             }
         });
-        return new ProxyReport(connections, unusableCertificates, loads, render(totals));
+        return new ProxyReport(
+                connections, unusableCertificates, loads, meter.rates(table.routes(), now), render(totals));
     }
 
     private String render(Map<String, Long> byRoute) {

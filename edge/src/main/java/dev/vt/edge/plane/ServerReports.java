@@ -9,10 +9,12 @@ import dev.vt.api.proto.RouteStatus;
 import dev.vt.edge.relay.Relay;
 import dev.vt.edge.supervisor.HttpSupervisor;
 import dev.vt.edge.table.CpuPacer;
+import dev.vt.edge.table.RequestMeter;
 import dev.vt.edge.table.RoutingTable;
 import dev.vt.identity.MemberCredentials;
 import dev.vt.kernel.Json;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,21 +32,29 @@ final class ServerReports {
     private final Relay relay;
     private final HttpSupervisor http;
     private final MemberCredentials credentials;
+    private final RequestMeter connections;
     private final Map<String, RouteCondition> reported = new HashMap<>();
     private @Nullable Inputs reportedFor;
     /** The last certificate revision that was acknowledged. */
     private long acknowledged = -1;
 
     private boolean awaitsAcknowledgement;
+    private long heartbeatAt = System.nanoTime();
 
     /** The inputs that determine the status of all routes. */
     private record Inputs(RoutingTable table, RouteCondition.Facts facts) {}
 
-    ServerReports(StreamObserver<FromEdge> out, Relay relay, HttpSupervisor http, MemberCredentials credentials) {
+    ServerReports(
+            StreamObserver<FromEdge> out,
+            Relay relay,
+            HttpSupervisor http,
+            MemberCredentials credentials,
+            RequestMeter connections) {
         this.out = out;
         this.relay = relay;
         this.http = http;
         this.credentials = credentials;
+        this.connections = connections;
     }
 
     void applied(TableApplier.Outcome outcome) {
@@ -105,10 +115,26 @@ final class ServerReports {
                 .build());
     }
 
+    Duration sinceHeartbeat() {
+        return Duration.ofNanos(System.nanoTime() - heartbeatAt);
+    }
+
+    /** Returns the HTTP requests plus the L4 connections per second of each instance that has traffic. */
+    private Map<String, Double> requestRates() {
+        Map<String, Double> rates = new HashMap<>(http.report().requestsPerSecond());
+        connections
+                .rates(relay.table().l4Routes(), System.nanoTime())
+                .forEach((id, rate) -> rates.merge(id, rate, Double::sum));
+        return rates;
+    }
+
     void heartbeat() {
+        heartbeatAt = System.nanoTime();
         byte[] observed = Json.bytes(Map.of(
                 "open_connections",
                 relay.openConnections(),
+                "requests_per_second",
+                requestRates(),
                 "ports",
                 relay.boundPorts(),
                 "failed_ports",

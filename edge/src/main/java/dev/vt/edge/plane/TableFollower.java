@@ -7,6 +7,7 @@ import dev.vt.api.proto.ToEdge;
 import dev.vt.edge.relay.Relay;
 import dev.vt.edge.supervisor.CertificateStore;
 import dev.vt.edge.supervisor.HttpSupervisor;
+import dev.vt.edge.table.RequestMeter;
 import dev.vt.identity.CurrentIdentity;
 import dev.vt.identity.MemberCredentials;
 import dev.vt.identity.ServerAddress;
@@ -52,6 +53,7 @@ public final class TableFollower implements AutoCloseable {
     private final HttpSupervisor http;
     private final String version;
     private final Thread thread;
+    private final RequestMeter connections = new RequestMeter(System.nanoTime());
     private volatile boolean closed;
     private volatile @Nullable Stream current;
     private volatile String connectedTo = "";
@@ -191,7 +193,7 @@ public final class TableFollower implements AutoCloseable {
                             .setTakesChanges(true)
                             .setServesHttp(true))
                     .build());
-            return serve(server, stream, new ServerReports(out, relay, http, credentials));
+            return serve(server, stream, new ServerReports(out, relay, http, credentials, connections));
         } finally {
             channel.shutdownNow();
         }
@@ -231,6 +233,9 @@ public final class TableFollower implements AutoCloseable {
                 reports.applied(outcome);
             } else {
                 relay.retryBinds();
+            }
+            // A stream of frequent table changes must not suppress heartbeats.
+            if (message == null || reports.sinceHeartbeat().compareTo(HEARTBEAT) >= 0) {
                 reports.heartbeat();
             }
             reports.routes();

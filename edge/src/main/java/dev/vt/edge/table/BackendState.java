@@ -3,6 +3,7 @@ package dev.vt.edge.table;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The recent health of one backend address. Shared by all loops and routes, and retained across tables. */
 public final class BackendState {
@@ -16,6 +17,7 @@ public final class BackendState {
     private static final long WINDOW = Duration.ofSeconds(10).toNanos();
 
     private final AtomicInteger open = new AtomicInteger();
+    private final AtomicLong opened = new AtomicLong();
     /** The times of recent failures, newest first. */
     private long[] failures = new long[Ejection.STANDARD.failures()];
 
@@ -47,6 +49,12 @@ public final class BackendState {
 
     public void opened() {
         open.incrementAndGet();
+        opened.incrementAndGet();
+    }
+
+    /** Returns the number of connections or requests since the last call. */
+    long takeOpened() {
+        return opened.getAndSet(0);
     }
 
     public void closed() {

@@ -2,15 +2,19 @@ package dev.vt.control.fleet.edge;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** Tracks in memory which edges are connected to this server, and their latest heartbeats. Thread-safe. */
 public final class EdgePresence {
     /** @param revision the revision of the edge's active routing table */
     public record Last(Instant at, boolean connected, long revision, JsonNode observed) {}
+
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
     private final Clock clock;
     private final Map<String, Last> last = new ConcurrentHashMap<>();
@@ -31,6 +35,16 @@ public final class EdgePresence {
     public void gone(String edgeId) {
         last.computeIfPresent(
                 edgeId, (id, before) -> new Last(before.at(), false, before.revision(), before.observed()));
+    }
+
+    /** Returns the observed state of each edge that is connected and has sent a message recently, by id. */
+    public Map<String, JsonNode> observed() {
+        Instant after = clock.instant().minus(MAX_SILENCE);
+        return last.entrySet().stream()
+                .filter(each ->
+                        each.getValue().connected() && each.getValue().at().isAfter(after))
+                .collect(Collectors.toUnmodifiableMap(
+                        Map.Entry::getKey, each -> each.getValue().observed()));
     }
 
     public Optional<Last> last(String edgeId) {

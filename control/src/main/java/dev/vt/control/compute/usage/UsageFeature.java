@@ -1,0 +1,77 @@
+package dev.vt.control.compute.usage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.vt.control.apps.env.Envs;
+import dev.vt.control.compute.placement.Instances;
+import dev.vt.control.fleet.edge.EdgePresence;
+import dev.vt.control.fleet.node.Heartbeats;
+import dev.vt.control.fleet.node.Nodes;
+import dev.vt.control.framework.http.Endpoint;
+import dev.vt.control.framework.resource.Feature;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Registers the usage endpoints, and runs the sampler on its own thread. The sampler is not a reconciler, because it runs
+ * on every server.
+ */
+public final class UsageFeature implements Feature {
+    private static final Logger log = LoggerFactory.getLogger(UsageFeature.class);
+    /** Equal to the heartbeat interval of nodes and edges. */
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+
+    private static final int MAX_SERIES = 20_000;
+
+    private final UsageHistory history = new UsageHistory(MAX_SERIES);
+    private final UsageSampler sampler = new UsageSampler(history);
+    private final UsageHandlers handlers;
+    private final Heartbeats heartbeats;
+    private final EdgePresence edges;
+    private final Clock clock;
+
+    public UsageFeature(
+            Heartbeats heartbeats, EdgePresence edges, Envs envs, Instances instances, Nodes nodes, Clock clock) {
+        this.handlers = new UsageHandlers(history, envs, instances, nodes, clock);
+        this.heartbeats = heartbeats;
+        this.edges = edges;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return "usage_history";
+    }
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return handlers.endpoints();
+    }
+
+    /** Starts sampling, until the result is closed. */
+    public AutoCloseable start() {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+                Thread.ofVirtual().name("usage-sampler").factory());
+        var _ = timer.scheduleWithFixedDelay(this::sample, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        return timer;
+    }
+
+    private void sample() {
+        try {
+            Map<String, JsonNode> nodes = new HashMap<>();
+            for (String nodeId : heartbeats.responsiveNodes()) {
+                heartbeats.last(nodeId).ifPresent(last -> nodes.put(nodeId, last.observed()));
+            }
+            sampler.sample(clock.instant(), nodes, edges.observed().values());
+        } catch (RuntimeException e) {
+            log.error("cannot sample usage", e);
+        }
+    }
+}

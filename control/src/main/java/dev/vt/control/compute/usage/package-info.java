@@ -1,0 +1,20 @@
+/**
+ * The recent CPU, memory and request history of instances and nodes.
+ *
+ * <pre>
+ * node heartbeats: CPU time and memory of the host and of each guest ─┐
+ *                                                                     ├─► UsageSampler ─► UsageHistory ─► GET …/metrics
+ * edge heartbeats: requests per second of each instance ──────────────┘   (every 5 s)     (ring buffers)
+ * </pre>
+ *
+ * <p>Every server samples the heartbeats that it receives, so any server can answer. An edge reports to one server at a
+ * time, so request rates cover only the edges that are connected to the answering server. A value that no agent or edge
+ * reports is null, never 0.
+ *
+ * <p><b>Architecture Invariant:</b> the history is held only in memory, with a fixed size per series and a limit on
+ * their number. It is never written to the event log, nothing is decided from it, and a restart clears it.
+ */
+@NullMarked
+package dev.vt.control.compute.usage;
+
+import org.jspecify.annotations.NullMarked;
