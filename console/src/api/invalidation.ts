@@ -15,6 +15,7 @@ const DEPENDENCIES: Record<string, string[] | undefined> = {
   users: ['user'],
   certificates: ['route', 'hostname'],
   metrics: [],
+  validate: [],
   capabilities: ['node', 'config'],
   version: [],
 };

@@ -1,0 +1,5 @@
+import { AuditLog } from './AuditLog';
+
+export default function ClusterAudit() {
+  return <AuditLog />;
+}

@@ -1,0 +1,53 @@
+import { lazy } from 'preact/compat';
+import { list, orgHref } from '../api';
+import type { Area } from '../shell/area';
+
+export default {
+  routes: [
+    { path: '/orgs/:org/members', page: lazy(() => import('./access/Members')) },
+    { path: '/orgs/:org/service-principals', page: lazy(() => import('./access/Principals')) },
+    { path: '/orgs/:org/audit', page: lazy(() => import('./audit/OrgAudit')) },
+    { path: '/cluster/users', page: lazy(() => import('./access/Users')), operator: true },
+    { path: '/cluster/audit', page: lazy(() => import('./audit/ClusterAudit')), operator: true },
+    { path: '/account/profile', page: lazy(() => import('./profile/Profile')) },
+    { path: '/account/tokens', page: lazy(() => import('./access/Tokens')) },
+  ],
+  nav: [
+    { group: 'Org', label: 'Members', icon: 'users', href: '/orgs/:org/members', order: 70 },
+    { group: 'Org', label: 'Service principals', icon: 'key', href: '/orgs/:org/service-principals', order: 80 },
+    { group: 'Org', label: 'Audit log', icon: 'shield', href: '/orgs/:org/audit', order: 90 },
+    { group: 'Cluster', label: 'Users', icon: 'users', href: '/cluster/users', order: 60, operator: true },
+    { group: 'Cluster', label: 'Cluster audit log', icon: 'shield', href: '/cluster/audit', order: 70, operator: true },
+    { group: 'Account', label: 'Profile', icon: 'user', href: '/account/profile', order: 10 },
+    { group: 'Account', label: 'Tokens', icon: 'key', href: '/account/tokens', order: 20 },
+  ],
+  search: [
+    async ({ caller }) =>
+      (caller.operator ? await list('/v1/users', {}) : []).map(({ id, email, display_name }) => ({
+        kind: 'User',
+        id,
+        label: email,
+        detail: display_name,
+        href: '/cluster/users',
+      })),
+    async ({ org }) =>
+      org
+        ? (await list('/v1/orgs/{org_id}/members', { org_id: org.org_id })).map(({ id, email, role }) => ({
+            kind: 'Member',
+            id,
+            label: email,
+            detail: role,
+            href: orgHref(org, '/members'),
+          }))
+        : [],
+    async ({ org }) =>
+      org
+        ? (await list('/v1/orgs/{org_id}/service-principals', { org_id: org.org_id })).map(({ id, name }) => ({
+            kind: 'Service principal',
+            id,
+            label: name,
+            href: orgHref(org, '/service-principals'),
+          }))
+        : [],
+  ],
+} satisfies Area;

@@ -1,0 +1,63 @@
+import { useList, type Schema } from '../../api';
+import { Empty, humanize, Page, Status, Table, Time } from '../../ui';
+import { Explained, reasonOf } from '../parts';
+import { AddMachine, JoinTokens } from './JoinTokens';
+import { HEARTBEAT_MS, observedConditions, observedTraffic } from './observed';
+import { StateActions } from './StateActions';
+
+function problems(edge: Schema<'Edge'>): string {
+  return [
+    reasonOf(edge),
+    edge.rejected_reason && `Rejected its routing table: ${edge.rejected_reason}`,
+    ...observedConditions(edge).map(([code, detail]) => `${humanize(code)}: ${detail}`),
+  ]
+    .filter(Boolean)
+    .join('. ');
+}
+
+export default function Edges() {
+  return (
+    <Page
+      title="Edges"
+      description="The machines that accept connections from outside and forward them to instances."
+      actions={<AddMachine kind="edge" />}
+    >
+      <Table
+        label="Edges"
+        rows={useList('/v1/edges', {}, { poll: HEARTBEAT_MS })}
+        rowKey={(edge) => edge.id}
+        search={(edge) => [edge.name, edge.state, ...edge.addresses].join(' ')}
+        columns={[
+          {
+            header: 'Name',
+            sort: (edge) => edge.name,
+            cell: (edge) => <Explained reason={edge.addresses.join(', ')}>{edge.name}</Explained>,
+          },
+          {
+            header: 'State',
+            sort: (edge) => edge.state,
+            cell: (edge) => (
+              <Explained reason={problems(edge)}>
+                <Status value={edge.state} />
+              </Explained>
+            ),
+          },
+          {
+            header: 'Link to this server',
+            cell: (edge) => <Status value={edge.connected ? 'connected' : 'not_connected'} />,
+          },
+          { header: 'Ports', cell: (edge) => observedTraffic(edge).ports.join(', ') || '–' },
+          { header: 'Connections', cell: (edge) => observedTraffic(edge).connections ?? '–' },
+          { header: 'Heartbeat', cell: (edge) => <Time value={edge.observed_at} /> },
+          { header: '', cell: (edge) => <StateActions kind="edges" machine={edge} /> },
+        ]}
+        empty={
+          <Empty icon="globe" title="No edges" command={['vt', 'tokens', 'create', '--kind', 'edge']}>
+            Add an edge to make routes reachable.
+          </Empty>
+        }
+      />
+      <JoinTokens kind="edge" />
+    </Page>
+  );
+}

@@ -1,0 +1,125 @@
+import { useLocation } from 'wouter-preact';
+import { invalidField, send, useGet, useList, type Schema } from '../../api';
+import { Action } from '../../ui';
+import { clusterHref } from '../hrefs';
+import { checkPairs, labelsField, labelWords, lines, parsePairs } from '../labels';
+import { parseSize, sizeFields, sizeFlags } from './size';
+
+const FIRMWARES = ['bios', 'uefi'] as const;
+
+export const COMMAND_FIELD = {
+  label: 'Command',
+  type: 'textarea',
+  rows: 2,
+  hint: "One argument per line. By default the image's command runs.",
+} as const;
+
+const IMAGE_ERRORS = ['image_not_found', 'image_unsupported', 'registry_unavailable'];
+
+const diskImage = (values: { template_id: string; firmware: string }) => !values.template_id && values.firmware !== '';
+
+function publicKeys(text: string): string[] {
+  if (text.includes('PRIVATE KEY')) throw invalidField('/ssh_keys', 'this is a private key; paste the .pub file');
+  return lines(text);
+}
+
+/** Creates a VM from an image or a template. With `template`, it is the action of that template's row. */
+export function CreateVm({ template: fixed }: { template?: Schema<'Template'> }) {
+  const [, navigate] = useLocation();
+  const templates = (useList('/v1/templates', {}).data ?? []).filter(({ status }) => status === 'available');
+  const drivers = useGet('/v1/capabilities', {}, { poll: false }).data?.drivers ?? [];
+  const templateName = (id: string) => templates.find((template) => template.id === id)?.name ?? id;
+  return (
+    <Action
+      label="Create VM"
+      variant={fixed ? undefined : 'primary'}
+      icon={fixed ? undefined : 'plus'}
+      small={fixed !== undefined}
+      disabled={fixed && fixed.status !== 'available' && 'The template is not available'}
+      fields={{
+        name: { label: 'Name', required: true, codes: ['name_taken'] },
+        template_id: {
+          label: 'Source',
+          type: 'select',
+          hidden: templates.length === 0,
+          hint: 'A template also supplies the size and the command, unless you set them.',
+          initial: fixed?.id,
+          options: [
+            { value: '', label: 'OCI image' },
+            ...templates.map(({ id, name }) => ({ value: id, label: `Template ${name}` })),
+          ],
+        },
+        image: {
+          label: 'Image',
+          required: true,
+          mono: true,
+          placeholder: 'registry.example.com/db:17',
+          codes: IMAGE_ERRORS,
+        },
+        ...sizeFields(),
+        start: { label: 'Start the VM', type: 'checkbox', initial: true },
+        more: { label: 'Show more options', type: 'checkbox' },
+        command: COMMAND_FIELD,
+        firmware: {
+          label: 'Boot',
+          type: 'select',
+          options: [
+            { value: '', label: 'The image is a root file system' },
+            ...FIRMWARES.map((value) => ({
+              value,
+              label: `The image holds a disk; boot it with ${value.toUpperCase()}`,
+            })),
+          ],
+        },
+        ssh_keys: {
+          label: 'SSH public keys',
+          type: 'textarea',
+          rows: 2,
+          hint: 'One per line; the command reads them from keys.pub.',
+        },
+        driver: { label: 'Driver', type: 'select', options: [{ value: '', label: 'Any' }, ...drivers] },
+        labels: labelsField(),
+        protected: { label: 'Protect from deletion', type: 'checkbox' },
+      }}
+      hide={(values) => [
+        values.template_id !== '' && 'image',
+        values.template_id !== '' && 'firmware',
+        !(values.more && diskImage(values)) && 'ssh_keys',
+        ...(values.more ? [] : (['command', 'firmware', 'driver', 'labels', 'protected'] as const)),
+      ]}
+      command={(values) => [
+        'vt',
+        'vms',
+        'create',
+        values.name || 'NAME',
+        values.template_id ? ['--template', templateName(values.template_id)] : ['--image', values.image || 'IMAGE'],
+        sizeFlags(values),
+        diskImage(values) && ['--firmware', values.firmware, values.ssh_keys && ['--ssh-key', 'keys.pub']],
+        values.driver && ['--driver', values.driver],
+        labelWords(parsePairs(values.labels)).map((label) => ['--label', label]),
+        values.protected && '--protect',
+        values.start && '--start',
+        values.command.trim() && ['--', lines(values.command)],
+      ]}
+      run={(values, key) => {
+        checkPairs('/labels', values.labels);
+        const body = {
+          name: values.name,
+          ...(values.template_id ? { template_id: values.template_id } : { image: values.image.trim() }),
+          ...(diskImage(values) && {
+            firmware: FIRMWARES.find((firmware) => firmware === values.firmware),
+            ssh_keys: publicKeys(values.ssh_keys),
+          }),
+          command: values.command.trim() ? lines(values.command) : undefined,
+          driver: values.driver || undefined,
+          resources: parseSize(values),
+          labels: values.labels.trim() ? parsePairs(values.labels) : undefined,
+          protected: values.protected,
+          start: values.start,
+        };
+        return send('post', '/v1/vms', {}, { body, key });
+      }}
+      onDone={({ resource }, { name }) => navigate(clusterHref('vms', resource?.name ?? name))}
+    />
+  );
+}

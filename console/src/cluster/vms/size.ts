@@ -1,0 +1,67 @@
+import type { Schema } from '../../api';
+import { invalidField } from '../../api/problem';
+import { formatBytes } from '../../lib/format';
+import type { Words } from '../../lib/shell';
+
+type Resources = Schema<'Vm'>['resources'];
+
+/** The size fields of a form, in the units of the command line. An empty field leaves the value unchanged. */
+export interface SizeValues {
+  cpu: string;
+  memory: string;
+  disk: string;
+}
+
+const MIB = 2 ** 20;
+const GIB = 2 ** 30;
+
+const sizeText = (bytes: number) => (bytes % GIB === 0 ? `${bytes / GIB}Gi` : `${bytes / MIB}Mi`);
+
+export function describeSize({ cpu_millis, memory_bytes, disk_bytes }: Resources): string {
+  return `${cpu_millis / 1000} CPU · ${formatBytes(memory_bytes)} · ${formatBytes(disk_bytes)} disk`;
+}
+
+export function sizeFields(current?: Resources) {
+  return {
+    cpu: {
+      label: 'CPU cores',
+      path: '/resources/cpu_millis',
+      placeholder: current ? undefined : '1',
+      initial: current && String(current.cpu_millis / 1000),
+    },
+    memory: {
+      label: 'Memory',
+      path: '/resources/memory_bytes',
+      placeholder: current ? undefined : '512Mi',
+      initial: current && sizeText(current.memory_bytes),
+    },
+    disk: {
+      label: 'Disk',
+      path: '/resources/disk_bytes',
+      hint: 'The disk can grow later, but not shrink.',
+      placeholder: current ? undefined : '4Gi',
+      initial: current && sizeText(current.disk_bytes),
+    },
+  };
+}
+
+export function sizeFlags({ cpu, memory, disk }: SizeValues): Words {
+  return [cpu && ['--cpu', cpu], memory && ['--memory', memory], disk && ['--disk', disk]];
+}
+
+export function parseSize({ cpu, memory, disk }: SizeValues): Schema<'VmSize'> {
+  if (cpu && !/^\d*\.?\d+$/.test(cpu))
+    throw invalidField('/resources/cpu_millis', 'must be a number, such as 2 or 0.5');
+  return {
+    cpu_millis: cpu ? Math.round(Number(cpu) * 1000) : undefined,
+    memory_bytes: parseBytes('/resources/memory_bytes', memory),
+    disk_bytes: parseBytes('/resources/disk_bytes', disk),
+  };
+}
+
+function parseBytes(path: string, text: string): number | undefined {
+  if (!text) return undefined;
+  const [, number, unit] = /^(\d+)(Mi|Gi)$/.exec(text) ?? [];
+  if (!number) throw invalidField(path, 'must be a whole number followed by Mi or Gi, such as 512Mi');
+  return Number(number) * (unit === 'Gi' ? GIB : MIB);
+}
