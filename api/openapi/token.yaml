@@ -118,6 +118,7 @@ components:
           properties:
             csrf_token: { type: string }
             authenticated_at: { $ref: "#/components/schemas/Time" }
+            authenticator: { type: boolean, description: Whether the user needs an authenticator code to sign in. }
         orgs:
           type: array
           items:

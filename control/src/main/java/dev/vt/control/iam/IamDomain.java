@@ -131,7 +131,7 @@ public final class IamDomain {
                 new UserFeature(mutations, state, users, invitations, roles),
                 new OrgFeature(mutations, state, orgs, users),
                 new MemberFeature(mutations, state, members, users, roles),
-                new TokenFeature(mutations, state, tokens, users, orgs),
+                new TokenFeature(mutations, state, tokens, users, orgs, authenticators::required),
                 new PrincipalFeature(
                         mutations, state, passwords, authWrites, denials, limiter, options.limits(), clock, random),
                 new BootstrapFeature(new BootstrapFeature.Wiring(

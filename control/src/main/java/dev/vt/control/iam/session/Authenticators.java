@@ -66,7 +66,7 @@ public final class Authenticators {
     }
 
     /** Returns whether the user needs a code to sign in. */
-    boolean required(String userId) {
+    public boolean required(String userId) {
         return find(userId).map(Authenticators::parse).map(Sealed::confirmed).orElse(false);
     }
 

@@ -9,13 +9,21 @@ import dev.vt.control.iam.user.Users;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.Projection;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Registers the endpoints, events and view of tokens. */
 public final class TokenFeature implements Feature {
     private final TokenHandlers handlers;
 
-    public TokenFeature(Mutations mutations, StateReader state, Tokens tokens, Users users, Orgs orgs) {
-        this.handlers = new TokenHandlers(mutations, state, tokens, users, orgs);
+    /** @param hasAuthenticator whether the user with this id needs an authenticator code to sign in */
+    public TokenFeature(
+            Mutations mutations,
+            StateReader state,
+            Tokens tokens,
+            Users users,
+            Orgs orgs,
+            Predicate<String> hasAuthenticator) {
+        this.handlers = new TokenHandlers(mutations, state, tokens, users, orgs, hasAuthenticator);
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP endpoints of tokens. Users can see and change only their own. */
@@ -51,14 +52,22 @@ final class TokenHandlers {
     private final Users users;
     private final Orgs orgs;
     private final Owners owners;
+    private final Predicate<String> hasAuthenticator;
 
-    TokenHandlers(Mutations mutations, StateReader state, Tokens tokens, Users users, Orgs orgs) {
+    TokenHandlers(
+            Mutations mutations,
+            StateReader state,
+            Tokens tokens,
+            Users users,
+            Orgs orgs,
+            Predicate<String> hasAuthenticator) {
         this.owners = new Owners(state);
         this.mutations = mutations;
         this.state = state;
         this.tokens = tokens;
         this.users = users;
         this.orgs = orgs;
+        this.hasAuthenticator = hasAuthenticator;
     }
 
     List<Endpoint> endpoints() {
@@ -92,7 +101,8 @@ final class TokenHandlers {
         if (session != null) {
             out.putObject("session")
                     .put("csrf_token", session.csrfToken())
-                    .put("authenticated_at", session.authenticatedAt().toString());
+                    .put("authenticated_at", session.authenticatedAt().toString())
+                    .put("authenticator", hasAuthenticator.test(caller.actor().id()));
         }
         ArrayNode memberships = out.putArray("orgs");
         orgs.memberships(caller)
