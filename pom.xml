@@ -82,7 +82,7 @@
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.helidon</groupId><artifactId>helidon-bom</artifactId><version>${helidon.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
-      <!-- Health and reflection; its protobuf-java-util is for services that vt does not have. -->
+      <!-- Provides health and reflection. Only its other services, which vt does not use, need protobuf-java-util. -->
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId><version>${grpc.version}</version>
         <exclusions><exclusion><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
@@ -99,7 +99,7 @@
       <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>9.2.1</version></dependency>
       <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId><version>1.24.0</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.86</version></dependency>
-      <!-- acme4j would bring an older provider than bcpkix needs. -->
+      <!-- Pinned, because acme4j depends on an older provider than bcpkix needs. -->
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.86</version></dependency>
       <dependency><groupId>org.shredzone.acme4j</groupId><artifactId>acme4j-client</artifactId><version>4.0.0</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
@@ -168,7 +168,7 @@
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.1</version>
         <configuration>
           <compilerArgs>
-            <!-- -path: the manifest of cron-utils names a jar that does not lie beside it. -->
+            <!-- -path: the manifest of cron-utils names a jar that is missing from its directory. -->
             <arg>-Xlint:all,-path,-processing,-classfile,-serial,-requires-automatic,-requires-transitive-automatic,-options</arg>
             <arg>-Werror</arg>
             <arg>-parameters</arg>
@@ -260,15 +260,15 @@
                     <part>com.google.api.grpc:proto-google-common-protos</part>
                   </ignoredUsedUndeclaredDependencies>
                   <ignoredUnusedDeclaredDependencies>
-                    <!-- This file gives them to every module. -->
+                    <!-- Every module inherits these from this pom. -->
                     <dependency>org.jspecify:jspecify</dependency>
                     <dependency>com.google.errorprone:error_prone_annotations</dependency>
                     <dependency>org.junit.jupiter:junit-jupiter</dependency>
                     <dependency>org.assertj:assertj-core</dependency>
                     <dependency>net.jqwik:jqwik</dependency>
-                    <!-- Found at run time, by SLF4J. -->
+                    <!-- SLF4J loads it at run time. -->
                     <dependency>ch.qos.logback:logback-classic</dependency>
-                    <!-- Only the compiler reads them. -->
+                    <!-- Annotations that only the compiler reads. -->
                     <dependency>org.checkerframework:checker-qual</dependency>
                     <!-- ModuleArrowsTest reads its class files. -->
                     <dependency>dev.vt:simulation</dependency>

@@ -8,7 +8,7 @@
   <description>the node: plan, instance actors, adoption, health, exec, logs</description>
 
   <properties>
-    <!-- They wait more than they work. -->
+    <!-- These tests mostly wait, so several JVMs can share the cores. -->
     <vt.testForks>3</vt.testForks>
   </properties>
 

@@ -5,7 +5,7 @@
   <parent><groupId>dev.vt</groupId><artifactId>vt-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>bench</artifactId>
   <name>vt bench</name>
-  <description>benches beside a rival; SPECIFICATION.md's numbers</description>
+  <description>the benchmarks and comparisons for SPECIFICATION.md</description>
 
   <dependencies>
     <dependency><groupId>dev.vt</groupId><artifactId>distribution</artifactId><scope>runtime</scope></dependency>

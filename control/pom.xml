@@ -8,10 +8,10 @@
   <description>the control plane</description>
 
   <properties>
-    <!-- Helidon 4.5 and earlier keep a timer, and with it the whole server, after stop() (helidon issue 11939): 5 MB for each of
-         the hundreds of servers that these tests start one after the other. A server that runs alone ends with its process. -->
+    <!-- Helidon 4.5 and earlier leak a timer, which retains the whole server, after stop() (helidon issue 11939): 5 MB for each of
+         the hundreds of servers that these tests start one after the other. In production a server stops only when its process exits. -->
     <vt.testHeap>5g</vt.testHeap>
-    <!-- They wait more than they work. -->
+    <!-- These tests mostly wait, so several JVMs can share the cores. -->
     <vt.testForks>2</vt.testForks>
   </properties>
 

@@ -5,10 +5,10 @@
   <parent><groupId>dev.vt</groupId><artifactId>vt-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>eventlog-raft</artifactId>
   <name>vt eventlog raft</name>
-  <description>the event log of several servers: the batch is the Raft entry</description>
+  <description>the event log, replicated across servers with Raft</description>
 
   <properties>
-    <!-- They wait more than they work. -->
+    <!-- These tests mostly wait, so several JVMs can share the cores. -->
     <vt.testForks>2</vt.testForks>
   </properties>
 

@@ -5,7 +5,7 @@
   <parent><groupId>dev.vt</groupId><artifactId>vt-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>identity</artifactId>
   <name>vt identity</name>
-  <description>key and certificate of a machine that joined, and how they are renewed; for agent and edge</description>
+  <description>the key and certificate of an enrolled agent or edge, and their renewal</description>
 
   <dependencies>
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>

@@ -8,7 +8,7 @@
   <description>vt.toml: parse, validate, canonical form</description>
 
   <properties>
-    <!-- Properties over many documents: all they do is compute. -->
+    <!-- The property tests are CPU-bound, so they benefit from the optimizing compiler. -->
     <vt.testCompiler>4</vt.testCompiler>
   </properties>
 

@@ -5,5 +5,5 @@
   <parent><groupId>dev.vt</groupId><artifactId>vt-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>native</artifactId>
   <name>vt native</name>
-  <description>system calls by FFM; the only module that makes any</description>
+  <description>system calls through FFM, which no other module may use</description>
 </project>

@@ -5,10 +5,10 @@
   <parent><groupId>dev.vt</groupId><artifactId>vt-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>runtime</artifactId>
   <name>vt runtime</name>
-  <description>VmDriver, its contract suite, the control channel; drivers qemu and sim</description>
+  <description>VmDriver, its contract suite, the control channel; the firecracker, qemu, container and sim drivers</description>
 
   <properties>
-    <!-- They wait more than they work. -->
+    <!-- These tests mostly wait, so several JVMs can share the cores. -->
     <vt.testForks>2</vt.testForks>
   </properties>
 

@@ -8,7 +8,7 @@
   <description>pure: placement and rollout; no I/O</description>
 
   <properties>
-    <!-- Simulations: all they do is compute, for minutes. -->
+    <!-- The simulations are CPU-bound for minutes, so they benefit from the optimizing compiler. -->
     <vt.testCompiler>4</vt.testCompiler>
   </properties>
 

@@ -5,7 +5,7 @@
   <parent><groupId>dev.vt</groupId><artifactId>vt-parent</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>simulation</artifactId>
   <name>vt simulation</name>
-  <description>faults against the real program, and checkers of what its clients saw</description>
+  <description>fault injection against the real program, and checkers for client histories</description>
 
   <dependencies>
     <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>

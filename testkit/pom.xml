@@ -8,7 +8,7 @@
   <description>fixtures shared by the tests of every module</description>
 
   <properties>
-    <!-- Most other modules wait for these tests, which wait for PostgreSQL. -->
+    <!-- These tests mostly wait for PostgreSQL, and most other modules build after them. -->
     <vt.testForks>3</vt.testForks>
   </properties>
 

@@ -12,7 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** OB2: a message is constant, so that it can be searched and counted; what differs is an argument. */
+/**
+ * Checks that log messages are constants, so that they can be searched and counted. Variable parts must be arguments.
+ */
 class LogCallsTest {
     private static final Pattern CALL = Pattern.compile("\\blog\\s*\\.(?:trace|debug|info|warn|error)\\(\\s*");
     private static final String LITERAL = "\"(?:[^\"\\\\]|\\\\.)*+\"";

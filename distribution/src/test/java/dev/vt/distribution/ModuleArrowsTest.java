@@ -15,9 +15,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Modules use only what ARCHITECTURE.md lets them use; read from the constant pools of the compiled classes. */
+/**
+ * Checks that each module depends only on those that ARCHITECTURE.md allows. It reads the constant pools of the
+ * compiled classes.
+ */
 class ModuleArrowsTest {
-    /** Native code is called by one module only. */
+    /** Only one module may call native code. */
     private static final String FOREIGN = "java.lang.foreign";
 
     private static final Map<String, Set<String>> MAY_USE = Map.ofEntries(
@@ -67,7 +70,10 @@ class ModuleArrowsTest {
         assertThat(wrong).isEmpty();
     }
 
-    /** {@code native} is no name for a package. */
+    /**
+     * Maps a package to its module. The module {@code native} has another package name, because its own is a Java
+     * keyword.
+     */
     private static String moduleOf(String packageName) {
         return packageName.equals("os") ? "native" : packageName;
     }

@@ -22,18 +22,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Who can see a secret (secrets.md SE7), read from the constant pools of the compiled classes. */
+/** Checks which classes can access the plaintext of secrets. It reads the constant pools of the compiled classes. */
 class SecretsInCodeTest {
     private static final String SECRET_BYTES = "dev/vt/manifest/secrets/SecretBytes";
 
-    /** What opens something that is sealed, and what holds it then. */
+    /** The classes that decrypt secrets or hold their plaintext. */
     private static final List<String> OPEN = List.of(
             "dev/vt/control/crypto/masterkey/",
             "dev/vt/manifest/secrets/SecretB",
             "javax/crypto/Cipher",
             "com/google/crypto/");
 
-    /** Each takes the bytes themselves, for what it says; one more is a decision. */
+    /** The classes that may read a secret's bytes, each with its reason. Review any addition carefully. */
     private static final Map<String, String> REVEAL = new TreeMap<>(Map.of(
             "dev/vt/manifest/secrets/SecretBundle", "writes the file that is delivered",
             "dev/vt/control/apps/secret/OrgFingerprints$OrgKey", "hashes them with the org's key",
@@ -71,7 +71,10 @@ class SecretsInCodeTest {
         return out;
     }
 
-    /** Sealing is the command handler's, before the append: nothing that apply runs can open what it stores, nor any class that it uses. */
+    /**
+     * Command handlers encrypt before the append. No code that apply runs may decrypt, directly or through another
+     * class.
+     */
     @Test
     void applyNeverDecryptsSe7() throws IOException {
         Map<String, ClassModel> classes = classes("control", "eventlog", "eventlog-raft");
@@ -86,7 +89,7 @@ class SecretsInCodeTest {
                 .anyMatch(way -> way.contains("SecretHandlers > "));
     }
 
-    /** How these classes, or what they use, come to something that opens a seal. */
+    /** Returns the dependency paths from the given classes to code that decrypts. */
     private static Set<String> thatOpen(Map<String, ClassModel> classes, List<String> roots) {
         Map<String, String> reached = new HashMap<>();
         roots.forEach(name -> reached.put(name, ""));

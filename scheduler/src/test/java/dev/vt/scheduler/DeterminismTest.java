@@ -31,7 +31,7 @@ class DeterminismTest {
     }
 
     @Property(tries = 20)
-    void thePlanDoesNotDependOnTheOrderOfItsInput_K7(@ForAll long seed) {
+    void thePlanDoesNotDependOnTheOrderOfItsInput(@ForAll long seed) {
         World world = busy(seed);
         Plan expected = new Planner().plan(world.snapshot(), world.config, world.now, counting());
         Random random = new Random(seed);

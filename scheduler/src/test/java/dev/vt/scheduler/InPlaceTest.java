@@ -62,7 +62,7 @@ class InPlaceTest {
     }
 
     @Test
-    void aSilentNodeIsNeverAssumedStopped_I2() {
+    void aSilentNodeIsNeverAssumedStopped() {
         home().health = NodeHealth.OFFLINE;
         Plan plan = world.pass();
         assertThat(rendered(plan)).containsExactly("blocked env_1/db volume_home_node_offline wanted=1 placed=1");
@@ -71,7 +71,7 @@ class InPlaceTest {
     }
 
     @Test
-    void aDrainingNodeKeepsItAndListsItAsBlocker_K12() {
+    void aDrainingNodeKeepsItAndListsItAsBlocker() {
         home().state = NodeState.DRAINING;
         Plan plan = world.pass();
         assertThat(plan.actions()).isEmpty();

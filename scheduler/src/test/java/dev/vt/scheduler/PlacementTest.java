@@ -63,7 +63,7 @@ class PlacementTest {
     }
 
     @Test
-    void memoryIsHardAndCountsTheOverhead_I1() {
+    void memoryIsHardAndCountsTheOverhead() {
         World.Node node = world.roomyFor("node_a", 300);
         node.drivers = List.of(new NodeView.DriverView("qemu", 0));
         World.Group web = world.group("env_1", "web").scale(3);

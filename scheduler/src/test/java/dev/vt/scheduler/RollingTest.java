@@ -37,7 +37,7 @@ class RollingTest {
     }
 
     @Test
-    void aConvergedGroupGetsNoActionAndNoGap_I11() {
+    void aConvergedGroupGetsNoActionAndNoGap() {
         twoNodesAndWeb(3);
         world.converge();
         Plan plan = world.plan();
@@ -107,7 +107,7 @@ class RollingTest {
     }
 
     @Test
-    void wantedZeroLeavesNothing_I6() {
+    void wantedZeroLeavesNothing() {
         World.Group web = twoNodesAndWeb(3);
         world.converge();
         web.envDeleted = true;
@@ -176,7 +176,7 @@ class RollingTest {
     }
 
     @Test
-    void aFailedInstanceIsReplacedOnAnotherNode_K9() {
+    void aFailedInstanceIsReplacedOnAnotherNode() {
         World.Group web = twoNodesAndWeb(1);
         world.converge();
         World.Instance first = world.running(web).getFirst();
@@ -188,7 +188,7 @@ class RollingTest {
     }
 
     @Test
-    void anInstanceThatNeverGetsReadyTimesOut_K9() {
+    void anInstanceThatNeverGetsReadyTimesOut() {
         World.Group web = twoNodesAndWeb(1);
         Plan first = world.pass();
         assertThat(first.gaps()).singleElement().extracting(Gap::reason).isEqualTo(Reasons.STARTING);
@@ -200,7 +200,7 @@ class RollingTest {
     }
 
     @Test
-    void replacementsSlowDownThenStall_K10() {
+    void replacementsSlowDownThenStall() {
         World.Group web = twoNodesAndWeb(1);
         world.pass();
         int replacements = 0;
@@ -226,7 +226,7 @@ class RollingTest {
     }
 
     @Test
-    void aStalledRolloutKeepsTheOldInstances_K10() {
+    void aStalledRolloutKeepsTheOldInstances() {
         World.Group web = twoNodesAndWeb(2);
         world.converge();
         world.release(web, "v2");
@@ -245,7 +245,7 @@ class RollingTest {
     }
 
     @Test
-    void aCompletedInstanceIsNotReplacedUntilTheHashChanges_K9() {
+    void aCompletedInstanceIsNotReplacedUntilTheHashChanges() {
         World.Group job = twoNodesAndWeb(1);
         job.restart = RestartPolicy.NEVER;
         world.converge();
@@ -258,7 +258,7 @@ class RollingTest {
     }
 
     @Test
-    void anOfflineNodeLosesItsWork_K13() {
+    void anOfflineNodeLosesItsWork() {
         World.Group web = twoNodesAndWeb(2);
         world.converge();
         nodeA().health = NodeHealth.SUSPECT;
@@ -272,7 +272,7 @@ class RollingTest {
     }
 
     @Test
-    void inMassSuspicionNothingIsReplacedForSilence_K5() {
+    void inMassSuspicionNothingIsReplacedForSilence() {
         twoNodesAndWeb(2);
         world.converge();
         nodeA().health = NodeHealth.OFFLINE;
@@ -289,7 +289,7 @@ class RollingTest {
     }
 
     @Test
-    void aDrainingNodeIsEmptiedBySurge_K12() {
+    void aDrainingNodeIsEmptiedBySurge() {
         World.Group web = twoNodesAndWeb(1);
         world.converge();
         nodeA().state = NodeState.DRAINING;
@@ -308,7 +308,7 @@ class RollingTest {
     }
 
     @Test
-    void aDrainWhoseReplacementsDoNotFitStopsNothing_K12() {
+    void aDrainWhoseReplacementsDoNotFitStopsNothing() {
         world.roomyFor("node_a", 150);
         world.roomyFor("node_b", 50);
         world.group("env_1", "web");
@@ -318,7 +318,7 @@ class RollingTest {
     }
 
     @Test
-    void atMostTwentyInstancesLeaveADrainingNodeAtOnce_K12() {
+    void atMostTwentyInstancesLeaveADrainingNodeAtOnce() {
         world.node("node_a", 65_536);
         for (int i = 0; i < 30; i++) {
             world.group("env_%02d".formatted(i), "web");
@@ -356,7 +356,7 @@ class RollingTest {
     }
 
     @Test
-    void organisationsOfEqualPriorityTakeTurns_K6() {
+    void organisationsOfEqualPriorityTakeTurns() {
         world.roomyFor("node_a", 450);
         World.Group greedy = world.group("env_1", "web").scale(10);
         World.Group modest = world.group("env_2", "web").scale(2);
@@ -367,7 +367,7 @@ class RollingTest {
     }
 
     @Test
-    void higherPriorityIsPlacedFirst_K6() {
+    void higherPriorityIsPlacedFirst() {
         world.roomyFor("node_a", 150);
         world.group("env_1", "web");
         World.Group vip = world.group("env_2", "web");

@@ -12,12 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
     @Property(tries = 60, shrinking = ShrinkingMode.BOUNDED)
-    void invariantsHoldUnderFaults_I1_to_I12(@ForAll long seed) {
+    void invariantsHoldUnderFaults(@ForAll long seed) {
         new Simulation(seed).run(300);
     }
 
     @Test
-    void theSameSeedGivesTheSameLog_K7() {
+    void theSameSeedGivesTheSameLog() {
         assertThat(new Simulation(42).run(600)).isEqualTo(new Simulation(42).run(600));
     }
 

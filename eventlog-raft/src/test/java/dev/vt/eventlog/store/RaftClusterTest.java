@@ -87,7 +87,7 @@ class RaftClusterTest {
      * different row does not.
      */
     @Test
-    void viewsAreDigestedAfterTheSameEventsOnEveryServer_S13() throws Exception {
+    void viewsAreDigestedAfterTheSameEventsOnEveryServer() throws Exception {
         start(3, 10_000, Step.Probe.NONE);
         AtomicInteger projects = new AtomicInteger();
         RaftCluster.await("an event that all have digests of", () -> {

@@ -96,7 +96,7 @@ class RegistryClientTest {
 
     /** A user who names an image cannot direct requests to an internal host. */
     @Test
-    void aPrivateAddressIsAskedOnlyIfTheOperatorAllowsIt_SC18() throws Exception {
+    void aPrivateAddressIsAskedOnlyIfTheOperatorAllowsIt() throws Exception {
         assertFails(ImageFailure.PRIVATE_ADDRESS, () -> manifestAllowing());
         assertThat(pauses).as("it is not retried").isEmpty();
         assertFails(ImageFailure.PRIVATE_ADDRESS, () -> manifestAllowing("127.0.0.1:1", "127.0.1.0/24", "::/0"));
@@ -132,7 +132,7 @@ class RegistryClientTest {
         "ff02::1,true",
         "2606:4700:4700::1111,false"
     })
-    void whatIsNotTheInternetIsInternal_SC18(String address, boolean internal) {
+    void whatIsNotTheInternetIsInternal(String address, boolean internal) {
         assertThat(AddressGuard.isInternal(InetAddress.ofLiteral(address))).isEqualTo(internal);
     }
 

@@ -96,7 +96,7 @@ class FilterPacketsTest {
     }
 
     @Test
-    void whatIsTakenAwayEndsOpenConnectionsAndNothingElse_P11() throws Exception {
+    void whatIsTakenAwayEndsOpenConnectionsAndNothingElse() throws Exception {
         try (TestHosts hosts = new TestHosts("vto-pe", 2);
                 TcpProbe probe = new TcpProbe()) {
             wire(hosts, probe);
@@ -140,7 +140,7 @@ class FilterPacketsTest {
 
     /** Uses global addresses, because no others are translated. They exist only in these namespaces. */
     @Test
-    void anInstanceReachesIpv4WhereItMay_E3(@TempDir Path runDir) throws Exception {
+    void anInstanceReachesIpv4WhereItMay(@TempDir Path runDir) throws Exception {
         try (TestHosts hosts = new TestHosts("vto-p4", 2);
                 TcpProbe probe = new TcpProbe()) {
             wire(hosts, probe);

@@ -98,7 +98,7 @@ class MeshTest {
     }
 
     @Test
-    void aChangedKeyIsValidFromItsMomentOn_O12() {
+    void aChangedKeyIsValidFromItsMomentOn() {
         String old = KeyPair.generate().publicKey().toString();
         String fresh = KeyPair.generate().publicKey().toString();
         NodeNetwork.Peer peer = new NodeNetwork.Peer(

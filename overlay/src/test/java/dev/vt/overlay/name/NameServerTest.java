@@ -229,7 +229,7 @@ class NameServerTest {
     }
 
     @Test
-    void aNameWithoutIpv6GetsTranslatedAddressesForWhoReachesIpv4_E3() throws Exception {
+    void aNameWithoutIpv6GetsTranslatedAddressesForWhoReachesIpv4() throws Exception {
         Message query = query("four.example.org.");
         Message none = QueryAnswers.reply(query, Rcode.NOERROR);
         Message asked = Dns64.question(query, none).orElseThrow();

@@ -46,7 +46,7 @@ class SegmentsTest {
     private final Map<Integer, Segments> nodes = new TreeMap<>();
 
     @Test
-    void networksWithEqualAddressesExchangeNoFrame_S2() {
+    void networksWithEqualAddressesExchangeNoFrame() {
         try (TestHosts hosts = new TestHosts("vto-sg", 6)) {
             apply(hosts, VMS);
             VMS.forEach(vm -> join(hosts, vm));
@@ -94,7 +94,7 @@ class SegmentsTest {
     }
 
     @Test
-    void aNetworkOfOneNodeEndsThere_S1() {
+    void aNetworkOfOneNodeEndsThere() {
         try (TestHosts hosts = new TestHosts("vto-so", 5)) {
             Vm first = new Vm(3, 1, RED, 1);
             Vm besides = new Vm(4, 1, RED, 2);

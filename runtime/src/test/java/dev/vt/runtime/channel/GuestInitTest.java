@@ -258,7 +258,7 @@ final class GuestInitTest {
     // ---- logs
 
     @Test
-    void longLinesAreCutAt16KiB_LG2() throws Exception {
+    void longLinesAreCutAt16KiB() throws Exception {
         try (GuestChannel channel = configured(
                 Configs.shell(
                         "head -c 16384 /dev/zero | tr '\\0' a; echo; head -c 16385 /dev/zero | tr '\\0' b; echo; printf 'crlf\\r\\n'"))) {

@@ -179,7 +179,7 @@ class DeployProgressTest {
 
     @ParameterizedTest
     @EnumSource(names = {"SUCCEEDED", "FAILED", "SUPERSEDED"})
-    void terminalStatesAreFinal_I13(DeployStatus status) {
+    void terminalStatesAreFinal(DeployStatus status) {
         assertThat(due(status, 10_000, T.rolling(0, 2), T.rolling(0, 0).overtaken()))
                 .isEmpty();
     }

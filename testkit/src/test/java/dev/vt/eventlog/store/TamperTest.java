@@ -37,7 +37,7 @@ class TamperTest {
     final TestLog log = TestLog.of(Shop.VIEWS, Shop.SCHEMAS);
 
     @Test
-    void anyChangedByteNamesItsRow_S19() throws SQLException {
+    void anyChangedByteNamesItsRow() throws SQLException {
         log.skipVerification();
         NewEvent created = Shop.created("prj_1", "a \"name\"");
         log.append(log.batch().event(created));
@@ -80,7 +80,7 @@ class TamperTest {
     }
 
     @Test
-    void aRowThatIsGoneOrMovedIsNamed_S19() throws SQLException {
+    void aRowThatIsGoneOrMovedIsNamed() throws SQLException {
         log.skipVerification();
         for (int i = 1; i <= 4; i++) {
             log.append(log.batch().event(Shop.created("prj_" + i, "a")));

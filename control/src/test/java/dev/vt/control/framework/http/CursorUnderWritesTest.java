@@ -22,7 +22,7 @@ class CursorUnderWritesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"asc", "desc"})
-    void whatStaysComesExactlyOnce_A12(String order) throws InterruptedException {
+    void whatStaysComesExactlyOnce(String order) throws InterruptedException {
         TestClient client = server.operator();
         String projects = "/v1/orgs/" + server.orgId() + "/projects";
         List<String> staying = new ArrayList<>();

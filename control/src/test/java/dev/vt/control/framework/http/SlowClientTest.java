@@ -169,7 +169,7 @@ class SlowClientTest {
     }
 
     @Test
-    void aReaderThatStopsReadingIsCutOff_S28() throws Exception {
+    void aReaderThatStopsReadingIsCutOff() throws Exception {
         try (Socket socket = connect()) {
             socket.setReceiveBufferSize(4096);
             socket.getOutputStream()

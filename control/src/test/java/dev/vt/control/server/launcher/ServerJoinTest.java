@@ -24,7 +24,7 @@ class ServerJoinTest extends RaftServers {
             List.of("raft.json", "server-id", "server.key", "server-ca.pem", "server.pem");
 
     @Test
-    void aJoinThatWasBrokenOffAtAnyPointGoesOn_V1() throws Exception {
+    void aJoinThatWasBrokenOffAtAnyPointGoesOn() throws Exception {
         Path home = directory.resolve("b");
         Server first = founded("a");
         ServerConfig.Join join = invited("b", first, first.dataDir.resolve("master.key"));
@@ -54,7 +54,7 @@ class ServerJoinTest extends RaftServers {
     }
 
     @Test
-    void theTokenAloneIsWorthNothingOnceItWasUsed_V1() throws Exception {
+    void theTokenAloneIsWorthNothingOnceItWasUsed() throws Exception {
         Server first = founded("a");
         ServerConfig.Join join = invited("c", first, first.dataDir.resolve("master.key"));
         try (DataDir data = DataDir.open(directory.resolve("c"))) {
@@ -68,7 +68,7 @@ class ServerJoinTest extends RaftServers {
     }
 
     @Test
-    void aServerThatDoesNotLeadPassesAJoinOn_V1() throws Exception {
+    void aServerThatDoesNotLeadPassesAJoinOn() throws Exception {
         Server first = founded("a");
         Server follower = joined("b", first);
         ServerConfig.Join byFollower = invited("c", follower, first.dataDir.resolve("master.key"));

@@ -95,7 +95,7 @@ class BackupsTest {
     }
 
     @Test
-    void aBackupOfARunningServerRestoresIntoAnEmptyOne_B1_B2() throws IOException {
+    void aBackupOfARunningServerRestoresIntoAnEmptyOne() throws IOException {
         backUp();
         assertThat(verify(file, server.dataDir(), null, null)).as(output()).isZero();
         Verification original = server.control().store().store().verify();
@@ -146,7 +146,7 @@ class BackupsTest {
     }
 
     @Test
-    void aRestoreCanEndBeforeTheBackupDoes_OP1() {
+    void aRestoreCanEndBeforeTheBackupDoes() {
         backUp();
         long head = server.control().store().head();
         long wanted = head - 3;
@@ -158,7 +158,7 @@ class BackupsTest {
     }
 
     @Test
-    void whatIsDamagedCutOrNotOursDoesNotOpen_B1() throws IOException {
+    void whatIsDamagedCutOrNotOursDoesNotOpen() throws IOException {
         backUp();
         byte[] whole = Files.readAllBytes(file);
         for (int at : new int[] {0, 5, 60, whole.length / 2, whole.length - 1}) {
@@ -190,7 +190,7 @@ class BackupsTest {
     }
 
     @Test
-    void aPassphraseOpensWhatItClosed_B1() throws IOException {
+    void aPassphraseOpensWhatItClosed() throws IOException {
         Path phrase = Files.writeString(temp.resolve("phrase"), "correct horse battery\n");
         Path wrong = Files.writeString(temp.resolve("wrong"), "correct horse batterie\n");
         assertThat(backUp(phrase)).as(output()).isZero();
