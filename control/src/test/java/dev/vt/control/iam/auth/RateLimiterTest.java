@@ -76,6 +76,18 @@ class RateLimiterTest {
     }
 
     @Test
+    void redeemingSignInLinksIsCountedPerAddress() {
+        var body = Json.object().put("code", "vt_link_guess");
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(server.anonymous().post("/v1/auth/links/redeem", body).code())
+                    .isEqualTo("token_invalid");
+        }
+        assertThat(server.anonymous().post("/v1/auth/links/redeem", body).code())
+                .isEqualTo("rate_limited");
+    }
+
+    @Test
     void mintingIsCountedPerPrincipal() {
         var body = Json.object()
                 .put("grant_type", "client_credentials")
