@@ -9,7 +9,7 @@ export interface StreamOptions {
   /** Receives the messages of one network read. */
   onMessages: (messages: StreamMessage[]) => void;
   onState?: (state: StreamState) => void;
-  /** Whether an `end` message is final, as for a task's output. By default the stream is resumed. */
+  /** Whether an `end` message is final. By default the stream is resumed, until a `done` message ends it. */
   isFinal?: (end: StreamMessage) => boolean;
   /** Reconnects after this many milliseconds without data; for streams that send heartbeats. */
   idleTimeout?: number;
@@ -65,7 +65,7 @@ export function followStream(url: string, { onMessages, onState, isFinal, idleTi
         if (message.type !== 'end') backoff = MIN_BACKOFF_MS;
       }
       onMessages(messages);
-      if (messages.some((message) => message.type === 'end' && isFinal?.(message))) {
+      if (messages.some((message) => message.type === 'done' || (message.type === 'end' && isFinal?.(message)))) {
         stop();
         onState?.('ended');
       }

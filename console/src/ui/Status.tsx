@@ -43,11 +43,14 @@ export function Meter({
   label,
   value,
   max,
+  progress,
   children,
 }: {
   label: string;
   value: number;
   max: number;
+  /** A full bar is the goal and not a warning. */
+  progress?: boolean;
   children?: ComponentChildren;
 }) {
   const percent = max > 0 ? Math.min(100, Math.round((100 * value) / max)) : 0;
@@ -55,7 +58,7 @@ export function Meter({
     <div class="meter">
       {children && <span>{children}</span>}
       <div role="meter" aria-label={label} aria-valuenow={percent} aria-valuemin={0} aria-valuemax={100}>
-        <div class={percent >= 90 ? 'warn' : undefined} style={{ width: `${percent}%` }} />
+        <div class={percent >= 90 && !progress ? 'warn' : undefined} style={{ width: `${percent}%` }} />
       </div>
     </div>
   );

@@ -1,0 +1,62 @@
+import { send, useList, useOrg, type Schema } from '../api';
+import { Action, Empty, Page, Table, Time } from '../ui';
+
+export default function Projects() {
+  const { org_id, name: org } = useOrg();
+  const projects = useList('/v1/orgs/{org_id}/projects', { org_id });
+  const apps = useList('/v1/orgs/{org_id}/apps', { org_id }).data ?? [];
+  const appCount = (project: Schema<'Project'>) => apps.filter((app) => app.project_id === project.id).length;
+  const create = (
+    <Action
+      label="Create project"
+      variant="primary"
+      icon="plus"
+      needs="admin"
+      fields={{ name: { label: 'Name', required: true, codes: ['name_taken'] }, description: { label: 'Description' } }}
+      command={({ name, description }) => [
+        ['vt', 'projects', 'create', name || 'NAME'],
+        description && ['--description', description],
+        ['--org', org],
+      ]}
+      run={(body, key) => send('post', '/v1/orgs/{org_id}/projects', { org_id }, { body, key })}
+    />
+  );
+  return (
+    <Page title="Projects" actions={create}>
+      <Table
+        label="Projects"
+        rows={projects}
+        rowKey={(project) => project.id}
+        search={(project) => project.name}
+        columns={[
+          { header: 'Name', cell: (project) => project.name, sort: (project) => project.name },
+          { header: 'Description', cell: (project) => project.description || <span class="muted">–</span> },
+          { header: 'Apps', cell: appCount, sort: appCount },
+          { header: 'Created', cell: (project) => <Time value={project.created_at} /> },
+          {
+            header: '',
+            cell: ({ id: project_id, name }) => (
+              <Action
+                label="Delete"
+                title={`Delete project ${name}`}
+                small
+                needs="admin"
+                disabled={apps.some((app) => app.project_id === project_id) && 'Delete its apps first'}
+                confirm={name}
+                command={() => ['vt', 'projects', 'delete', name, '--org', org]}
+                run={(_, key) =>
+                  send('delete', '/v1/orgs/{org_id}/projects/{project_id}', { org_id, project_id }, { key })
+                }
+              />
+            ),
+          },
+        ]}
+        empty={
+          <Empty icon="layers" title="No projects">
+            A project groups related apps. Developers can launch apps once an admin has created one.
+          </Empty>
+        }
+      />
+    </Page>
+  );
+}

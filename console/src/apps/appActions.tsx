@@ -1,0 +1,56 @@
+import { navigate } from 'wouter-preact/use-browser-location';
+import { envHref, send, type EnvContext } from '../api';
+import { Action, type Words } from '../ui';
+
+export type AppContext = Omit<EnvContext, 'env'>;
+
+interface Props {
+  context: AppContext;
+  small?: boolean;
+}
+
+export function projectFlags({ org, project }: AppContext): Words {
+  return ['--org', org.name, '--project', project.name];
+}
+
+export function appFlags(context: AppContext): Words {
+  return [projectFlags(context), '--app', context.app.name];
+}
+
+export function CreateEnv({ context, small }: Props) {
+  const path = { org_id: context.org.org_id, app_id: context.app.id };
+  return (
+    <Action
+      label="Create environment"
+      small={small}
+      needs="developer"
+      description={`An environment of ${context.app.name} has its own instances, secrets, routes and volumes.`}
+      fields={{
+        name: { label: 'Name', required: true, placeholder: 'staging', codes: ['name_taken'] },
+        protected: { label: 'Protected', type: 'checkbox', hint: 'Sensitive changes require the admin role.' },
+      }}
+      command={(env) => ['vt', 'envs', 'create', env.name || 'NAME', env.protected && '--protected', appFlags(context)]}
+      run={(body, key) => send('post', '/v1/orgs/{org_id}/apps/{app_id}/envs', path, { body, key })}
+      onDone={({ resource: env }) => env && navigate(envHref({ ...context, env }))}
+    />
+  );
+}
+
+/** Deletes an app that has no environments. */
+export function DeleteApp({ context, small }: Props) {
+  const { org, app } = context;
+  return (
+    <Action
+      label="Delete app"
+      variant="danger"
+      small={small}
+      needs="developer"
+      description={`Deletes ${app.name} and its releases. This cannot be undone.`}
+      confirm={app.name}
+      command={() => ['vt', 'apps', 'delete', app.name, projectFlags(context)]}
+      run={(_, key) =>
+        send('delete', '/v1/orgs/{org_id}/apps/{app_id}', { org_id: org.org_id, app_id: app.id }, { key })
+      }
+    />
+  );
+}

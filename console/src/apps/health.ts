@@ -1,0 +1,55 @@
+// Explains the gap between the desired and the actual state.
+import type { Schema } from '../api';
+import { capitalize, humanize, plural } from '../lib/format';
+import type { Tone } from '../ui';
+
+type Counts = Pick<
+  Schema<'Process'>,
+  'wanted' | 'ready' | 'completed' | 'old' | 'starting' | 'blocked' | 'failure' | 'reason_code' | 'detail' | 'schedule'
+>;
+
+export interface Health {
+  label: string;
+  tone: Tone;
+}
+
+/** Joins a reason code and its detail; empty if there is neither. */
+export function reasonOf({ reason_code, detail }: { reason_code?: string | null; detail?: string | null }): string {
+  return capitalize([reason_code && humanize(reason_code), detail].filter(Boolean).join(': '));
+}
+
+function isConverged({ wanted, ready, completed = 0, old }: Counts): boolean {
+  return ready + completed === wanted && old === 0;
+}
+
+export function processHealth(process: Counts): Health {
+  if (process.failure || process.reason_code === 'rollout_stalled') return { label: 'Failing', tone: 'bad' };
+  if (process.blocked) return { label: 'Blocked', tone: 'warn' };
+  if (!isConverged(process)) return { label: 'Progressing', tone: 'info' };
+  if (process.schedule) return { label: 'Scheduled', tone: 'neutral' };
+  if (process.wanted === 0) return { label: 'Stopped', tone: 'neutral' };
+  return process.ready > 0 ? { label: 'Running', tone: 'good' } : { label: 'Completed', tone: 'neutral' };
+}
+
+const WORST_FIRST: Tone[] = ['bad', 'warn', 'info', 'good', 'neutral'];
+
+/** Returns the health of the process that most needs attention. */
+export function envHealth(processes: Counts[]): Health {
+  const sorted = processes.map(processHealth).sort((a, b) => WORST_FIRST.indexOf(a.tone) - WORST_FIRST.indexOf(b.tone));
+  return sorted[0] ?? { label: 'Not deployed', tone: 'neutral' };
+}
+
+/** Returns why a process is not in its desired state; empty if it is. */
+export function processGap(process: Counts): string {
+  const reported = reasonOf(process.failure ?? process);
+  if (reported || isConverged(process)) return reported;
+  if (process.starting > 0) return `${plural(process.starting, 'instance')} starting`;
+  if (process.old > 0) return `${plural(process.old, 'old instance')} still running`;
+  return process.ready > process.wanted ? 'Scaling down' : 'Waiting for instances';
+}
+
+/** Returns the release that `vt rollback` selects: the latest successful one other than the current one. */
+export function previousReleaseId(newestFirst: Pick<Schema<'Deploy'>, 'status' | 'release_id'>[]): string | undefined {
+  const current = newestFirst[0]?.release_id;
+  return newestFirst.find(({ status, release_id }) => status === 'succeeded' && release_id !== current)?.release_id;
+}

@@ -1,0 +1,81 @@
+import { envFlags, send, useList, type Schema } from '../../api';
+import { Action, capitalize, Empty, Notice, Section, Table, Time, type Tone } from '../../ui';
+import { envPath, guarded, type EnvProps } from '../context';
+import { State } from '../parts';
+
+type Certificate = Schema<'Certificate'>;
+
+const SOURCES = { acme: 'ACME', cluster_ca: 'Cluster CA', uploaded: 'Uploaded' };
+const TONES: Partial<Record<Certificate['state'], Tone>> = { renewing: 'info', renewal_failed: 'warn' };
+
+/** The result of the DNS check changes without events. */
+const POLL_MS = 10_000;
+
+export function Certificates({ context }: EnvProps) {
+  const certificates = useList('/v1/orgs/{org_id}/envs/{env_id}/certificates', envPath(context), { poll: POLL_MS });
+  const misconfigured = certificates.data?.filter(({ dns }) => dns.status !== 'ok' && dns.status !== 'unchecked');
+  return (
+    <Section title="Certificates">
+      <Table
+        label="Certificates"
+        rows={certificates}
+        rowKey={(certificate) => certificate.id}
+        columns={[
+          { header: 'Hostname', cell: ({ hostname }) => <span class="address">{hostname}</span> },
+          { header: 'Status', cell: (row) => <State value={row.state} tone={TONES[row.state]} of={row} /> },
+          {
+            header: 'Source',
+            cell: ({ source, issuer }) => <span title={issuer}>{source ? SOURCES[source] : '–'}</span>,
+          },
+          { header: 'Expires', cell: (row) => <Time value={row.not_after} /> },
+          { header: 'Renewal', cell: ({ managed }) => (managed ? 'Automatic' : 'Manual') },
+          { header: '', cell: (row) => <CertificateActions context={context} certificate={row} /> },
+        ]}
+        empty={
+          <Empty icon="shield" title="No certificates">
+            Each HTTPS route gets a certificate automatically.
+          </Empty>
+        }
+      />
+      {misconfigured?.map(({ id, hostname, dns }) => (
+        <Notice key={id} tone="warn">
+          <p>{capitalize(dns.detail ?? `the DNS records of ${hostname} do not point to the edges`)}</p>
+          {dns.records.map(({ type, name, value, status }) => (
+            <p key={type + value} class="mono">{`${name} ${type} ${value} (${status})`}</p>
+          ))}
+        </Notice>
+      ))}
+    </Section>
+  );
+}
+
+function CertificateActions({ context, certificate: { hostname, managed } }: EnvProps & { certificate: Certificate }) {
+  const path = { ...envPath(context), hostname };
+  const verb = managed ? 'renew' : 'manage';
+  return (
+    <>
+      <Action
+        label={managed ? 'Renew' : 'Manage automatically'}
+        small
+        needs={managed ? 'developer' : guarded(context)}
+        description={`Requests a new certificate for ${hostname}. The current one is served until it is issued.`}
+        command={() => ['vt', 'certs', verb, hostname, envFlags(context)]}
+        run={(_, key) => send('post', `/v1/orgs/{org_id}/envs/{env_id}/certificates/{hostname}/${verb}`, path, { key })}
+      />
+      <Action
+        label="Upload"
+        title={`Upload a certificate for ${hostname}`}
+        small
+        wide
+        needs={guarded(context)}
+        description="An uploaded certificate is not renewed automatically."
+        fields={{
+          certificate: { label: 'Certificate', type: 'textarea', required: true, hint: 'PEM, with its intermediates.' },
+          private_key: { label: 'Private key', type: 'textarea', required: true, hint: 'PEM, without a passphrase.' },
+        }}
+        command={() => ['vt', 'certs', 'upload', hostname, '--cert', 'cert.pem', '--key', 'key.pem', envFlags(context)]}
+        run={(body, key) => send('put', '/v1/orgs/{org_id}/envs/{env_id}/certificates/{hostname}', path, { body, key })}
+      />
+    </>
+  );
+}
