@@ -19,6 +19,7 @@ need_packages() {
       build) wanted+=(maven gcc libc6-dev linux-libc-dev musl-tools make libssl-dev busybox-static git cpio zstd lz4 gzip jq xz-utils squashfs-tools-ng postgresql) ;;
       run) wanted+=(qemu-system-x86 qemu-utils seabios ovmf crun squashfs-tools-ng e2fsprogs iproute2 curl openssl util-linux nftables wireguard-go tayga restic postgresql) ;;
       console) wanted+=(nodejs npm) ;;
+      browser) wanted+=(chromium libnss3-tools) ;;
       grpc) wanted+=(python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev) ;;
       images) wanted+=(mmdebstrap umoci skopeo postgresql-15 fdisk) ;;
       lint) wanted+=(shellcheck mypy pyflakes3) ;;

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
-# ./dev test [STAGE]: lint, fast, slow, e2e and servers (all, the default, and what CI runs), or one of them.
+# ./dev test [STAGE]: lint, fast, slow, e2e, console and servers (all, the default, and what CI runs), or one of them.
 #   lint     formatter, Error Prone, NullAway, declared dependencies, and the linters of scripts and the console
 #   fast     unit, property, golden and PostgreSQL tests
 #   slow     the guest's tests under sanitizers and fuzzers, real VM boots, roles as processes
 #   e2e      the whole scenario on the real program
+#   console  the web console in headless Chromium, from the first run to a rollback, in production mode
 #   servers  three servers as hosts of their own, their leader killed under clients whose histories are checked; then each replays its log, and all have the same
 #   stock    PostgreSQL and a Python app from two registries get an HTTPS address, on five hosts in production mode; not in all, because it takes minutes
 #   upgrade  an installation of the released version is upgraded role by role, in direct and in Raft mode; not in all, because it builds that version
@@ -21,9 +22,9 @@ set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 case "${1:-all}" in
-  all) stages=(fast slow e2e servers lint_result) ;;
-  lint | fast | slow | e2e | servers | stock | upgrade | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
-  *) die "./dev test takes all, lint, fast, slow, e2e, servers, stock, upgrade, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
+  all) stages=(fast slow e2e console servers lint_result) ;;
+  lint | fast | slow | e2e | console | servers | stock | upgrade | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
+  *) die "./dev test takes all, lint, fast, slow, e2e, console, servers, stock, upgrade, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
 esac
 if [ "$(id -u)" != 0 ] && [ "${stages[*]}" != fast ] && [ "${stages[*]}" != lint ]; then
   say "some tests make VMs and network devices: going on with sudo"
@@ -63,6 +64,12 @@ stage_slow() {
 }
 
 stage_e2e() { e2e/run.sh; }
+
+stage_console() {
+  need_packages browser
+  build_all
+  e2e/console.sh
+}
 
 # The plan of this seed begins with the leader, killed with its database, and then the next leader, killed alone (FaultPlanTest).
 # That writes go on, on a machine that may be busy; how soon, say faults.

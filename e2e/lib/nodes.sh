@@ -118,6 +118,9 @@ cluster_up() {
 }
 join_all() {
   operator auth login --bootstrap-code-file "$home/server/bootstrap-code" --email owner@example.com --org dev >/dev/null
+  join_machines
+}
+join_machines() {
   # The scripts poll the API far more often than users do.
   operator config set limits.reads_per_minute=60000 limits.writes_per_minute=6000 >/dev/null
   local n

@@ -1,0 +1,27 @@
+// The installation that e2e/console.sh started, and the steps of that script that the journey runs on it.
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+function required(name: string): string {
+  const value = process.env[name];
+  if (!value) throw new Error(`${name} is not set; start the journey with e2e/console.sh`);
+  return value;
+}
+
+export const server = required('VT_SERVER');
+
+export const bootstrapCode = () => readFileSync(join(required('VT_E2E_HOME'), 'server/bootstrap-code'), 'utf8').trim();
+
+/** Runs a step of e2e/console.sh, passing its standard output to `onOutput` as it grows. */
+export async function shellStep(name: string, onOutput: (soFar: string) => void = () => undefined) {
+  const child = spawn('../e2e/console.sh', [name], { stdio: ['ignore', 'pipe', 'inherit'] });
+  let output = '';
+  child.stdout.on('data', (chunk: Buffer) => {
+    output += chunk.toString();
+    onOutput(output);
+  });
+  await once(child, 'exit');
+  if (child.exitCode !== 0) throw new Error(`the step ${name} failed:\n${output}`);
+}
