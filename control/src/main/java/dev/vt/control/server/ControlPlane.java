@@ -39,6 +39,7 @@ import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.hostname.TxtRecords;
 import dev.vt.control.server.console.ConsoleContent;
 import dev.vt.control.server.peer.LogPlaneService;
+import dev.vt.control.server.peer.UsagePlaneService;
 import dev.vt.control.transport.grpc.HealthReporter;
 import dev.vt.control.transport.grpc.RpcApi;
 import dev.vt.control.transport.machineapi.GrpcServer;
@@ -214,7 +215,7 @@ public final class ControlPlane implements AutoCloseable {
             group.comparison().start();
             running.push(group.comparison());
         }
-        running.push(domains.compute.usage.start());
+        running.push(domains.compute.usage.start(group.requestRates()));
         if (options.reconciles()) {
             reconcile();
         }
@@ -301,7 +302,10 @@ public final class ControlPlane implements AutoCloseable {
                 () -> raftLog().viewDigests(),
                 domains.fleet.followers::here,
                 domains.apps.registry.shelf(),
-                List.of(domains.compute.exec.forServers(), new LogPlaneService(this::raftLog)));
+                List.of(
+                        domains.compute.exec.forServers(),
+                        new LogPlaneService(this::raftLog),
+                        new UsagePlaneService(domains.compute.usage::localRates)));
     }
 
     private void reconcile() {

@@ -10,6 +10,7 @@ import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.cluster.membership.StateComparison;
 import dev.vt.control.cluster.store.DataDir;
 import dev.vt.control.compute.exec.ExecServers;
+import dev.vt.control.compute.usage.RequestRates;
 import dev.vt.control.crypto.ca.ServerCertificates;
 import dev.vt.control.crypto.ca.ServerIdentity;
 import dev.vt.control.framework.http.ClusterRole;
@@ -21,6 +22,7 @@ import dev.vt.control.server.peer.LogClient;
 import dev.vt.control.server.peer.RaftRole;
 import dev.vt.control.server.peer.SharedRole;
 import dev.vt.control.server.peer.SnapshotClient;
+import dev.vt.control.server.peer.UsageClient;
 import dev.vt.control.transport.machineapi.EnrollmentForwarder;
 import dev.vt.eventlog.EventSchemas;
 import dev.vt.eventlog.ProjectionSet;
@@ -30,7 +32,9 @@ import dev.vt.eventlog.store.EventStore;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -168,6 +172,13 @@ final class ServerGroup implements ClusterDomain.Peers {
                 ? ExecServers.ALONE
                 : new ExecClient(
                         this::identity, cluster.term, () -> raftLog().leader(), cluster.servers, cluster.serverId);
+    }
+
+    /** Returns the source of the other servers' request rates, which has none in direct mode. */
+    Supplier<List<RequestRates>> requestRates() {
+        return raft == null
+                ? List::of
+                : new UsageClient(this::identity, cluster.servers, cluster.serverId)::requestRates;
     }
 
     /** Returns the forwarder of enrollment requests, which only the leader records. */

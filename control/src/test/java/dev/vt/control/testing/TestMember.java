@@ -23,6 +23,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateFactory;
@@ -34,12 +35,15 @@ import org.jspecify.annotations.Nullable;
 
 /** A client of a test server's gRPC port that uses TLS, as an agent or an edge does. */
 public final class TestMember implements AutoCloseable {
-    private final TestServer server;
+    /** The gRPC port of a server, and the data directory that holds its CA certificate. */
+    private record Target(Path dataDir, int grpcPort) {}
+
+    private final Target server;
     private final KeyPair pair;
     private final @Nullable EnrollResponse identity;
     private final ManagedChannel channel;
 
-    private TestMember(TestServer server, KeyPair pair, @Nullable EnrollResponse identity) {
+    private TestMember(Target server, KeyPair pair, @Nullable EnrollResponse identity) {
         this.server = server;
         this.pair = pair;
         this.identity = identity;
@@ -48,7 +52,16 @@ public final class TestMember implements AutoCloseable {
 
     /** A machine that has only the cluster's CA. */
     public static TestMember stranger(TestServer server) {
-        return new TestMember(server, TestRequests.keyPair("secp256r1"), null);
+        return new TestMember(
+                new Target(server.dataDir(), server.control().grpcPort()), TestRequests.keyPair("secp256r1"), null);
+    }
+
+    /** Enrolls with one of several servers. */
+    public static TestMember enrolled(Path dataDir, int grpcPort, String kind, String token, String name) {
+        try (TestMember stranger =
+                new TestMember(new Target(dataDir, grpcPort), TestRequests.keyPair("secp256r1"), null)) {
+            return stranger.as(stranger.enroll(request(kind, token, name, stranger.pair)));
+        }
     }
 
     public static TestMember enrolled(TestServer server, String kind, String name) {
@@ -189,7 +202,7 @@ public final class TestMember implements AutoCloseable {
         channel.shutdownNow();
     }
 
-    private static ManagedChannel channel(TestServer server, KeyPair pair, @Nullable EnrollResponse identity) {
+    private static ManagedChannel channel(Target server, KeyPair pair, @Nullable EnrollResponse identity) {
         try {
             SslContextBuilder tls = GrpcSslContexts.forClient()
                     .trustManager(
@@ -199,7 +212,7 @@ public final class TestMember implements AutoCloseable {
                         pair.getPrivate(),
                         certificate(identity.getCertificateDer().toByteArray()));
             }
-            return NettyChannelBuilder.forAddress("localhost", server.control().grpcPort())
+            return NettyChannelBuilder.forAddress("localhost", server.grpcPort())
                     .overrideAuthority("localhost")
                     .userAgent("test-" + UUID.randomUUID())
                     .sslContext(tls.build())

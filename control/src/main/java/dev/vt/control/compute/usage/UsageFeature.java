@@ -10,12 +10,15 @@ import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,21 +58,33 @@ public final class UsageFeature implements Feature {
         return handlers.endpoints();
     }
 
-    /** Starts sampling, until the result is closed. */
-    public AutoCloseable start() {
+    /** Returns the rates from the edges that are connected to this server, or empty if none reports any. */
+    public Optional<RequestRates> localRates() {
+        return RequestRates.ofEdges(edges.observed().values());
+    }
+
+    /**
+     * Starts sampling, until the result is closed.
+     *
+     * @param otherServers fetches the {@link #localRates} of the other servers, within a short timeout
+     */
+    public AutoCloseable start(Supplier<List<RequestRates>> otherServers) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofVirtual().name("usage-sampler").factory());
-        var _ = timer.scheduleWithFixedDelay(this::sample, PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(
+                () -> sample(otherServers), PERIOD.toMillis(), PERIOD.toMillis(), TimeUnit.MILLISECONDS);
         return timer;
     }
 
-    private void sample() {
+    private void sample(Supplier<List<RequestRates>> otherServers) {
         try {
+            List<RequestRates> rates = new ArrayList<>(otherServers.get());
+            localRates().ifPresent(rates::add);
             Map<String, JsonNode> nodes = new HashMap<>();
             for (String nodeId : heartbeats.responsiveNodes()) {
                 heartbeats.last(nodeId).ifPresent(last -> nodes.put(nodeId, last.observed()));
             }
-            sampler.sample(clock.instant(), nodes, edges.observed().values());
+            sampler.sample(clock.instant(), nodes, RequestRates.sum(rates).orElse(null));
         } catch (RuntimeException e) {
             log.error("cannot sample usage", e);
         }

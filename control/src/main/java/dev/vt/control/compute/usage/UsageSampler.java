@@ -5,9 +5,7 @@ import dev.vt.control.compute.usage.UsageHistory.Sample;
 import dev.vt.control.compute.usage.UsageReports.Machine;
 import dev.vt.kernel.Ids;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,35 +21,22 @@ final class UsageSampler {
 
     /**
      * @param nodes the observed state of each responsive node, by id
-     * @param edges the observed state of each connected edge
+     * @param rates null if no edge reports rates
      */
-    void sample(Instant now, Map<String, JsonNode> nodes, Collection<JsonNode> edges) {
-        Round round = new Round(now, requestRates(edges));
+    void sample(Instant now, Map<String, JsonNode> nodes, @Nullable RequestRates rates) {
+        Round round = new Round(now, rates);
         nodes.forEach((nodeId, observed) ->
                 UsageReports.read(observed, UsageReports.Node.class).ifPresent(node -> round.addNode(nodeId, node)));
         counters = round.next;
         history.expire(now);
     }
 
-    /** Returns each instance's rate summed over all edges, or null if no edge reports rates. */
-    private static @Nullable Map<String, Double> requestRates(Collection<JsonNode> edges) {
-        List<Map<String, Double>> reports = edges.stream()
-                .flatMap(observed ->
-                        UsageReports.read(observed, UsageReports.Edge.class)
-                                .map(UsageReports.Edge::requestsPerSecond)
-                                .stream())
-                .toList();
-        Map<String, Double> sums = new HashMap<>();
-        reports.forEach(rates -> rates.forEach((instanceId, rate) -> sums.merge(instanceId, rate, Double::sum)));
-        return reports.isEmpty() ? null : sums;
-    }
-
     private final class Round {
         private final Instant now;
-        private final @Nullable Map<String, Double> rates;
+        private final @Nullable RequestRates rates;
         private final Map<SeriesKey, Counters> next = new HashMap<>();
 
-        Round(Instant now, @Nullable Map<String, Double> rates) {
+        Round(Instant now, @Nullable RequestRates rates) {
             this.now = now;
             this.rates = rates;
         }
@@ -61,7 +46,7 @@ final class UsageSampler {
             for (Machine guest : node.instances()) {
                 String instanceId = guest.instanceId();
                 if (instanceId != null && Ids.isValid("inst", instanceId) && guest.hasGuest()) {
-                    double requests = rates == null ? 0 : rates.getOrDefault(instanceId, 0.0);
+                    double requests = rates == null ? 0 : rates.of(instanceId);
                     add(new SeriesKey(nodeId, instanceId), guest, requests);
                     total += requests;
                 }

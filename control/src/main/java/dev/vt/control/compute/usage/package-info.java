@@ -8,7 +8,7 @@
  * </pre>
  *
  * <p>Every server samples the heartbeats that it receives, so any server can answer. An edge reports to one server at a
- * time, so request rates cover only the edges that are connected to the answering server. A value that no agent or edge
+ * time, so in Raft mode each server also fetches the request rates of the others. A value that no agent or edge
  * reports is null, never 0.
  *
  * <p><b>Architecture Invariant:</b> the history is held only in memory, with a fixed size per series and a limit on

@@ -6,6 +6,7 @@ import dev.vt.api.proto.ExecPlaneGrpc;
 import dev.vt.api.proto.LogPlaneGrpc;
 import dev.vt.api.proto.NodePlaneGrpc;
 import dev.vt.api.proto.ServerPlaneGrpc;
+import dev.vt.api.proto.UsagePlaneGrpc;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.crypto.ca.CertificateAuthority;
 import dev.vt.control.crypto.ca.MemberIdentity;
@@ -52,6 +53,8 @@ public final class PeerAuthenticator implements ServerInterceptor {
             ExecPlaneGrpc.SERVICE_NAME,
             "server",
             LogPlaneGrpc.SERVICE_NAME,
+            "server",
+            UsagePlaneGrpc.SERVICE_NAME,
             "server");
 
     private final Nodes nodes;

@@ -40,7 +40,9 @@ class UsageSamplerTest {
         sampler.sample(
                 now,
                 Map.of("node_a", json(node)),
-                Arrays.stream(edges).map(UsageSamplerTest::json).toList());
+                RequestRates.ofEdges(
+                                Arrays.stream(edges).map(UsageSamplerTest::json).toList())
+                        .orElse(null));
     }
 
     private UsagePoint last(SeriesKey key) {
