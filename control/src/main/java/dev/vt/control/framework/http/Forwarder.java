@@ -39,7 +39,6 @@ final class Forwarder implements AutoCloseable {
     private static final List<String> FORWARDED_HEADERS = List.of(
             "authorization",
             "cookie",
-            "origin",
             "x-csrf-token",
             "accept",
             "content-type",
@@ -114,7 +113,19 @@ final class Forwarder implements AutoCloseable {
                 builder.header(name, value);
             }
         });
+        // The leader compares Origin with its own Host, so a request from this server's console gets the leader's
+        // origin. Any other origin is dropped, which fails the leader's CSRF check.
+        String scheme = leader.getScheme() + "://";
+        if (headers.containsKey("host") && (scheme + headers.get("host")).equals(headers.get("origin"))) {
+            builder.header("origin", scheme + hostHeader(leader));
+        }
         return builder.build();
+    }
+
+    /** Returns the Host header that the HTTP client sends, which omits a default port. */
+    private static String hostHeader(URI server) {
+        int defaultPort = "https".equals(server.getScheme()) ? 443 : 80;
+        return server.getPort() == defaultPort ? server.getHost() : server.getRawAuthority();
     }
 
     /** Returns empty if it is safe to send the request again. */
