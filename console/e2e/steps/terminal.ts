@@ -5,9 +5,14 @@ const screen = (page: Page) => page.getByRole('log', { name: 'Terminal screen' }
 const lines = (page: Page) => screen(page).locator('div');
 
 /** Waits for a line of the screen. A failure reports what the terminal showed instead. */
-async function expectLine(page: Page, text: string | RegExp, state: 'attached' | 'detached' = 'attached') {
+async function expectLine(
+  page: Page,
+  text: string | RegExp,
+  state: 'attached' | 'detached' = 'attached',
+  among = lines(page),
+) {
   try {
-    await lines(page).filter({ hasText: text }).first().waitFor({ state });
+    await among.filter({ hasText: text }).first().waitFor({ state });
   } catch (cause) {
     const shown = await page.locator('main').innerText();
     throw new Error(`no line ${String(text)} was ${state}; the page shows:\n${shown}`, { cause });
@@ -15,7 +20,7 @@ async function expectLine(page: Page, text: string | RegExp, state: 'attached' |
 }
 
 async function awaitPrompt(page: Page) {
-  await expectLine(page, /[#$>]$/);
+  await expectLine(page, /[#$>]$/, 'attached', lines(page).last());
   await page.getByRole('textbox', { name: 'Terminal input' }).first().focus();
 }
 
@@ -38,6 +43,21 @@ export async function runFullScreenProgram(page: Page) {
   await expectLine(page, /^~$/, 'detached');
   await enter(page, 'echo "saved: $(busybox cat /tmp/note)"');
   await expectLine(page, /^saved: written in vi$/);
+}
+
+/**
+ * Opens the CLI page unless it is open, runs a command line and waits for a line of output that matches. Commands
+ * default to the org's first environment. The user must have entered the password within the last 10 minutes.
+ */
+export async function runInBrowserCli(page: Page, commandLine: string, expected: string | RegExp) {
+  if (new URL(page.url()).pathname !== '/terminal/cli') await page.goto('/terminal/cli');
+  await awaitPrompt(page);
+  await enter(page, 'clear');
+  await lines(page).nth(1).waitFor({ state: 'detached' });
+  await enter(page, commandLine);
+  // The first line echoes the command, which must not count as its output.
+  await expectLine(page, expected, 'attached', screen(page).locator('div:not(:first-child)'));
+  await awaitPrompt(page);
 }
 
 /** On an open VM console that shows a shell: runs a command, exits, and reconnects. */

@@ -11,10 +11,12 @@ const shell = (size: Size) => ({ command: SHELL, tty: true, stdin: true, env: { 
 /** A token is shown only once, so a repeated request needs a new idempotency key. */
 const newKey = () => crypto.randomUUID();
 
+const socketUrl = (path: string) => location.origin.replace(/^http/, 'ws') + path;
+
 function toGrant(response: { resource: { connect_url?: string } | null; secret?: string | null }): Grant {
   const path = response.resource?.connect_url;
   if (!path || !response.secret) throw new Error('the server returned no session token');
-  return { url: location.origin.replace(/^http/, 'ws') + path, token: response.secret };
+  return { url: socketUrl(path), token: response.secret };
 }
 
 export async function instanceGrant(org_id: string, instance_id: string, size: Size, reason?: string): Promise<Grant> {
@@ -36,4 +38,10 @@ export async function instanceGrant(org_id: string, instance_id: string, size: S
 /** A VM that boots its own firmware ignores the command and attaches its serial console. */
 export async function vmGrant(vm_id: string, size: Size): Promise<Grant> {
   return toGrant(await send('post', '/v1/vms/{vm_id}/console', { vm_id }, { body: shell(size), key: newKey() }));
+}
+
+/** `env` holds the default target of commands. */
+export async function cliGrant(env: Grant['env']): Promise<Grant> {
+  const { code, connect_url } = await send('post', '/v1/cli-sessions', {});
+  return { url: socketUrl(connect_url), token: code, env };
 }

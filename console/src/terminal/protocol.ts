@@ -19,7 +19,7 @@ export interface Size {
 }
 
 export type ControlMessage =
-  | ({ type: 'hello'; v: 1; token: string; received_bytes: number } & Size)
+  | ({ type: 'hello'; v: 1; token: string; env?: object; received_bytes: number } & Size)
   | ({ type: 'resize' } & Size)
   | { type: 'pong' | 'close' };
 

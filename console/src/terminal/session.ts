@@ -23,6 +23,8 @@ const MAX_UNSENT_BYTES = 4 * 1024 * 1024;
 export interface Grant {
   url: string;
   token: string;
+  /** Environment variables for the hello message. */
+  env?: Record<string, string | undefined>;
   /** Requests another grant for the same session. Undefined if the session cannot be resumed. */
   resume?: () => Promise<Grant>;
 }
@@ -101,7 +103,7 @@ export class TerminalSession {
     }
   }
 
-  private connect({ url, token }: Grant): Promise<Closure> {
+  private connect({ url, token, env }: Grant): Promise<Closure> {
     return new Promise((resolve) => {
       const socket = new WebSocket(url, SUBPROTOCOL);
       const finish = (closure: Closure) => {
@@ -117,7 +119,7 @@ export class TerminalSession {
       this.socket = socket;
       socket.binaryType = 'arraybuffer';
       socket.onopen = () => {
-        this.control({ type: 'hello', v: 1, token, received_bytes: this.receivedBytes, ...this.screen.size });
+        this.control({ type: 'hello', v: 1, token, env, received_bytes: this.receivedBytes, ...this.screen.size });
         // An unused grant would count against the session limits until it expires.
         if (this.closed) this.close();
       };
