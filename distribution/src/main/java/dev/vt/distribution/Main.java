@@ -1,8 +1,10 @@
 package dev.vt.distribution;
 
 import dev.vt.cli.Cli;
+import dev.vt.cli.prompt.Prompt;
 import dev.vt.cli.shell.Interrupts;
 import dev.vt.cli.shell.Shell;
+import dev.vt.kernel.prompt.PromptProtocol;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -34,6 +36,9 @@ public final class Main {
                         case "train-server" -> ServerTraining.run();
                         default -> throw new IllegalArgumentException("unknown vt.build step: " + step);
                     });
+        }
+        if (args.length == 1 && args[0].equals(PromptProtocol.COMMAND)) {
+            Runtime.getRuntime().halt(Prompt.run(shell(new Interrupts()), new FileOutputStream(FileDescriptor.out)));
         }
         int exit = isRole(args) ? role(args[0], Arrays.copyOfRange(args, 1, args.length)) : client(args);
         System.out.flush();

@@ -2,6 +2,7 @@ package dev.vt.cli.auth;
 
 import dev.vt.cli.config.Credentials;
 import dev.vt.cli.core.Durations;
+import dev.vt.cli.core.SecretPrompt;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.core.SignIn;
 import dev.vt.cli.core.VtCommand;
@@ -12,7 +13,6 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import dev.vt.cli.output.Table;
 import dev.vt.cli.output.Text;
-import java.io.Console;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,14 +88,12 @@ final class AuthCommands {
                         : Files.readAllBytes(session.shell().workingDirectory().resolve(tokenFile));
                 return new String(bytes, StandardCharsets.UTF_8).strip();
             }
-            Console console = session.interactive() ? System.console() : null;
-            if (console == null) {
-                throw new CliException(CliError.usage(
-                        "not_logged_in",
-                        "cannot prompt for a token without a terminal",
-                        "vt auth login --token-file FILE"));
-            }
-            return new String(console.readPassword("Token: ")).strip();
+            return SecretPrompt.read(session, "Token: ")
+                    .orElseThrow(() -> new CliException(CliError.usage(
+                            "not_logged_in",
+                            "cannot prompt for a token without a terminal",
+                            "vt auth login --token-file FILE")))
+                    .strip();
         }
 
         private String bootstrap(Session session, String file) throws IOException {

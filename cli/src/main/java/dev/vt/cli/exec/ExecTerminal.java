@@ -1,6 +1,7 @@
 package dev.vt.cli.exec;
 
 import dev.vt.cli.core.Session;
+import dev.vt.cli.shell.VirtualTerminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,6 +23,7 @@ final class ExecTerminal implements AutoCloseable {
     private final Session session;
     private final @Nullable Terminal terminal;
     private final @Nullable Attributes saved;
+    private @Nullable VirtualTerminal virtual;
 
     private ExecTerminal(Session session, @Nullable Terminal terminal, @Nullable Attributes saved) {
         this.session = session;
@@ -32,6 +34,12 @@ final class ExecTerminal implements AutoCloseable {
     static ExecTerminal open(Session session, boolean tty) throws IOException {
         if (!tty || !session.shell().terminals().in()) {
             return new ExecTerminal(session, null, null);
+        }
+        if (session.shell().in() instanceof VirtualTerminal virtual) {
+            ExecTerminal opened = new ExecTerminal(session, null, null);
+            opened.virtual = virtual;
+            virtual.enterRawMode();
+            return opened;
         }
         // By default JLine queries the terminal's capabilities, and discards typed-ahead input while it waits for the
         // reply.
@@ -73,19 +81,27 @@ final class ExecTerminal implements AutoCloseable {
     }
 
     int columns() {
+        if (virtual != null) {
+            return virtual.columns();
+        }
         return terminal == null || terminal.getSize().getColumns() <= 0
                 ? FALLBACK_COLUMNS
                 : terminal.getSize().getColumns();
     }
 
     int rows() {
+        if (virtual != null) {
+            return virtual.rows();
+        }
         return terminal == null || terminal.getSize().getRows() <= 0
                 ? FALLBACK_ROWS
                 : terminal.getSize().getRows();
     }
 
     void onResize(Runnable action) {
-        if (terminal != null) {
+        if (virtual != null) {
+            virtual.onResize(action);
+        } else if (terminal != null) {
             terminal.handle(Terminal.Signal.WINCH, signal -> action.run());
         }
     }
@@ -100,12 +116,14 @@ final class ExecTerminal implements AutoCloseable {
     }
 
     boolean raw() {
-        return terminal != null;
+        return terminal != null || virtual != null;
     }
 
     @Override
     public void close() throws IOException {
-        if (terminal != null && saved != null) {
+        if (virtual != null) {
+            virtual.leaveRawMode();
+        } else if (terminal != null && saved != null) {
             terminal.setAttributes(saved);
             terminal.close();
         }

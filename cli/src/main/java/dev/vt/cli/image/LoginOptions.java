@@ -1,10 +1,10 @@
 package dev.vt.cli.image;
 
+import dev.vt.cli.core.SecretPrompt;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.images.client.RegistryTrust;
-import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -40,11 +40,10 @@ final class LoginOptions {
             }
             return Optional.empty();
         }
-        Console console = session.interactive() ? System.console() : null;
+        Optional<String> typed = SecretPrompt.read(session, "Password for " + username + ": ");
         String password;
-        if (console != null) {
-            char[] typed = console.readPassword("Password for %s: ", username);
-            password = typed == null ? "" : new String(typed);
+        if (typed.isPresent()) {
+            password = typed.get();
         } else if (passwordStdin) {
             password = new String(session.shell().in().readNBytes(MAX_BYTES), StandardCharsets.UTF_8)
                     .replaceFirst("\r?\n\\z", "");

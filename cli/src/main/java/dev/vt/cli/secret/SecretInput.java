@@ -1,10 +1,10 @@
 package dev.vt.cli.secret;
 
+import dev.vt.cli.core.SecretPrompt;
 import dev.vt.cli.core.Session;
 import dev.vt.cli.error.CliError;
 import dev.vt.cli.error.CliException;
 import dev.vt.manifest.secrets.SecretBundle;
-import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -39,15 +39,12 @@ final class SecretInput {
     }
 
     static byte[] prompt(Session session, String key) {
-        Console console = session.interactive() ? System.console() : null;
-        if (console == null) {
-            throw new CliException(CliError.usage(
-                    "confirmation_required",
-                    "no terminal to prompt for the value of " + key,
-                    "printf %s VALUE | vt secrets set " + key + "=-"));
-        }
-        char[] typed = console.readPassword("%s: ", key);
-        return typed == null ? new byte[0] : new String(typed).getBytes(StandardCharsets.UTF_8);
+        return SecretPrompt.read(session, key + ": ")
+                .orElseThrow(() -> new CliException(CliError.usage(
+                        "confirmation_required",
+                        "no terminal to prompt for the value of " + key,
+                        "printf %s VALUE | vt secrets set " + key + "=-")))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** @param from a path, or {@code -} for standard input */

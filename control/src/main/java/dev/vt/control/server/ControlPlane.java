@@ -239,6 +239,7 @@ public final class ControlPlane implements AutoCloseable {
                 http, endpoints(), httpServices(), webSockets(), console, calls, cluster.context.ids());
         running.push(server);
         httpPort = server.port();
+        running.push(domains.browserCli.start(http, httpPort));
         if (console.isBuilt()) {
             log.info("web console available url={}", consoleUrl());
         }

@@ -15,6 +15,7 @@ import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.iam.IamDomain;
 import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.NetworkDomain;
+import dev.vt.control.server.browsercli.BrowserCliFeature;
 import dev.vt.control.storage.StorageDomain;
 import dev.vt.control.transport.TransportDomain;
 import dev.vt.control.transport.machineapi.GrpcServer;
@@ -48,6 +49,7 @@ final class Domains {
     final StorageDomain storage;
     final NetworkDomain network;
     final GrpcServer grpc;
+    final BrowserCliFeature browserCli;
 
     final List<Feature> features;
     final ProjectionSet projections;
@@ -88,6 +90,7 @@ final class Domains {
         this.storage = new StorageDomain(cluster, fleet, apps, compute);
         this.network = new NetworkDomain(cluster, fleet, apps, compute);
         this.grpc = transport.createServer(compute.sources(), storage.sources(group.role()), network.sources());
+        this.browserCli = new BrowserCliFeature(cluster.context, iam.authenticator, group.role(), options.dataDir());
 
         this.features = features(options, running);
         this.projections = new ProjectionSet(collect(Feature::coreProjections), collect(Feature::derivedProjections));
@@ -118,6 +121,7 @@ final class Domains {
         all.addAll(network.features(options.dns(), options.plainHttp()));
         all.addAll(DeployDomain.features(cluster, apps, compute, storage, network));
         all.add(compute.placement);
+        all.add(browserCli);
         all.add(new ServiceFeature(
                 all.stream().map(Feature::name).toList(),
                 this::openApi,

@@ -3,16 +3,13 @@ package dev.vt.control.compute.exec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.framework.http.AccessWatch;
-import dev.vt.control.iam.auth.Gatekeeper;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
 import dev.vt.kernel.ProblemException;
 import dev.vt.kernel.tunnel.Tunnel;
 import io.helidon.common.buffers.BufferData;
-import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import io.helidon.http.HttpPrologue;
-import io.helidon.http.WritableHeaders;
 import io.helidon.websocket.WsListener;
 import io.helidon.websocket.WsSession;
 import io.helidon.websocket.WsUpgradeException;
@@ -30,8 +27,6 @@ import org.slf4j.LoggerFactory;
  * {@link #lock}.
  */
 final class ExecSocket implements WsListener {
-    static final String SUBPROTOCOL = "vt.exec.v1";
-
     private static final Logger log = LoggerFactory.getLogger(ExecSocket.class);
     private static final int MAX_FRAME = 64 * 1024 + 1;
     private static final int MAX_BEFORE_HELLO = 4 * 1024;
@@ -69,34 +64,9 @@ final class ExecSocket implements WsListener {
 
     @Override
     public Optional<Headers> onHttpUpgrade(HttpPrologue prologue, Headers headers) throws WsUpgradeException {
-        if (!isSameOrigin(headers)) {
-            throw new WsUpgradeException("cross-origin WebSocket requests are not allowed");
-        }
         String[] parts = prologue.uriPath().path().split("/", -1);
         execId = parts.length >= 4 ? parts[3] : "";
-        boolean offered = headers.contains(HeaderNames.create("Sec-WebSocket-Protocol"))
-                && Arrays.stream(headers.get(HeaderNames.create("Sec-WebSocket-Protocol"))
-                                .values()
-                                .split(","))
-                        .anyMatch(name -> name.strip().equals(SUBPROTOCOL));
-        if (!offered) {
-            throw new WsUpgradeException("the subprotocol " + SUBPROTOCOL + " must be offered");
-        }
-        WritableHeaders<?> answer = WritableHeaders.create();
-        answer.set(HeaderNames.create("Sec-WebSocket-Protocol"), SUBPROTOCOL);
-        return Optional.of(answer);
-    }
-
-    /**
-     * Prevents cross-site WebSocket hijacking. Browsers send an Origin header, which must match this server; other
-     * clients send none.
-     */
-    private static boolean isSameOrigin(Headers headers) {
-        String origin = headers.first(HeaderNames.ORIGIN).orElse("");
-        String host = headers.first(HeaderNames.HOST).orElse("");
-        return origin.isEmpty()
-                || Gatekeeper.sameOrigin(origin, host, true)
-                || Gatekeeper.sameOrigin(origin, host, false);
+        return Optional.of(ExecHandshake.accept(headers));
     }
 
     /**

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.vt.cli.prompt;
+
+import org.jspecify.annotations.NullMarked;
