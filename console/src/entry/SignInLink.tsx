@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Redirect } from 'wouter-preact';
 import { hasCode, send, sessionChanged } from '../api';
-import { Button, Command, ErrorNotice, Form, Loading } from '../ui';
+import { Button, ErrorNotice, Form, Loading } from '../ui';
 import { EntryPage } from './EntryPage';
 import { linkCode } from './fragment';
 import { AUTHENTICATOR_FIELD } from './secondFactor';
@@ -35,7 +35,6 @@ export function SignInLink() {
   return (
     <EntryPage title="This link did not work" description="A sign-in link works once and expires after ten minutes.">
       <ErrorNotice error={error} />
-      <Command words={['vt', 'dashboard']} />
       <Button href="/">Sign in with a password</Button>
     </EntryPage>
   );

@@ -1,6 +1,6 @@
 import type { Schema } from '../api';
 import { envFlags, envHref, orgHref, type EnvContext } from '../api/environments';
-import { capitalize, formatRelative, humanize } from '../lib/format';
+import { capitalize, formatRelative, humanize, shortId } from '../lib/format';
 import type { Words } from '../lib/shell';
 
 /** Something that needs attention, with its reason and the next step. */
@@ -27,7 +27,11 @@ const STALE_BACKUP_MS = 2 * DAY_MS;
 
 /** Returns the server's explanation, or else its reason code in words. */
 export function explain(source: { detail?: string | null; reason_code?: string | null }, fallback: string): string {
-  return source.detail ? capitalize(source.detail) : source.reason_code ? humanize(source.reason_code) : fallback;
+  return source.detail
+    ? capitalize(source.detail.replace(/\w+/g, shortId))
+    : source.reason_code
+      ? humanize(source.reason_code)
+      : fallback;
 }
 
 const nameOf = ({ app, env }: EnvContext) => `${app.name} / ${env.name}`;
