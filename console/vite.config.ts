@@ -18,6 +18,8 @@ export default defineConfig({
     target: 'es2022',
     assetsInlineLimit: 0,
     manifest: true,
+    // tools/check-size.ts enforces the budget; only the terminal's chunk is large.
+    chunkSizeWarningLimit: 1000,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
     // The terminal loads on demand; `npm run size` checks the budget of the rest.

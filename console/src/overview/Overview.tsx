@@ -1,5 +1,6 @@
 import { Link } from 'wouter-preact';
 import { envHref, orgHref, useSession } from '../api';
+import { envHealth } from '../apps/health';
 import {
   Button,
   Command,
@@ -13,11 +14,12 @@ import {
   Section,
   Status,
   Table,
+  Tag,
   Time,
 } from '../ui';
 import { ClusterSummary } from './ClusterSummary';
 import './overview.css';
-import { isDeploying, processProblems, type EnvFacts, type Problem } from './problems';
+import type { EnvFacts, Problem } from './problems';
 import { MAX_ENVIRONMENTS, useFacts } from './useFacts';
 
 export function Overview() {
@@ -67,7 +69,11 @@ export function Overview() {
               cell: ({ context }) => <Link href={envHref(context)}>{context.app.name}</Link>,
               sort: ({ context }) => context.app.name,
             },
-            { header: 'Environment', cell: ({ context }) => context.env.name, sort: ({ context }) => context.env.name },
+            {
+              header: 'Environment',
+              cell: ({ context }) => <Tag>{context.env.name}</Tag>,
+              sort: ({ context }) => context.env.name,
+            },
             { header: 'Status', cell: (facts) => <EnvState facts={facts} /> },
             {
               header: 'Instances',
@@ -109,12 +115,8 @@ function count({ status }: EnvFacts, field: 'ready' | 'wanted'): number {
 
 function EnvState({ facts }: { facts: EnvFacts }) {
   if (!facts.status) return null;
-  const problems = processProblems(facts);
-  if (problems.some(({ tone }) => tone === 'bad')) return <Status value="failing" />;
-  if (isDeploying(facts)) return <Status value="deploying" />;
-  if (problems.length > 0) return <Status value="degraded" />;
-  if (facts.status.processes.length === 0) return <Status value="not_deployed" />;
-  return <Status value={count(facts, 'ready') > 0 ? 'running' : 'idle'} />;
+  const { label, tone } = envHealth(facts.status.processes);
+  return <Status value={label} tone={tone} />;
 }
 
 function FirstStep({ hasNoNodes }: { hasNoNodes: boolean }) {
@@ -152,7 +154,7 @@ function FirstStep({ hasNoNodes }: { hasNoNodes: boolean }) {
       command={['vt', 'launch', '--name', 'NAME', '--image', 'IMAGE', '--org', org.name]}
       action={
         <>
-          <Button variant="primary" needs="developer" href={orgHref(org, '/apps')}>
+          <Button variant="primary" needs="developer" href={orgHref(org, '/apps/launch')}>
             Launch an app
           </Button>
           <Button href="/terminal/guides">Follow a guide</Button>

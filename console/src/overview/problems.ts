@@ -36,7 +36,7 @@ export function explain(source: { detail?: string | null; reason_code?: string |
 
 const nameOf = ({ app, env }: EnvContext) => `${app.name} / ${env.name}`;
 
-export function isDeploying({ lastDeploy }: EnvFacts): boolean {
+function isDeploying({ lastDeploy }: EnvFacts): boolean {
   return lastDeploy?.status === 'queued' || lastDeploy?.status === 'rolling';
 }
 
@@ -50,7 +50,7 @@ export function deployProblems({ context, lastDeploy: deploy }: EnvFacts): Probl
       reason: explain(deploy, 'The server reported no reason.'),
       next: {
         label: 'Inspect deploy',
-        href: envHref(context, '/deploys'),
+        href: envHref(context, `/deploys/${deploy.id}`),
         command: ['vt', 'deploys', 'describe', deploy.id, envFlags(context)],
       },
     },

@@ -6,7 +6,11 @@ export function Command({ words }: { words: Words }) {
   const line = shellLine(words);
   return (
     <div class="copyable command">
-      <code>{line}</code>
+      <code>
+        {line.split(/(?<= )/).map((word, index) => (
+          <span key={index}>{word}</span>
+        ))}
+      </code>
       <CopyButton text={line} label="Copy command" />
     </div>
   );

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { Link, useLocation } from 'wouter-preact';
 
 export interface PageLink {
@@ -63,8 +63,12 @@ export function useCurrentHref(hrefs: string[]): string | undefined {
 
 export function Tabs({ tabs }: { tabs: PageLink[] }) {
   const current = useCurrentHref(tabs.map((tab) => tab.href));
+  const nav = useRef<HTMLElement>(null);
+  useEffect(() => {
+    nav.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+  }, [current]);
   return (
-    <nav class="tabs" aria-label="Sections">
+    <nav ref={nav} class="tabs" aria-label="Sections">
       {tabs.map(({ label, href }) => (
         <Link key={href} href={href} aria-current={href === current ? 'page' : undefined}>
           {label}
