@@ -62,6 +62,24 @@ class AuthenticatorTest {
     }
 
     @Test
+    void whoamiReportsOnlyAConfirmedAuthenticator() {
+        People.Person person = People.user(server, EMAIL);
+        TestAuthenticator phone = TestAuthenticator.enrolled(server, person);
+        assertThat(reportedAuthenticator(person)).isEqualTo("false");
+
+        person.renewed(phone.confirm(person, phone.code()));
+        assertThat(reportedAuthenticator(person)).isEqualTo("true");
+    }
+
+    private static String reportedAuthenticator(People.Person person) {
+        return person.console()
+                .get("/v1/auth/whoami")
+                .json()
+                .at("/session/authenticator")
+                .asText();
+    }
+
+    @Test
     void aCodeOfAnOlderStepIsWrong() {
         TestAuthenticator phone = TestAuthenticator.confirmed(server, People.user(server, EMAIL));
         server.advance(Duration.ofMinutes(5));
