@@ -56,6 +56,12 @@ export async function createVm(page: Page, { name, image }: { name: string; imag
   await dialog.getByLabel('Memory').fill('128Mi');
   await dialog.getByLabel('Disk', { exact: true }).fill('256Mi');
   await dialog.getByRole('button', { name: 'Create VM' }).click();
+  const errors = dialog.getByRole('alert');
+  await errors
+    .or(page.getByRole('heading', { name, exact: true }))
+    .first()
+    .waitFor();
+  assert.deepEqual(await errors.allInnerTexts(), []);
   const header = page.locator('header', { has: page.getByRole('heading', { name, exact: true }) });
   await header.getByText('Running', { exact: true }).waitFor({ timeout: BOOT_TIMEOUT_MS });
 }

@@ -31,8 +31,9 @@ export function humanize(word: string): string {
   return capitalize(word.replaceAll('_', ' '));
 }
 
+/** Converts the first letter to upper case, unless the text is a `vt` command, as the server's hints often are. */
 export function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
+  return text.startsWith('vt ') ? text : text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Abbreviates an id to its prefix and its random end, for resources that have no name. */

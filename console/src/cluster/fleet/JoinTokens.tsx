@@ -29,7 +29,10 @@ export function AddMachine({ kind, disabled }: { kind: MachineKind; disabled?: s
           hint: "HOST:PORT at which the new machine reaches a server's gRPC port.",
           required: true,
           mono: true,
-          initial: grpcAddress(location.hostname, servers.data?.[0]?.addresses[0]),
+          initial: grpcAddress(
+            location.hostname,
+            servers.data?.find(({ state }) => state === 'online')?.addresses ?? [],
+          ),
         },
         hours: {
           label: 'Token lifetime in hours',

@@ -1,7 +1,7 @@
 import { useGet, useList, type Schema } from '../../api';
 import { Command, Empty, formatBytes, humanize, KeyValues, Notice, Page, Section, Status, Table, Time } from '../../ui';
 import { Named, useNameFilter } from '../Named';
-import { BytesMeter, LabelTags, reasonOf } from '../parts';
+import { BytesMeter, LabelTags } from '../parts';
 import { VmTable } from '../vms/VmTable';
 import { DeleteNode, EditLabels, FenceNode, RotateKey } from './NodeActions';
 import { backupAge, NodeImpact } from './NodeImpact';
@@ -15,6 +15,12 @@ interface Props {
 }
 
 const PARENT = { label: 'Nodes', href: '/cluster/nodes' };
+
+const HEALTH = {
+  suspect: 'The node has missed heartbeats.',
+  degraded: 'The node is degraded.',
+  offline: 'The node is offline. Check that the machine and its agent are running.',
+};
 
 export default function NodePage() {
   return (
@@ -55,9 +61,8 @@ export default function NodePage() {
 
 function conditions(node: Schema<'Node'>): string[] {
   return [
-    node.health !== 'online'
-      ? `The node is ${node.health}. ${reasonOf(node) ?? ''}`
-      : node.state !== 'active' && node.detail,
+    node.health !== 'online' && HEALTH[node.health],
+    (node.health !== 'online' || node.state !== 'active') && node.detail,
     node.fenced && 'The node is fenced: it is confirmed to run nothing.',
     node.drain_forced && 'The drain also stops workloads that cannot move.',
     node.flapping && "The node's health changes repeatedly. Check its network connection.",
@@ -78,25 +83,29 @@ function Details({ node }: Props) {
         </>
       }
     >
-      <KeyValues
-        items={{
-          'CPU cores': `${allocatable.cpu_millis / 1000} (${inventory.arch})`,
-          'Memory used by workloads': (
-            <BytesMeter label="Memory" value={usedMemory(node)} max={allocatable.memory_bytes} />
-          ),
-          Disk: formatBytes(allocatable.disk_bytes),
-          Drivers: inventory.drivers.map(({ name, version }) => [name, version].filter(Boolean).join(' ')).join(', '),
-          KVM: inventory.kvm ? 'Available' : 'Not available',
-          Labels: <LabelTags labels={node.labels} />,
-          'Overlay address': <span class="mono">{node.overlay_ipv6}</span>,
-          'Underlay addresses': node.underlay.join(', '),
-          'Agent version': node.agent_version,
-          'Last heartbeat': <Time value={node.observed_at} />,
-          'Certificate expires': node.cert_not_after ? <Time value={node.cert_not_after} /> : undefined,
-          Enrolled: <Time value={node.created_at} />,
-          ID: <span class="mono">{node.id}</span>,
-        }}
-      />
+      <div class="columns">
+        <KeyValues
+          items={{
+            'CPU cores': `${allocatable.cpu_millis / 1000} (${inventory.arch})`,
+            'Memory used': <BytesMeter label="Memory" value={usedMemory(node)} max={allocatable.memory_bytes} />,
+            Disk: formatBytes(allocatable.disk_bytes),
+            Drivers: inventory.drivers.map(({ name, version }) => [name, version].filter(Boolean).join(' ')).join(', '),
+            KVM: inventory.kvm ? 'Available' : 'Not available',
+            Labels: <LabelTags labels={node.labels} />,
+          }}
+        />
+        <KeyValues
+          items={{
+            'Overlay address': <span class="mono">{node.overlay_ipv6}</span>,
+            'Underlay addresses': node.underlay.join(', '),
+            'Agent version': node.agent_version,
+            'Last heartbeat': <Time value={node.observed_at} />,
+            'Certificate expires': node.cert_not_after ? <Time value={node.cert_not_after} /> : undefined,
+            Enrolled: <Time value={node.created_at} />,
+            ID: <span class="mono">{node.id}</span>,
+          }}
+        />
+      </div>
     </Section>
   );
 }

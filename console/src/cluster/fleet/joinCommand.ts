@@ -7,9 +7,14 @@ export const TOKEN_FILE = 'join-token';
 
 const DEFAULT_GRPC_PORT = '8441';
 
-/** Guesses a server's gRPC address: the host that reaches the console, and the port that the server listens on. */
-export function grpcAddress(host: string, listening: string | undefined): string {
-  return `${host}:${/:(\d+)$/.exec(listening ?? '')?.[1] ?? DEFAULT_GRPC_PORT}`;
+/**
+ * Suggests a server's gRPC address. In Raft mode a server advertises one. In direct mode it reports only the address
+ * that it listens on, so the host is the one that reaches the console.
+ */
+export function grpcAddress(consoleHost: string, addresses: string[]): string {
+  const advertised = addresses.find((address) => address.startsWith('grpc://'));
+  if (advertised) return advertised.slice('grpc://'.length);
+  return `${consoleHost}:${/:(\d+)$/.exec(addresses[0] ?? '')?.[1] ?? DEFAULT_GRPC_PORT}`;
 }
 
 /** Returns the commands that enroll and start a machine. The token is read from a file, to keep it out of argv. */

@@ -35,19 +35,25 @@ export default function Servers() {
                 tone="bad"
               >{`${humanize(code)} on ${nameOf(server_id)}: ${detail}`}</Notice>
             ))}
-            <KeyValues
-              items={{
-                Cluster: data.name,
-                Mode: data.mode === 'raft' ? 'Raft' : 'Direct (no replication)',
-                Leader: nameOf(data.leader_id),
-                'Leader epoch': data.leader_epoch,
-                Quorum: data.mode === 'raft' && servers.data && quorum(servers.data),
-                'Latest event': data.head_event_id.toLocaleString('en'),
-                'Feature level': data.feature_level,
-                Restores: data.recovery_epoch > 0 && data.recovery_epoch,
-                'Overlay prefix': <span class="mono">{data.ipv6_prefix}</span>,
-              }}
-            />
+            <div class="columns">
+              <KeyValues
+                items={{
+                  Cluster: data.name,
+                  Mode: data.mode === 'raft' ? 'Raft' : 'Direct (no replication)',
+                  Leader: nameOf(data.leader_id),
+                }}
+              />
+              <KeyValues
+                items={{
+                  'Leader epoch': data.leader_epoch,
+                  Quorum: data.mode === 'raft' && servers.data && quorum(servers.data),
+                  'Latest event': data.head_event_id.toLocaleString('en'),
+                  'Feature level': data.feature_level,
+                  Restores: data.recovery_epoch > 0 && data.recovery_epoch,
+                  'Overlay prefix': <span class="mono">{data.ipv6_prefix}</span>,
+                }}
+              />
+            </div>
             <Section title="Members">
               <Table
                 label="Servers"
@@ -66,7 +72,7 @@ export default function Servers() {
                   {
                     header: 'State',
                     cell: ({ state, conditions }) => (
-                      <Explained reason={conditions.map(({ detail }) => detail).join('; ')}>
+                      <Explained reason={conditions.map(({ code }) => humanize(code)).join(', ')}>
                         <Status value={state} />
                       </Explained>
                     ),

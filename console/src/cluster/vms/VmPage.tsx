@@ -104,39 +104,45 @@ function Overview({ vm }: { vm: Vm }) {
           </>
         }
       >
-        <KeyValues
-          items={{
-            'Desired state': <Status value={vm.desired_state} />,
-            'Status changed': <Time value={vm.status_since} />,
-            'Stop reason': vm.status === 'stopped' && reasonOf(vm),
-            'Exit code': vm.exit_code ?? undefined,
-            Node: <NodeLink id={vm.node_id} />,
-            Driver: vm.driver,
-            'CPU cores': vm.resources.cpu_millis / 1000,
-            Memory: formatBytes(vm.resources.memory_bytes),
-            Disk: formatBytes(vm.resources.disk_bytes),
-            Image: (
-              <span class="mono" title={vm.image.digest}>
-                {vm.image.ref}
-              </span>
-            ),
-            Firmware: vm.image.firmware?.toUpperCase(),
-            Command: vm.command.length > 0 ? <code>{shellLine(vm.command)}</code> : "The image's command",
-            Address: vm.overlay_ipv6 && <span class="mono">{vm.overlay_ipv6}</span>,
-            'DNS name': <span class="mono">{`${vm.name}.vm.vt.internal`}</span>,
-            Networks:
-              networks.length > 0 &&
-              networks.map(({ name, ipv4, ipv6 }) => (
-                <div key={name}>
-                  <Link href={clusterHref('networks', name)}>{name}</Link> <span class="mono">{ipv4 ?? ipv6}</span>
-                </div>
-              )),
-            Labels: <LabelTags labels={vm.labels} />,
-            'Deletion protection': vm.protected ? 'On' : 'Off',
-            Created: <Time value={vm.created_at} />,
-            ID: <span class="mono">{vm.id}</span>,
-          }}
-        />
+        <div class="columns">
+          <KeyValues
+            items={{
+              'Desired state': <Status value={vm.desired_state} />,
+              'Status changed': <Time value={vm.status_since} />,
+              'Stop reason': vm.status === 'stopped' && reasonOf(vm),
+              'Exit code': vm.exit_code ?? undefined,
+              Node: <NodeLink id={vm.node_id} />,
+              Driver: vm.driver,
+              'CPU cores': vm.resources.cpu_millis / 1000,
+              Memory: formatBytes(vm.resources.memory_bytes),
+              Disk: formatBytes(vm.resources.disk_bytes),
+            }}
+          />
+          <KeyValues
+            items={{
+              Image: (
+                <span class="mono" title={vm.image.digest}>
+                  {vm.image.ref}
+                </span>
+              ),
+              Firmware: vm.image.firmware?.toUpperCase(),
+              Command: vm.command.length > 0 ? <code>{shellLine(vm.command)}</code> : "The image's command",
+              Address: vm.overlay_ipv6 && <span class="mono">{vm.overlay_ipv6}</span>,
+              'DNS name': <span class="mono">{`${vm.name}.vm.vt.internal`}</span>,
+              Networks:
+                networks.length > 0 &&
+                networks.map(({ name, ipv4, ipv6 }) => (
+                  <div key={name}>
+                    <Link href={clusterHref('networks', name)}>{name}</Link> <span class="mono">{ipv4 ?? ipv6}</span>
+                  </div>
+                )),
+              Labels: <LabelTags labels={vm.labels} />,
+              'Deletion protection': vm.protected ? 'On' : 'Off',
+              Created: <Time value={vm.created_at} />,
+              ID: <span class="mono">{vm.id}</span>,
+            }}
+          />
+        </div>
       </Section>
       <Command words={['vt', 'vms', 'describe', vm.name]} />
     </>

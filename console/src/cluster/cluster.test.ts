@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import { shellLine } from '../lib/shell';
+import { parseValue, settingsOf, valueText, withSettings } from './config/settings';
+import { grpcAddress, joinCommands } from './fleet/joinCommand';
+import { observedConditions, observedInstances, usedMemory } from './fleet/observed';
+import { checkPairs, labelPatch, parsePairs } from './labels';
+import { obstacle } from './vms/lifecycle';
+import { parseSize, sizeFields } from './vms/size';
+
+describe('labels', () => {
+  it('splits a line at its first equals sign', () => {
+    expect(parsePairs(' a = b=c \n\nincomplete\n=x')).toEqual({ a: 'b=c' });
+  });
+
+  it('refuses a line without a key', () => {
+    expect(() => checkPairs('/labels', 'a=b\n=x')).toThrow('expected KEY=VALUE, got "=x"');
+  });
+
+  it('patches only what changed, and removes with null', () => {
+    const current = { same: '1', changed: '1', constructor: '1' };
+    expect(labelPatch(current, 'same=1\nchanged=2\nadded=3')).toEqual({ changed: '2', added: '3', constructor: null });
+  });
+});
+
+describe('VM sizes', () => {
+  it('reads back the values that it shows', () => {
+    const resources = { cpu_millis: 1100, memory_bytes: 1536 * 2 ** 20, disk_bytes: 4 * 2 ** 30 };
+    const { cpu, memory, disk } = sizeFields(resources);
+    expect([cpu.initial, memory.initial, disk.initial]).toEqual(['1.1', '1536Mi', '4Gi']);
+    expect(parseSize({ cpu: '1.1', memory: '1536Mi', disk: '4Gi' })).toEqual(resources);
+  });
+
+  it.each(['512', '1.5Gi', '2GB', '-1Mi'])('refuses %s, as the CLI does', (memory) => {
+    expect(() => parseSize({ cpu: '', memory, disk: '' })).toThrow('Mi or Gi');
+  });
+});
+
+describe('VM actions', () => {
+  const running = { status: 'running', operation: null, node_id: 'node_1' } as const;
+
+  it('names the obstacle', () => {
+    expect(obstacle(running, 'snapshot')).toBeUndefined();
+    expect(obstacle(running, 'revert')).toBe('Stop the VM first');
+    expect(obstacle({ ...running, status: 'paused' }, 'migrate')).toContain('paused');
+    expect(obstacle({ ...running, operation: { id: 'op_1', kind: 'clone' } }, 'stop')).toContain('clone operation');
+    expect(obstacle({ ...running, status: 'stopped', node_id: null }, 'clone')).toContain('first start');
+  });
+});
+
+describe('settings', () => {
+  it.each([[7], [true], [''], ['spread'], ['123'], ['true'], ['"a"'], [['a', 'b']]])(
+    'reads %j back from its text',
+    (value) => {
+      expect(parseValue(valueText(value))).toEqual(value);
+    },
+  );
+
+  it('changes keys in a copy of the document', () => {
+    const document = { a: { x: 1, y: 2 } };
+    const changed = withSettings(document, [
+      { path: 'a.x', value: 3 },
+      { path: 'b.z', value: 4 },
+    ]);
+    expect(changed).toEqual({ a: { x: 3, y: 2 }, b: { z: 4 } });
+    expect(settingsOf(document)).toEqual([
+      { path: 'a.x', value: 1 },
+      { path: 'a.y', value: 2 },
+    ]);
+  });
+});
+
+describe('heartbeats', () => {
+  it('tolerates missing and malformed parts', () => {
+    expect(observedInstances({})).toEqual([]);
+    expect(observedConditions({ observed: { conditions: 'x' } })).toEqual([]);
+    expect(usedMemory({ observed: { instances: [{ memory_bytes: 5 }, null, { memory_bytes: '7' }] } })).toBe(5);
+  });
+});
+
+describe('joining', () => {
+  it("combines the console's host with the server's gRPC port", () => {
+    expect(grpcAddress('vt.example.com', ['0:0:0:0:0:0:0:1:9441'])).toBe('vt.example.com:9441');
+  });
+
+  it('prefers the advertised gRPC address', () => {
+    expect(grpcAddress('localhost', ['http://a:8440', 'grpc://a:8441', 'raft://a:8442'])).toBe('a:8441');
+  });
+
+  it('pins the CA and reads the token from a file', () => {
+    expect(joinCommands('node', 'n1', 'vt:8441', 'ab12').map(shellLine)[0]).toBe(
+      'vt agent enroll --data-dir /var/lib/vt/agent --name n1 --token-file join-token --server vt:8441 --ca-file sha256:ab12',
+    );
+  });
+});
