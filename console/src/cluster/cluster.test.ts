@@ -73,7 +73,17 @@ describe('heartbeats', () => {
   it('tolerates missing and malformed parts', () => {
     expect(observedInstances({})).toEqual([]);
     expect(observedConditions({ observed: { conditions: 'x' } })).toEqual([]);
-    expect(usedMemory({ observed: { instances: [{ memory_bytes: 5 }, null, { memory_bytes: '7' }] } })).toBe(5);
+    const instances = [{ memory_bytes: 5 }, null, { memory_bytes: '7' }];
+    expect(usedMemory({ id: 'a', observed: { instances } }, [])).toBe(5);
+  });
+
+  it("adds the node's VMs that are not stopped", () => {
+    const vm = {
+      node_id: 'a',
+      status: 'paused',
+      resources: { cpu_millis: 1, memory_bytes: 64, disk_bytes: 1 },
+    } as const;
+    expect(usedMemory({ id: 'a' }, [vm, { ...vm, status: 'stopped' }, { ...vm, node_id: 'b' }])).toBe(64);
   });
 });
 

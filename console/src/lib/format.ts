@@ -28,7 +28,7 @@ export function plural(count: number, noun: string, nouns = `${noun}s`): string 
 
 /** Converts an API word or message to the start of a sentence: "rolling_back" becomes "Rolling back". */
 export function humanize(word: string): string {
-  return capitalize(word.replaceAll('_', ' '));
+  return capitalize(word.replaceAll('_', ' ').replace(/\bvm\b/, 'VM'));
 }
 
 /** Converts the first letter to upper case, unless the text is a `vt` command, as the server's hints often are. */

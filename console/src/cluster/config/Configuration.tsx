@@ -127,7 +127,7 @@ function Value(setting: Setting) {
   const size = readableSize(setting);
   return (
     <>
-      <span class="mono">{JSON.stringify(setting.value)}</span> {size && <span class="muted">{size}</span>}
+      <span class="mono">{JSON.stringify(setting.value)}</span> {size && <span class="muted">({size})</span>}
     </>
   );
 }

@@ -20,7 +20,7 @@ export function NodeImpact({ node }: { node: Schema<'Node'> }) {
       {({ volumes }) => (
         <Notice tone={volumes.length > 0 || others?.length === 0 ? 'warn' : 'info'}>
           <p>
-            {`The node last reported ${plural(observedInstances(node).length, 'workload')}. `}
+            {`The node last reported ${plural(observedInstances(node).length, 'instance')}. `}
             {`It stores ${plural(volumes.length, 'volume')} and the disks of ${plural(vms.data?.length ?? 0, 'VM')}.`}
           </p>
           {others?.length === 0 && <p>No other node is active and online, so nothing can move.</p>}

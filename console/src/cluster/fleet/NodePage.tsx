@@ -1,13 +1,14 @@
 import { useGet, useList, type Schema } from '../../api';
 import { Command, Empty, formatBytes, humanize, KeyValues, Notice, Page, Section, Status, Table, Time } from '../../ui';
 import { Named, useNameFilter } from '../Named';
-import { BytesMeter, LabelTags } from '../parts';
+import { LabelTags } from '../parts';
 import { VmTable } from '../vms/VmTable';
 import { DeleteNode, EditLabels, FenceNode, RotateKey } from './NodeActions';
 import { backupAge, NodeImpact } from './NodeImpact';
 import { NodeInstances } from './NodeInstances';
+import { NodeMemory } from './NodeMemory';
 import { NodeUsage } from './NodeUsage';
-import { HEARTBEAT_MS, observedConditions, usedMemory } from './observed';
+import { HEARTBEAT_MS, observedConditions } from './observed';
 import { StateActions } from './StateActions';
 
 interface Props {
@@ -87,7 +88,7 @@ function Details({ node }: Props) {
         <KeyValues
           items={{
             'CPU cores': `${allocatable.cpu_millis / 1000} (${inventory.arch})`,
-            'Memory used': <BytesMeter label="Memory" value={usedMemory(node)} max={allocatable.memory_bytes} />,
+            'Memory used': <NodeMemory node={node} />,
             Disk: formatBytes(allocatable.disk_bytes),
             Drivers: inventory.drivers.map(({ name, version }) => [name, version].filter(Boolean).join(' ')).join(', '),
             KVM: inventory.kvm ? 'Available' : 'Not available',

@@ -3,9 +3,10 @@ import { useList } from '../../api';
 import { Empty, Page, Status, Table, Time } from '../../ui';
 import { clusterHref } from '../hrefs';
 import { labelWords } from '../labels';
-import { BytesMeter, LabelTags } from '../parts';
+import { LabelTags } from '../parts';
 import { AddMachine, JoinTokens } from './JoinTokens';
-import { HEARTBEAT_MS, observedInstances, usedMemory } from './observed';
+import { NodeMemory } from './NodeMemory';
+import { HEARTBEAT_MS, observedInstances } from './observed';
 
 export default function Nodes() {
   return (
@@ -28,7 +29,7 @@ export default function Nodes() {
             cell: (node) => <Status value={node.fenced ? 'fenced' : node.health} />,
           },
           {
-            header: 'Workloads',
+            header: 'Instances',
             sort: (node) => observedInstances(node).length,
             cell: (node) => observedInstances(node).length,
           },
@@ -39,14 +40,7 @@ export default function Nodes() {
           },
           {
             header: 'Memory used',
-            sort: usedMemory,
-            cell: (node) => (
-              <BytesMeter
-                label={`Memory of ${node.name}`}
-                value={usedMemory(node)}
-                max={node.allocatable.memory_bytes}
-              />
-            ),
+            cell: (node) => <NodeMemory node={node} />,
           },
           { header: 'Labels', cell: (node) => <LabelTags labels={node.labels} /> },
           { header: 'Heartbeat', cell: (node) => <Time value={node.observed_at} /> },

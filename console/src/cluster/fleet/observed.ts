@@ -1,4 +1,5 @@
 // Reads the latest heartbeat of a node or an edge, which the API passes through without a schema.
+import type { Schema } from '../../api';
 import { isRecord } from '../../lib/guards';
 
 /** The default interval between heartbeats, which produce no events. */
@@ -32,8 +33,18 @@ export function observedInstances({ observed }: Machine): ObservedInstance[] {
     });
 }
 
-export function usedMemory(node: Machine): number {
-  return observedInstances(node).reduce((sum, { memoryBytes }) => sum + (memoryBytes ?? 0), 0);
+type VmFootprint = Pick<Schema<'Vm'>, 'node_id' | 'status' | 'resources'>;
+
+const OCCUPIES_MEMORY: VmFootprint['status'][] = ['starting', 'running', 'paused', 'stopping'];
+
+/** Returns the memory that instances report, plus the full size of standalone VMs, which heartbeats omit. */
+export function usedMemory(node: Machine & { id: string }, vms: VmFootprint[]): number {
+  return [
+    ...observedInstances(node).map(({ memoryBytes }) => memoryBytes ?? 0),
+    ...vms
+      .filter((vm) => vm.node_id === node.id && OCCUPIES_MEMORY.includes(vm.status))
+      .map((vm) => vm.resources.memory_bytes),
+  ].reduce((sum, bytes) => sum + bytes, 0);
 }
 
 /** Returns the problems that the machine reports, each as its code and its detail. */
