@@ -7,7 +7,23 @@ const root = new URL('../src/', import.meta.url);
 const contract = new URL('../../cli/src/test/contract/commands.txt', import.meta.url);
 
 /** The list omits these. */
-const GLOBAL_FLAGS = ['--org', '--project', '--app', '--env', '--server', '--json', '--yes', '--help'];
+const GLOBAL_FLAGS = [
+  '--app',
+  '--context',
+  '--debug',
+  '--env',
+  '--format',
+  '--idempotency-key',
+  '--json',
+  '--no-color',
+  '--no-input',
+  '--org',
+  '--project',
+  '--server',
+  '--timeout',
+  '--verbose',
+  '--yes',
+];
 
 const flagsByCommand = new Map(
   readFileSync(contract, 'utf8')

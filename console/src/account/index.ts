@@ -2,15 +2,17 @@ import { lazy } from 'preact/compat';
 import { list, orgHref } from '../api';
 import type { Area } from '../shell/area';
 
+const page = (name: keyof typeof import('./pages')) => lazy(async () => ({ default: (await import('./pages'))[name] }));
+
 export default {
   routes: [
-    { path: '/orgs/:org/members', page: lazy(() => import('./access/Members')) },
-    { path: '/orgs/:org/service-principals', page: lazy(() => import('./access/Principals')) },
-    { path: '/orgs/:org/audit', page: lazy(() => import('./audit/OrgAudit')) },
-    { path: '/cluster/users', page: lazy(() => import('./access/Users')), operator: true },
-    { path: '/cluster/audit', page: lazy(() => import('./audit/ClusterAudit')), operator: true },
-    { path: '/account/profile', page: lazy(() => import('./profile/Profile')) },
-    { path: '/account/tokens', page: lazy(() => import('./access/Tokens')) },
+    { path: '/orgs/:org/members', page: page('Members') },
+    { path: '/orgs/:org/service-principals', page: page('Principals') },
+    { path: '/orgs/:org/audit', page: page('OrgAudit') },
+    { path: '/cluster/users', page: page('Users'), operator: true },
+    { path: '/cluster/audit', page: page('ClusterAudit'), operator: true },
+    { path: '/account/profile', page: page('Profile') },
+    { path: '/account/tokens', page: page('Tokens') },
   ],
   nav: [
     { group: 'Org', label: 'Members', icon: 'users', href: '/orgs/:org/members', order: 70 },

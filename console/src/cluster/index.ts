@@ -23,20 +23,22 @@ const configurationKeys = forOperators(async () => {
   return settingsOf(document).map(({ path }) => ({ kind: 'Setting', label: path, href: `/cluster/config?q=${path}` }));
 });
 
+const page = (name: keyof typeof import('./pages')) => lazy(async () => ({ default: (await import('./pages'))[name] }));
+
 export default {
   routes: [
-    { path: '/cluster/vms', page: lazy(() => import('./vms/Vms')) },
-    { path: '/cluster/vms/:name/:tab?', page: lazy(() => import('./vms/VmPage')) },
-    { path: '/cluster/templates', page: lazy(() => import('./vms/Templates')) },
-    { path: '/cluster/networks', page: lazy(() => import('./networks/Networks')) },
-    { path: '/cluster/networks/:name', page: lazy(() => import('./networks/NetworkPage')) },
-    { path: '/cluster/nodes', page: lazy(() => import('./fleet/Nodes')) },
-    { path: '/cluster/nodes/:name', page: lazy(() => import('./fleet/NodePage')) },
-    { path: '/cluster/edges', page: lazy(() => import('./fleet/Edges')) },
-    { path: '/cluster/pools', page: lazy(() => import('./fleet/Pools')) },
-    { path: '/cluster/servers', page: lazy(() => import('./servers/Servers')) },
-    { path: '/cluster/config', page: lazy(() => import('./config/Configuration')) },
-    { path: '/cluster/config/history', page: lazy(() => import('./config/History')) },
+    { path: '/cluster/vms', page: page('Vms') },
+    { path: '/cluster/vms/:name/:tab?', page: page('VmPage') },
+    { path: '/cluster/templates', page: page('Templates') },
+    { path: '/cluster/networks', page: page('Networks') },
+    { path: '/cluster/networks/:name', page: page('NetworkPage') },
+    { path: '/cluster/nodes', page: page('Nodes') },
+    { path: '/cluster/nodes/:name', page: page('NodePage') },
+    { path: '/cluster/edges', page: page('Edges') },
+    { path: '/cluster/pools', page: page('Pools') },
+    { path: '/cluster/servers', page: page('Servers') },
+    { path: '/cluster/config', page: page('Configuration') },
+    { path: '/cluster/config/history', page: page('History') },
   ].map((route) => ({ ...route, operator: true })),
   nav: (
     [
