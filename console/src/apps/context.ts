@@ -23,8 +23,12 @@ export function useStatus(context: EnvContext) {
   return useGet('/v1/orgs/{org_id}/envs/{env_id}/status', envPath(context));
 }
 
-export function useProcessTypes(context: EnvContext): string[] {
-  return useStatus(context).data?.processes.map((process) => process.process_type) ?? [];
+/** Reads the names of the process types, with the likeliest choice first: `web`, then others that are not scheduled. */
+export function useProcessTypes(context: EnvContext | undefined): string[] {
+  const path = context ? envPath(context) : { org_id: '', env_id: '' };
+  const { data } = useGet('/v1/orgs/{org_id}/envs/{env_id}/status', path, { enabled: context !== undefined });
+  const rank = ({ process_type, schedule }: Schema<'Process'>) => (schedule ? 2 : process_type === 'web' ? 0 : 1);
+  return [...(data?.processes ?? [])].sort((a, b) => rank(a) - rank(b)).map((process) => process.process_type);
 }
 
 export function useEndpoints(context: EnvContext, poll = ENDPOINT_POLL_MS) {

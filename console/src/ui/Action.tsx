@@ -88,7 +88,7 @@ export function Receipt({ title, response }: { title: string; response: unknown 
   const changes = Array.isArray(receipt.changes) ? receipt.changes.filter(isRecord) : [];
   const lines = changes.flatMap(({ op, kind, name, summary }) =>
     op !== 'same' && typeof kind === 'string' && typeof name === 'string' && typeof summary === 'string'
-      ? [`${humanize(kind)} ${name}: ${summary}`]
+      ? [`${humanize(kind)} ${name}${summary && `: ${summary}`}`]
       : [],
   );
   return (

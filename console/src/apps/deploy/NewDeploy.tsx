@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
-import { envFlags } from '../../api';
+import { envFlags, hasCode, invalidField } from '../../api';
+import { isRecord } from '../../lib/guards';
 import { Button, download, Form, Loaded, Notice, Section } from '../../ui';
 import { useDeploys, useRelease, useReleases, useSecrets, type EnvProps } from '../context';
 import { ImportSecrets, SetSecret } from '../secrets/actions';
@@ -64,6 +65,16 @@ export function NewDeploy({ context }: EnvProps) {
 
 const IMAGE_ERRORS = ['image_not_found', 'image_unsupported', 'registry_unavailable'];
 
+/** Reports the findings of an invalid manifest at its field, each with its line number. */
+function showFindings(error: unknown): never {
+  if (!hasCode(error, 'manifest_invalid') || !Array.isArray(error.details.errors)) throw error;
+  const findings = error.details.errors.filter(isRecord).map(({ line, path, message, nearest }) => {
+    const suggestion = typeof nearest === 'string' ? ` (did you mean ${nearest}?)` : '';
+    return `Line ${[line, path, message].filter(Boolean).map(String).join(': ')}${suggestion}`;
+  });
+  throw invalidField('manifest', findings.join('\n'));
+}
+
 function Editor({
   context,
   description,
@@ -82,7 +93,7 @@ function Editor({
           </div>
         </Notice>
       )}
-      <div class="card">
+      <div class="card manifest-editor">
         <Form
           fields={{
             image_ref: {
@@ -98,7 +109,6 @@ function Editor({
               rows: 22,
               required: true,
               initial: manifest,
-              codes: ['manifest_invalid'],
             },
           }}
           preview={(values) => (
@@ -120,7 +130,7 @@ function Editor({
               kind: 'manifest',
               manifest: values.manifest,
               image_ref: values.image_ref.trim() || undefined,
-            })
+            }).catch(showFindings)
           }
         />
       </div>

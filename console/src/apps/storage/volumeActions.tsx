@@ -1,6 +1,7 @@
 import { navigate } from 'wouter-preact/use-browser-location';
-import { envFlags, orgHref, send, useGet, useOrg, type EnvContext, type Schema } from '../../api';
+import { envFlags, orgHref, send, useOrg, type EnvContext, type Schema } from '../../api';
 import { Action, formatBytes } from '../../ui';
+import { useProcessTypes } from '../context';
 
 export interface VolumeProps {
   volume: Schema<'Volume'>;
@@ -20,9 +21,7 @@ export function volumePath({ org_id, id }: Schema<'Volume'>) {
 export function CreateVolume({ context }: { context?: EnvContext }) {
   const org = useOrg();
   const { org_id } = org;
-  const env_id = context?.env.id ?? '';
-  const status = useGet('/v1/orgs/{org_id}/envs/{env_id}/status', { org_id, env_id }, { enabled: Boolean(context) });
-  const processes = status.data?.processes.map((process) => process.process_type) ?? [];
+  const processes = useProcessTypes(context);
   return (
     <Action
       label="Create volume"
@@ -47,7 +46,7 @@ export function CreateVolume({ context }: { context?: EnvContext }) {
           name,
           size_bytes: Number(size) * GIB,
           backup_enabled,
-          ...(context && { env_id, process_type, mount_path }),
+          ...(context && { env_id: context.env.id, process_type, mount_path }),
         };
         return send('post', '/v1/orgs/{org_id}/volumes', { org_id }, { body, key });
       }}

@@ -96,7 +96,7 @@ function RunTask({ context, scheduled }: EnvProps & { scheduled?: string }) {
           label: 'Process',
           type: 'select',
           options: processes,
-          initial: scheduled ?? processes.find((name) => name === 'web'),
+          initial: scheduled,
           hidden,
           hint: 'The task uses its image, resources and secrets.',
         },
