@@ -35,7 +35,9 @@ const WORST_FIRST: Tone[] = ['bad', 'warn', 'info', 'good', 'neutral'];
 
 /** Returns the health of the process that most needs attention. */
 export function envHealth(processes: Counts[]): Health {
-  const sorted = processes.map(processHealth).sort((a, b) => WORST_FIRST.indexOf(a.tone) - WORST_FIRST.indexOf(b.tone));
+  // A stopped service says more about the environment than a scheduled job does.
+  const rank = ({ tone, label }: Health) => WORST_FIRST.indexOf(tone) + Number(label === 'Scheduled');
+  const sorted = processes.map(processHealth).sort((a, b) => rank(a) - rank(b));
   return sorted[0] ?? { label: 'Not deployed', tone: 'neutral' };
 }
 

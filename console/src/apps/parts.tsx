@@ -29,7 +29,7 @@ interface StateProps {
 
 /** A status badge with its reason below it. */
 export function State({ value, tone, of }: StateProps) {
-  const reason = reasonOf(of);
+  const reason = of.reason_code !== value && reasonOf(of);
   return (
     <>
       <Status value={value} tone={tone} />

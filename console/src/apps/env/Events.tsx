@@ -5,6 +5,7 @@ import {
   Empty,
   humanize,
   Loaded,
+  Section,
   Select,
   shortId,
   Table,
@@ -81,10 +82,7 @@ export function Events({ context }: EnvProps) {
     ...TYPES.map((value) => ({ value, label: `${humanize(value)} events` })),
   ];
   return (
-    <div class="stack tight">
-      <div class="row">
-        <Select label="Event type" value={type} options={options} onChange={setType} />
-      </div>
+    <Section title="Events" actions={<Select label="Event type" value={type} options={options} onChange={setType} />}>
       <Table
         label="Events"
         rows={useEvents(context, { type: prefix })}
@@ -107,7 +105,7 @@ export function Events({ context }: EnvProps) {
         empty={<Empty icon="clock" title="No events of this type" />}
       />
       <Command words={['vt', 'events', 'tail', prefix && ['--type', prefix], envFlags(context)]} />
-    </div>
+    </Section>
   );
 }
 
