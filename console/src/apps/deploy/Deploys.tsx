@@ -79,9 +79,7 @@ export function DeployFailure({ context, deploy }: EnvProps & { deploy: Deploy }
   return (
     <Notice tone="bad">
       <p>{`The ${deploy.kind} failed. ${reasonOf(deploy) || capitalize(deploy.message ?? '')}`}</p>
-      <Button small href={envHref(context, logs)}>
-        View logs
-      </Button>
+      <Link href={envHref(context, logs)}>View logs</Link>
     </Notice>
   );
 }

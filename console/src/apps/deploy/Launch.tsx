@@ -1,6 +1,19 @@
 import { navigate } from 'wouter-preact/use-browser-location';
-import { ApiError, envHref, get, invalidField, list, orgHref, queryClient, send } from '../../api';
-import { useDenial, useList, useOrg, type Membership, type Schema } from '../../api';
+import {
+  ApiError,
+  envHref,
+  get,
+  invalidField,
+  list,
+  orgHref,
+  queryClient,
+  send,
+  useDenial,
+  useList,
+  useOrg,
+  type Membership,
+  type Schema,
+} from '../../api';
 import { Command, Empty, Form, Loaded, Page, type Words } from '../../ui';
 import '../apps.css';
 import { choosePort, findStarter, STARTERS } from './starters';

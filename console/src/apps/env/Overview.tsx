@@ -1,6 +1,6 @@
 import { Link } from 'wouter-preact';
 import { envFlags, envHref } from '../../api';
-import { Button, Command, Loaded, Notice, Section } from '../../ui';
+import { Command, Loaded, Notice, Section } from '../../ui';
 import { isActive, useDeploys, type EnvProps } from '../context';
 import { DeployFailure, NotDeployed } from '../deploy/Deploys';
 import { RouteTable } from '../network/Routes';
@@ -20,9 +20,7 @@ export function Overview({ context }: EnvProps) {
               <Notice>
                 <div class="row">
                   {`A ${latest.kind} is in progress.`}
-                  <Button small href={envHref(context, `/deploys/${latest.id}`)}>
-                    View progress
-                  </Button>
+                  <Link href={envHref(context, `/deploys/${latest.id}`)}>View progress</Link>
                 </div>
               </Notice>
             )}
