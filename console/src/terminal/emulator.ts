@@ -53,6 +53,7 @@ export class Emulator {
     this.terminal.onData((text) => events.input(text));
     this.terminal.onResize(() => {
       events.resize();
+      queueMicrotask(() => this.hideScrollbar());
       this.publishText();
     });
     this.handleInput(element);
@@ -99,6 +100,12 @@ export class Emulator {
       if (inputType === 'insertText' && data) this.events.input(data);
       else if (inputType === 'deleteContentBackward') this.events.input('\x7f');
     });
+  }
+
+  /** A resize draws the scrollbar over the last columns, and ghostty-web does not fade it out as it does after scrolling. */
+  private hideScrollbar() {
+    const { renderer, wasmTerm, viewportY } = this.terminal;
+    if (wasmTerm) renderer?.render(wasmTerm, true, viewportY, this.terminal, 0);
   }
 
   private writeBatch(batch: Uint8Array) {

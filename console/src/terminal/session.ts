@@ -128,7 +128,8 @@ export class TerminalSession {
         clearTimeout(silence);
         silence = watchSilence();
         const frame = decodeFrame(new Uint8Array(data));
-        switch (frame?.type) {
+        if (!frame) return;
+        switch (frame.type) {
           case 'output':
             this.receivedBytes += frame.bytes.length;
             return this.screen.write(frame.bytes);

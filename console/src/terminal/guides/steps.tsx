@@ -14,7 +14,20 @@ export function FirstDeploy({ org, context }: { org: Membership; context: EnvCon
     <>
       <LinkStep
         title="Launch an app"
-        command={['vt', 'launch', '--name', 'APP', '--image', 'IMAGE', '--org', org.name]}
+        command={[
+          'vt',
+          'launch',
+          '--name',
+          'APP',
+          '--image',
+          'IMAGE',
+          '--org',
+          org.name,
+          '--project',
+          'PROJECT',
+          '--env',
+          'prod',
+        ]}
         href={orgHref(org, '/apps/launch')}
         label="Open the launch form"
       >
