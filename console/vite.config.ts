@@ -22,8 +22,6 @@ export default defineConfig({
     chunkSizeWarningLimit: 1000,
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
-    // The terminal loads on demand; `npm run size` checks the budget of the rest.
-    chunkSizeWarningLimit: 800,
   },
   server: { host: '127.0.0.1', proxy },
   preview: { host: '127.0.0.1', proxy },

@@ -4,7 +4,13 @@ import type { Page } from 'playwright-core';
 import { accessibilityViolations, launchBrowser, openPage, screenshot, settle } from './browser';
 import { server, shellStep } from './installation';
 import { appPages, createProject, deployImage, launchApp, readLiveLogs, rollBack } from './steps/apps';
-import { changeAndRollBackConfiguration, clusterPages, createVm, inviteUser } from './steps/cluster';
+import {
+  allowShellForDevelopers,
+  changeAndRollBackConfiguration,
+  clusterPages,
+  createVm,
+  inviteUser,
+} from './steps/cluster';
 import { acceptInvitation, approveCliLogin, firstRun } from './steps/entry';
 import { runFullScreenProgram, runInBrowserCli, useVmConsole } from './steps/terminal';
 
@@ -60,6 +66,7 @@ async function setUp() {
   const joined = shellStep('join');
   const invited = step('invitation', developer, async () => {
     await createProject(operator, { org: ORG, name: PROJECT });
+    await allowShellForDevelopers(operator, ORG);
     await developer.goto(await inviteUser(operator, { email: DEVELOPER.email, org: ORG, role: 'developer' }));
     await inspect(developer, 'invitation');
     await acceptInvitation(developer, DEVELOPER);
@@ -93,7 +100,11 @@ async function asDeveloper() {
   await step('server restart', operator, restartServer);
   await step('vt status in the browser', developer, async () => {
     await developer.goto('/terminal/cli');
-    await runInBrowserCli(developer, `vt status --org ${ORG} --project ${PROJECT} --app ${APP} --env prod`, /1\/1/);
+    await runInBrowserCli(
+      developer,
+      `vt status --org ${ORG} --project ${PROJECT} --app ${APP} --env prod`,
+      /web\s+1\s+1/,
+    );
     await inspect(developer, 'cli');
   });
   await step('deploy and roll back', developer, async () => {

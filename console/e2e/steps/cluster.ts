@@ -95,3 +95,11 @@ export async function changeAndRollBackConfiguration(page: Page) {
   await openSetting();
   assert.equal(Number(await valueCell.innerText()), original);
 }
+
+/** Lets the org's developers open a shell in an instance, which only admins can do by default. */
+export async function allowShellForDevelopers(page: Page, org: string) {
+  await page.goto(`/orgs/${org}/members`);
+  await page.getByRole('button', { name: 'Allow for developers' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Allow for developers' }).click();
+  await page.getByRole('button', { name: 'Deny to developers' }).waitFor();
+}
