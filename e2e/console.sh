@@ -37,7 +37,7 @@ step_journey() {
 }
 
 # Prints the address at which the browser approves the sign-in, and waits for the approval.
-step_login() { operator auth login --no-browser 2>&1; }
+step_login() { operator auth login --no-browser; }
 
 step_join() {
   join_machines

@@ -14,14 +14,16 @@ export const server = required('VT_SERVER');
 
 export const bootstrapCode = () => readFileSync(join(required('VT_E2E_HOME'), 'server/bootstrap-code'), 'utf8').trim();
 
-/** Runs a step of e2e/console.sh, passing its standard output to `onOutput` as it grows. */
+/** Runs a step of e2e/console.sh, passing its output to `onOutput` as it grows. */
 export async function shellStep(name: string, onOutput: (soFar: string) => void = () => undefined) {
-  const child = spawn('../e2e/console.sh', [name], { stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn('../e2e/console.sh', [name], { stdio: ['ignore', 'pipe', 'pipe'] });
   let output = '';
-  child.stdout.on('data', (chunk: Buffer) => {
-    output += chunk.toString();
-    onOutput(output);
-  });
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on('data', (chunk: Buffer) => {
+      output += chunk.toString();
+      onOutput(output);
+    });
+  }
   await once(child, 'exit');
   if (child.exitCode !== 0) throw new Error(`the step ${name} failed:\n${output}`);
 }
