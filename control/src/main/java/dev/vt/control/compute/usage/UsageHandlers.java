@@ -34,9 +34,9 @@ final class UsageHandlers {
     }
 
     private record Member(String id, String processType, String nodeId) {
-        /** Returns a label such as {@code web-a792g}. The start of an id is a timestamp, so its end is used. */
+        /** Returns a label such as {@code web.ka792g}. The start of an id is a timestamp, so its end is used. */
         String name() {
-            return processType + "-" + id.substring(id.length() - 5);
+            return processType + "." + id.substring(id.length() - 6);
         }
     }
 
