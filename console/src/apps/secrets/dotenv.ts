@@ -14,7 +14,7 @@ const MAX_VALUE_LENGTH = 65_536;
 export class DotenvError extends Error {}
 
 export function parseDotenv(input: string): Map<string, string> {
-  const text = input.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
+  const text = input.replace(/^\ufeff/gm, '').replace(/\r\n?/g, '\n');
   const values = new Map<string, string>();
   let position = 0;
   let start = 0;
