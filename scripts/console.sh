@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Builds and checks the web console.
 #   build   writes console/dist, if a source changed since the last build
-#   check   runs the type check, ESLint, Prettier, the unit tests and the size budget
+#   check   runs the type check, ESLint, Prettier and the size budget
+#   test    runs the unit tests
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=scripts/common.sh
@@ -38,7 +39,7 @@ check() {
   install_dependencies
   build
   local step
-  for step in types lint test size; do
+  for step in types lint size; do
     say "console: $step"
     (cd console && npm run -s $step) || die "console: $step failed; see above"
   done
@@ -46,5 +47,6 @@ check() {
 
 case "${1:-}" in
   build | check) "$1" ;;
-  *) die "usage: scripts/console.sh build|check" ;;
+  test) build && (cd console && npm run -s test) ;;
+  *) die "usage: scripts/console.sh build|check|test" ;;
 esac

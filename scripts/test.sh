@@ -35,6 +35,7 @@ need_packages build run test
 # Two modules at a time, for most tests wait more than they compute; how many JVMs a module's tests have, its pom.xml says.
 stage_fast() {
   build_guest
+  scripts/console.sh test
   maven -T 2 test
 }
 
@@ -44,8 +45,6 @@ stage_lint() { scripts/lint.sh; }
 lint_log=target/lint.log
 start_lint() {
   need_packages lint
-  # Both would otherwise install the same npm packages at the same time.
-  scripts/console.sh build
   mkdir -p target
   # Where the kernel schedules each session as a group, only the priority of the group counts against other sessions.
   setsid sh -c '[ ! -w /proc/self/autogroup ] || echo 19 > /proc/self/autogroup; exec chrt --idle 0 scripts/lint.sh' > $lint_log 2>&1 < /dev/null &

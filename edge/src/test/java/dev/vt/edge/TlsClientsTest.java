@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.vt.edge.table.Tables;
 import java.io.InputStream;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.util.List;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.assertj.core.api.SoftAssertions;
@@ -161,6 +163,11 @@ class TlsClientsTest extends EdgeProcesses {
 
     private String java(String name) throws Exception {
         SSLContext context = trusting(directory.resolve(name + ".pem"));
+        // A JVM's first hello loads the TLS stack, which on a busy machine takes longer than the edge waits for it.
+        SSLEngine warmUp = context.createSSLEngine(name, port);
+        warmUp.setUseClientMode(true);
+        warmUp.wrap(
+                ByteBuffer.allocate(0), ByteBuffer.allocate(warmUp.getSession().getPacketBufferSize()));
         try (Socket plain = new Socket(LOOPBACK, port);
                 SSLSocket client = (SSLSocket) context.getSocketFactory().createSocket(plain, name, port, true)) {
             client.setSoTimeout(20_000);
