@@ -16,6 +16,7 @@
 #   recovery what is left of a cluster goes on, from one server of three and from a backup, with an agent that saw more; not in all
 #   raft     the log and the servers of a Raft group in one process, killed at every step; not in all, because it takes minutes
 #   kvm      VM boots under Firecracker, where KVM and pinned programs are (docs/guides/firecracker.md)
+#   matrices the agent under a fault at every step (disk errors, kills, a full disk, failed migrations), and long scheduler simulations; not in all
 #   soak     a thousand instances come and go, as VMs and as containers, and the node does not grow; not in all, because it takes minutes
 #   faults   [SEED [SECONDS [KIND,...]]] three servers in network namespaces under random faults, and checkers of what their clients saw
 set -euo pipefail
@@ -23,8 +24,8 @@ cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
 case "${1:-all}" in
   all) stages=(fast slow e2e console servers lint_result) ;;
-  lint | fast | slow | e2e | console | servers | stock | upgrade | network | images | cluster | recovery | raft | kvm | s3 | soak | faults) stages=("$1") ;;
-  *) die "./dev test takes all, lint, fast, slow, e2e, console, servers, stock, upgrade, network, images, cluster, recovery, raft, kvm, s3, soak or faults, not '$1'" ;;
+  lint | fast | slow | e2e | console | servers | stock | upgrade | network | images | cluster | recovery | raft | kvm | s3 | matrices | soak | faults) stages=("$1") ;;
+  *) die "./dev test takes all, lint, fast, slow, e2e, console, servers, stock, upgrade, network, images, cluster, recovery, raft, kvm, s3, matrices, soak or faults, not '$1'" ;;
 esac
 if [ "$(id -u)" != 0 ] && [ "${stages[*]}" != fast ] && [ "${stages[*]}" != lint ]; then
   say "some tests make VMs and network devices: going on with sudo"
@@ -59,7 +60,12 @@ stage_lint_result() {
 stage_slow() {
   guest/test.sh
   build_all
-  maven -T 2 test -Dvt.excludedGroups= -Dvt.groups=slow
+  maven -T 2 test -Dvt.excludedGroups=matrix -Dvt.groups=slow
+}
+
+stage_matrices() {
+  build_guest
+  maven -T 2 test -pl agent,scheduler -am -Dvt.excludedGroups= -Dvt.groups=matrix
 }
 
 stage_e2e() { e2e/run.sh; }

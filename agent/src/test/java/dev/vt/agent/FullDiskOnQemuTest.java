@@ -17,9 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests real microVMs that write to a full host disk (ADR 169). */
+@Tag("matrix")
 class FullDiskOnQemuTest extends QemuNodeWithVolumes {
     private static final String WRITE =
             "busybox dd if=/dev/urandom bs=1M count=16 | busybox tee /data/%s | busybox md5sum; busybox sync";

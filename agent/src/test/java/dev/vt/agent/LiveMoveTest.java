@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the node that the event log names, and leave nothing on the other.
  */
 @Tag("slow")
+@Tag("matrix")
 class LiveMoveTest {
     private static final String VM = "vm_00000000000000000000000001";
     private static final String OPERATION = "op_1";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * rest of the scenario must complete normally each time.
  */
 @Tag("slow")
+@Tag("matrix")
 class NodeLifeFaultsTest {
     @TempDir
     Path directory;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * plan.
  */
 @Tag("slow")
+@Tag("matrix")
 class StateFaultsTest {
     private static final String ID = "inst_00000000000000000000000001";
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -32,6 +32,7 @@ class SimulationTest {
 
     @Test
     @Tag("slow")
+    @Tag("matrix")
     void invariantsHoldOverLongRuns() {
         for (long seed = 0; seed < 300; seed++) {
             new Simulation(seed).run(2_000);
