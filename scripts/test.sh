@@ -42,10 +42,12 @@ stage_fast() {
 
 stage_lint() { scripts/lint.sh; }
 
-# The stages after fast spend much of their time waiting. The linters get the CPU time that they leave idle.
+# In a whole run, the linters get the CPU time that the tests leave idle, and their result is the last stage.
 lint_log=target/lint.log
 start_lint() {
   need_packages lint
+  # The tests would otherwise install the same npm packages at the same time.
+  scripts/console.sh build
   mkdir -p target
   # Where the kernel schedules each session as a group, only the priority of the group counts against other sessions.
   setsid sh -c '[ ! -w /proc/self/autogroup ] || echo 19 > /proc/self/autogroup; exec chrt --idle 0 scripts/lint.sh' > $lint_log 2>&1 < /dev/null &
@@ -147,10 +149,10 @@ stage_faults() {
   e2e/faults.sh "$@"
 }
 
+[ "${1:-all}" != all ] || start_lint
 for stage in "${stages[@]}"; do
   say "== $stage"
   began=$SECONDS
   "stage_$stage" "${@:2}"
   say "== $stage ok, $((SECONDS - began)) s"
-  [ "$stage/${1:-all}" != fast/all ] || start_lint
 done

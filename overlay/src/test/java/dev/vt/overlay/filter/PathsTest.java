@@ -98,12 +98,9 @@ class PathsTest {
                 && (source.egressTo() == null
                         || (!isIpv4
                                 && source.egressTo().stream()
-                                        .anyMatch(
-                                                each -> each.port() == port
-                                                        && (each.cidr().equals("2001:db8::/32")
-                                                                || to.equals(
-                                                                        "2001:db8:1::1"))))); // egress settings and the
-                                                                                              // SMTP block
+                                        .anyMatch(each -> each.port() == port
+                                                && (each.cidr().equals("2001:db8::/32")
+                                                        || to.equals("2001:db8:1::1")))));
     }
 
     private static Environment env(NodeNetwork network, String address) {
