@@ -15,7 +15,7 @@ import org.jdbi.v3.core.Handle;
 
 /** Publishes the outcomes and ages of volume backups and restores as metrics. Thread-safe. */
 public final class BackupGauges implements Runnable {
-    private static final Duration STALE_AFTER = Duration.ofHours(48);
+    private static final Duration STALE_AFTER = Duration.ofDays(2);
     private static final String FINISHED = """
             SELECT status, coalesce(reason_code, ''), count(*) FROM %s
             WHERE status IN ('succeeded', 'failed') GROUP BY 1, 2 ORDER BY 1, 2""";
