@@ -55,8 +55,9 @@ step_drain_and_leader_killed() {
   expect_return "$drained"
 }
 
+# The instances of a suspect node are shown as unknown, and are not replaced.
 expect_no_failover() {
-  ! happened '.kind == "process" or (.kind == "instance" and .state != "ready") or (.kind == "node" and .state == "offline")' ||
+  ! happened '.kind == "process" or (.kind == "instance" and .state != "ready" and .state != "unknown") or (.kind == "node" and .state == "offline")' ||
     { print_timeline; fail "$1 caused a failover"; }
   expect_no_violation
   say "   no failover after $1"
