@@ -20,7 +20,7 @@ export function ClusterSummary({ facts: { cluster, nodes, edges, lastBackup } }:
           {plural(total('cpu_millis') / 1000, 'CPU')}
         </Stat>
         <Stat label="Control plane" value={cluster.mode === 'raft' ? 'Raft' : 'Single server'}>
-          {plural(cluster.head_event_id, 'event')}
+          {`Latest event ${cluster.head_event_id.toLocaleString('en')}`}
         </Stat>
         {continuous && continuous.state !== 'off' ? (
           <Stat label="Continuous backup" value={capitalize(continuous.state)}>

@@ -62,7 +62,8 @@ function Details({ status }: { status: Schema<'ContinuousBackupStatus'> }) {
         />
         <KeyValues
           items={{
-            'Events stored': `${status.last_event_id.toLocaleString('en')} of ${status.head_event_id.toLocaleString('en')}`,
+            'Last stored event': status.last_event_id.toLocaleString('en'),
+            'Latest event': status.head_event_id.toLocaleString('en'),
             'Last full backup': <Time value={status.full_at} />,
             'Segments since': status.segments,
             'Image blobs queued': status.blobs_queued,

@@ -120,7 +120,7 @@ final class ClusterCommands {
                 session.print("vt.verify/v1", "item", result);
             } else if (result.flag("clean")) {
                 session.out()
-                        .println("clean: " + result.str("head_event_id") + " events, "
+                        .println("clean: last event " + result.str("head_event_id") + ", "
                                 + result.get("digests").members().size() + " views, chain " + result.str("chain_hash"));
             } else {
                 session.out().print(JsonWriter.document(result));

@@ -117,7 +117,7 @@ public final class ClusterDomain {
             Peers peers, Maintenance maintenance, Runnable gauges, Supplier<List<ClusterCondition>> conditions) {
         EventFeature events = new EventFeature(store, () -> config.get().limits());
         StoreGauges storeGauges =
-                new StoreGauges(metrics, store, events::openStreams, events::slowestLag, ServiceFeature.VERSION);
+                new StoreGauges(metrics, store, events::openStreams, events::slowestCursor, ServiceFeature.VERSION);
         metrics.beforeScrape(storeGauges);
         metrics.beforeScrape(gauges);
         return List.of(

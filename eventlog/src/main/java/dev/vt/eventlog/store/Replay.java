@@ -30,31 +30,32 @@ final class Replay {
         List<StoredEvent> after(Handle tx, long eventId, int limit);
     }
 
-    /**
-     * All events after {@code after} up to {@code last}, each through every projection in order.
-     *
-     * @return {@code last}, or a later event up to which there are none
-     */
-    long run(Handle tx, long after, long last) {
-        return run(tx, after, last, EventCopy::page);
+    /** Applies all events after {@code after} up to {@code last}, each through every projection in order. */
+    void run(Handle tx, long after, long last) {
+        run(tx, after, last, Long.MAX_VALUE, EventCopy::page);
     }
 
-    long run(Handle tx, long after, long last, Pages pages) {
+    /**
+     * Like {@link #run(Handle, long, long)}, but stops after the page that reaches {@code maxEvents}. The limit counts
+     * events and not ids, because each recovery leaves a gap in the ids.
+     *
+     * @return the id up to which all events are applied
+     */
+    long run(Handle tx, long after, long last, long maxEvents, Pages pages) {
         long done = after;
-        while (done < last) {
+        for (long applied = 0; done < last && applied < maxEvents; ) {
             List<StoredEvent> page = pages.after(tx, done, (int) Math.min(PAGE, last - done));
             if (page.isEmpty()) {
-                // Each recovery leaves a gap in the ids.
                 return last;
             }
             for (StoredEvent event : page) {
                 if (event.eventId() > last) {
-                    // After a gap, the next event may be far beyond the last one requested.
-                    return event.eventId() - 1;
+                    return last;
                 }
                 apply(tx, event);
                 done = event.eventId();
             }
+            applied += page.size();
         }
         return done;
     }

@@ -112,7 +112,7 @@ public final class SnapshotInstaller {
             }
             changes.everything();
             signal.raise(LogHead.read(handle).eventId());
-            log.info("snapshot installed position={} events={}", position, signal.head());
+            log.info("snapshot installed position={} last_event={}", position, signal.head());
             return position;
         }
     }

@@ -28,7 +28,7 @@ final class ViewBuilder {
     /** Shadow tables are filled without a lock until they are this close to the head. */
     private static final int CLOSE_ENOUGH = 2000;
 
-    private static final int TRANSACTION = 10_000;
+    private static final int EVENTS_PER_TRANSACTION = 10_000;
 
     private static final int SWAP_ATTEMPTS = 30;
     private static final String LOCK_NOT_AVAILABLE = "55P03";
@@ -89,7 +89,7 @@ final class ViewBuilder {
                     storeCheckpoint(tx, projection, "core", head.eventId());
                 }
                 tx.execute("DROP SCHEMA " + shadow + " CASCADE");
-                log.info("core views rebuilt events={}", head.eventId());
+                log.info("core views rebuilt last_event={}", head.eventId());
             });
         }
     }
@@ -117,7 +117,7 @@ final class ViewBuilder {
                 moveIn(tx, shadow, projection);
                 storeCheckpoint(tx, projection, "derived", head);
                 tx.execute("DROP SCHEMA " + shadow + " CASCADE");
-                log.info("view rebuilt projection={} events={}", projection.name(), head);
+                log.info("view rebuilt projection={} last_event={}", projection.name(), head);
             });
         }
     }
@@ -162,13 +162,12 @@ final class ViewBuilder {
             try (ReadAhead pages = new ReadAhead(database, head)) {
                 for (long to = from; to < head; ) {
                     long start = to;
-                    long end = Math.min(head, start + TRANSACTION);
                     to = ViewWrites.withPreciseErrors(
                             handle,
                             () -> handle.inTransaction(tx -> {
                                 // The swap's synchronous commit also flushes everything written before it.
                                 tx.execute("SET LOCAL synchronous_commit = off");
-                                return replay.run(tx, start, end, pages);
+                                return replay.run(tx, start, head, EVENTS_PER_TRANSACTION, pages);
                             }));
                 }
             }

@@ -20,8 +20,9 @@ public final class EventFeature implements Feature {
         return handlers.openStreams();
     }
 
-    public long slowestLag() {
-        return handlers.slowestLag();
+    /** Returns the cursor of the stream that is furthest behind, or {@link Long#MAX_VALUE} if none is open. */
+    public long slowestCursor() {
+        return handlers.slowestCursor();
     }
 
     @Override

@@ -94,12 +94,8 @@ final class EventHandlers {
         return tails.size();
     }
 
-    long slowestLag() {
-        long head = events.head();
-        return tails.stream()
-                .mapToLong(tail -> Math.max(0, head - tail.cursor()))
-                .max()
-                .orElse(0);
+    long slowestCursor() {
+        return tails.stream().mapToLong(EventTail::cursor).min().orElse(Long.MAX_VALUE);
     }
 
     /** Returns the cursor from {@code Last-Event-ID}, or else {@code after_event_id}, or else the head of the log. */
