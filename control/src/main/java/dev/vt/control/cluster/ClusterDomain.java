@@ -5,6 +5,7 @@ import dev.vt.control.cluster.blob.StoredImages;
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.ConfigFeature;
 import dev.vt.control.cluster.config.ConfigWatch;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.cluster.event.EventFeature;
 import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.membership.ClusterCondition;
@@ -99,7 +100,7 @@ public final class ClusterDomain {
 
     /** The API rate limits of the configuration. */
     public RateLimiter.Limits rateLimits() {
-        ClusterConfig.Limits limits = config.get().limits();
+        LimitsSection limits = config.get().limits();
         return new RateLimiter.Limits(
                 limits.readsPerMinute(), limits.writesPerMinute(), limits.signInsPerMinute(), limits.tokensPerMinute());
     }

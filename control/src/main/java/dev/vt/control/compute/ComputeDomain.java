@@ -5,7 +5,7 @@ import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.registry.NodePulls;
 import dev.vt.control.cluster.ClusterDomain;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.compute.exec.ExecFeature;
 import dev.vt.control.compute.exec.ExecRelays;
@@ -267,7 +267,7 @@ public final class ComputeDomain {
                 new LogGauges(cluster.metrics, fleet.nodes, fleet.heartbeats));
     }
 
-    private ClusterConfig.Limits limits() {
+    private LimitsSection limits() {
         return cluster.config.get().limits();
     }
 

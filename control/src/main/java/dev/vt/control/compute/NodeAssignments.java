@@ -2,8 +2,8 @@ package dev.vt.control.compute;
 
 import dev.vt.api.node.NodePlan;
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.ConfigWatch;
+import dev.vt.control.cluster.config.section.KernelSection;
 import dev.vt.control.compute.log.LogForwarding;
 import dev.vt.control.compute.placement.NodePlans;
 import dev.vt.control.framework.resource.StateReader;
@@ -38,6 +38,6 @@ record NodeAssignments(NodePlans plans, Envs envs, LogForwarding forwarding, Sta
     @Override
     public Optional<String> kernelBundle() {
         return Optional.of(state.read(ConfigWatch::asOf).kernel().bundle())
-                .filter(name -> !name.equals(ClusterConfig.Kernel.OWN));
+                .filter(name -> !name.equals(KernelSection.OWN));
     }
 }

@@ -1,8 +1,8 @@
 package dev.vt.control.fleet;
 
 import dev.vt.control.cluster.ClusterDomain;
-import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.ConfigEdits;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.cluster.continuousbackup.ContinuousBackupFeature;
 import dev.vt.control.fleet.carotation.AuthorityFeature;
 import dev.vt.control.fleet.carotation.AuthorityFollowers;
@@ -134,7 +134,7 @@ public final class FleetDomain {
                 new EdgeGauges(cluster.metrics, edges, presence));
     }
 
-    private ClusterConfig.Detection detection() {
+    private DetectionSection detection() {
         return cluster.config.get().detection();
     }
 }

@@ -1,8 +1,8 @@
 package dev.vt.control.network;
 
 import dev.vt.api.edge.EdgeTable;
-import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.ConfigWatch;
+import dev.vt.control.cluster.config.section.EdgeSection;
 import dev.vt.control.compute.placement.Backends;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.network.ipv4.Ipv4Addresses;
@@ -41,7 +41,7 @@ record EdgeTableSource(StateReader state) implements Sources.RouteBackends {
         return routes;
     }
 
-    private static EdgeTable.Settings settings(ClusterConfig.Edge edge) {
+    private static EdgeTable.Settings settings(EdgeSection edge) {
         return new EdgeTable.Settings(
                 millis(edge.sniffTimeout()),
                 Math.toIntExact(edge.maxSniff().bytes()),

@@ -3,7 +3,7 @@ package dev.vt.control.network;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.cluster.ClusterDomain;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.compute.ComputeDomain;
 import dev.vt.control.fleet.FleetDomain;
 import dev.vt.control.framework.resource.Feature;
@@ -119,7 +119,7 @@ public final class NetworkDomain {
                 .toList();
     }
 
-    private ClusterConfig.Network config() {
+    private NetworkSection config() {
         return cluster.config.get().network();
     }
 }

@@ -3,7 +3,7 @@ package dev.vt.control.server;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.continuousbackup.ContinuousBackupFeature;
 import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.membership.ClusterCondition;
@@ -132,7 +132,7 @@ final class Domains {
     }
 
     private ContinuousBackupFeature continuousBackup(ControlPlane.Options options) {
-        Supplier<ClusterConfig.Backup> config = () -> cluster.config.get().backup();
+        Supplier<BackupSection> config = () -> cluster.config.get().backup();
         BackupStores stores = new BackupStores(() -> config.get().stores(), apps.secretDelivery::bundle);
         ContinuousBackupFeature feature = new ContinuousBackupFeature(new ContinuousBackupFeature.Wiring(
                 cluster.context,

@@ -3,7 +3,7 @@ package dev.vt.control.server;
 import dev.vt.control.apps.registry.RegistryFeature;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.blob.ReplicatedBlobs;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.RaftSection;
 import dev.vt.control.cluster.membership.Departures;
 import dev.vt.control.cluster.membership.DivergedException;
 import dev.vt.control.cluster.membership.ServerAddresses;
@@ -136,7 +136,7 @@ final class ServerGroup implements ClusterDomain.Peers {
     /** Applies the {@code raft.*} keys, which Ratis reads only when it starts. */
     private RaftOptions configured(RaftOptions base, EngineContext context) {
         try (Handle views = context.connect()) {
-            ClusterConfig.Raft keys = cluster.config.readAtStart(views).raft();
+            RaftSection keys = cluster.config.readAtStart(views).raft();
             RaftOptions.Timing timing = new RaftOptions.Timing(
                     keys.electionTimeoutMin(),
                     keys.electionTimeoutMax(),

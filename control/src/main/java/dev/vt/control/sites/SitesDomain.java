@@ -3,7 +3,7 @@ package dev.vt.control.sites;
 import dev.vt.control.apps.AppsDomain;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.backup.ServerFiles;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.compute.ComputeDomain;
@@ -88,7 +88,7 @@ public final class SitesDomain {
             HostRunner runner,
             Path dataDir) {
         ServerContext context = cluster.context;
-        Supplier<ClusterConfig.Sites> config = () -> cluster.config.get().sites();
+        Supplier<SitesSection> config = () -> cluster.config.get().sites();
         this.cluster = cluster;
         this.runner = runner;
         this.vault = new SiteVault(context.state(), cluster.keys, context.random());

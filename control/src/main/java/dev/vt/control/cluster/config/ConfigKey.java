@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.vt.control.cluster.config.section.Key;
 import dev.vt.kernel.ByteSize;
 import dev.vt.kernel.Json;
 import java.lang.reflect.ParameterizedType;

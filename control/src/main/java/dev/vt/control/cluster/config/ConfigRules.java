@@ -2,6 +2,14 @@ package dev.vt.control.cluster.config;
 
 import dev.vt.api.node.LogDestination;
 import dev.vt.control.cluster.config.ConfigSchema.Violation;
+import dev.vt.control.cluster.config.section.DetectionSection;
+import dev.vt.control.cluster.config.section.EdgeSection;
+import dev.vt.control.cluster.config.section.HaSection;
+import dev.vt.control.cluster.config.section.NetworkSection;
+import dev.vt.control.cluster.config.section.RaftSection;
+import dev.vt.control.cluster.config.section.SchedulerSection;
+import dev.vt.control.cluster.config.section.SitesSection;
+import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.images.client.PrivateHosts;
 import dev.vt.kernel.lease.LeaseSettings;
 import dev.vt.overlay.address.Ipv6Prefix;
@@ -21,7 +29,7 @@ final class ConfigRules {
 
     static List<Violation> violations(ClusterConfig config) {
         List<Violation> out = new ArrayList<>();
-        ClusterConfig.Raft raft = config.raft();
+        RaftSection raft = config.raft();
         before(out, raft.heartbeat(), raft.electionTimeoutMin(), "raft.heartbeat_ms", "raft.election_timeout_min_ms");
         before(
                 out,
@@ -29,7 +37,7 @@ final class ConfigRules {
                 raft.electionTimeoutMax(),
                 "raft.election_timeout_min_ms",
                 "raft.election_timeout_max_ms");
-        ClusterConfig.Detection detection = config.detection();
+        DetectionSection detection = config.detection();
         before(
                 out,
                 detection.heartbeatEvery(),
@@ -48,7 +56,7 @@ final class ConfigRules {
                 detection.flapStableMax(),
                 "detection.flap_window_seconds",
                 "detection.flap_stable_max_seconds");
-        ClusterConfig.Ha ha = config.ha();
+        HaSection ha = config.ha();
         before(
                 out,
                 ha.guardAckWindow(),
@@ -61,14 +69,14 @@ final class ConfigRules {
                 ha.selfFenceAfter(),
                 "ha.guard_kill_after_seconds",
                 "ha.self_fence_after_seconds");
-        ClusterConfig.Scheduler scheduler = config.scheduler();
+        SchedulerSection scheduler = config.scheduler();
         notAfter(
                 out,
                 scheduler.firstBackoff(),
                 scheduler.maxBackoff(),
                 "scheduler.first_backoff_seconds",
                 "scheduler.max_backoff_seconds");
-        ClusterConfig.Network network = config.network();
+        NetworkSection network = config.network();
         before(
                 out,
                 network.echoMissesDegraded(),
@@ -89,7 +97,7 @@ final class ConfigRules {
                 .filter(each -> !PrivateHosts.isValid(each))
                 .forEach(each -> out.add(new Violation(
                         "invalid", "registry.private_hosts", each + " is not a host, host:port or CIDR range", null)));
-        ClusterConfig.Edge edge = config.edge();
+        EdgeSection edge = config.edge();
         notAfter(out, edge.connectTimeout(), edge.connectWithin(), "edge.connect_timeout_ms", "edge.connect_within_ms");
         notAfter(out, edge.ejectFor(), edge.ejectMax(), "edge.eject_for_seconds", "edge.eject_max_seconds");
         notAfter(
@@ -99,7 +107,7 @@ final class ConfigRules {
                 "edge.max_connections_per_route",
                 "edge.max_connections");
         out.addAll(HttpsRules.violations(config));
-        ClusterConfig.Storage storage = config.storage();
+        StorageSection storage = config.storage();
         before(
                 out,
                 storage.poolLowPercent(),
@@ -118,7 +126,7 @@ final class ConfigRules {
                         null));
             }
         }
-        ClusterConfig.Sites sites = config.sites();
+        SitesSection sites = config.sites();
         notAfter(out, sites.jobSilence(), sites.jobTimeout(), "sites.job_silence_minutes", "sites.job_timeout_minutes");
         return out;
     }
@@ -160,7 +168,7 @@ final class ConfigRules {
     /** @param raft whether the log is in Raft mode */
     static List<Advice> advice(ClusterConfig config, boolean raft) {
         List<Advice> out = new ArrayList<>();
-        ClusterConfig.Ha ha = config.ha();
+        HaSection ha = config.ha();
         long earliestFence = ha.guardKillAfter()
                 .plus(ha.guardAckWindow())
                 .plusMillis(LeaseSettings.KILL_MARGIN_MS)

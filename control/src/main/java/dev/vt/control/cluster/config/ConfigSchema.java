@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the configuration keys from the components of {@link ClusterConfig}, and converts documents to records. Pure.
+ * Derives the configuration keys from the sections of {@link ClusterConfig}, and converts documents to records. Pure.
  */
 final class ConfigSchema {
     /**

@@ -1,6 +1,7 @@
 package dev.vt.control.cluster.config;
 
 import dev.vt.control.cluster.config.ConfigSchema.Violation;
+import dev.vt.control.cluster.config.section.AcmeSection;
 import dev.vt.kernel.Hostname;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,7 @@ final class HttpsRules {
                 "edge.app_domain",
                 "must be a domain in lower case, such as apps.example.com, without a wildcard or a trailing dot");
         check(out, config.edge().httpPort() != 443, "edge.http_port", "must not be 443, which is for TLS");
-        ClusterConfig.Acme acme = config.acme();
+        AcmeSection acme = config.acme();
         check(
                 out,
                 acme.directory().matches("https://" + HOST + "(/[A-Za-z0-9._~/-]*)?"),

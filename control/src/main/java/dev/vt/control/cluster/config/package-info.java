@@ -6,7 +6,8 @@
  *                   all violations    whole document    by revision      one per server    typed, immutable
  * </pre>
  *
- * <p>{@link dev.vt.control.cluster.config.ClusterConfig} is the only list of keys. Its components are the keys and
+ * <p>{@link dev.vt.control.cluster.config.ClusterConfig} is the only list of keys. The components of its
+ * sections are the keys and
  * their annotations give the defaults and ranges, so the schema, the document and the record cannot disagree. A request
  * may omit keys, but the stored document has all of them, so a revision means the same to every version of vt. Code
  * that uses a key reads it from the supplier each time and never caches it. {@code ClusterConfigKeysTest} checks which

@@ -2,7 +2,7 @@ package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.api.node.BackupStore;
 import dev.vt.control.cluster.blob.StoredImages;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.cluster.metric.ServerMetrics;
@@ -36,7 +36,7 @@ public final class ContinuousBackupFeature implements Feature {
      */
     public record Wiring(
             ServerContext context,
-            Supplier<ClusterConfig.Backup> config,
+            Supplier<BackupSection> config,
             Supplier<Optional<String>> storeName,
             Function<String, Optional<BackupStore>> openStore,
             PostgresAddress database,

@@ -1,7 +1,7 @@
 package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.api.node.BackupStore;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.BackupSection;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
@@ -107,7 +107,7 @@ final class ShippingReconciler implements Reconciler {
     }
 
     private Session ship(Destination destination, Instant now) throws IOException {
-        ClusterConfig.Backup config = wiring.config().get();
+        BackupSection config = wiring.config().get();
         Session current = session;
         if (current == null || !current.destination().equals(destination) || isFullDue(current.chain(), config, now)) {
             current = start(destination, now);
@@ -131,11 +131,11 @@ final class ShippingReconciler implements Reconciler {
         return current;
     }
 
-    private static boolean isFullDue(ChainWriter chain, ClusterConfig.Backup config, Instant now) {
+    private static boolean isFullDue(ChainWriter chain, BackupSection config, Instant now) {
         return now.isAfter(chain.id().startedAt().plus(config.fullEvery()));
     }
 
-    private boolean isSegmentDue(ChainWriter chain, ClusterConfig.Backup config, Instant now) {
+    private boolean isSegmentDue(ChainWriter chain, BackupSection config, Instant now) {
         // The second test handles a clock that was set back, and a shorter interval.
         boolean waited = !now.isBefore(nextSegmentAt) || nextSegmentAt.isAfter(now.plus(config.segmentEvery()));
         return state.read(handle -> chain.isBehind(LogHead.read(handle))

@@ -1,6 +1,6 @@
 package dev.vt.control.cluster.event;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.eventlog.EventReader;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 public final class EventFeature implements Feature {
     private final EventHandlers handlers;
 
-    public EventFeature(EventReader events, Supplier<ClusterConfig.Limits> limits) {
+    public EventFeature(EventReader events, Supplier<LimitsSection> limits) {
         this.handlers = new EventHandlers(events, limits);
     }
 

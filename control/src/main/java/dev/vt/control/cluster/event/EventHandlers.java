@@ -2,7 +2,7 @@ package dev.vt.control.cluster.event;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
@@ -35,11 +35,11 @@ final class EventHandlers {
     private static final Duration AHEAD_WAIT = Duration.ofSeconds(10);
 
     private final EventReader events;
-    private final Supplier<ClusterConfig.Limits> limits;
+    private final Supplier<LimitsSection> limits;
     private final StreamSlots slots;
     private final Set<EventTail> tails = ConcurrentHashMap.newKeySet();
 
-    EventHandlers(EventReader events, Supplier<ClusterConfig.Limits> limits) {
+    EventHandlers(EventReader events, Supplier<LimitsSection> limits) {
         this.events = events;
         this.limits = limits;
         this.slots = new StreamSlots("event streams", () -> limits.get().eventStreamsPerOrg());

@@ -2,7 +2,7 @@ package dev.vt.control.cluster.health;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -34,7 +34,7 @@ public final class ServiceFeature implements Feature {
     private final Supplier<ObjectNode> openApi;
     private final Supplier<Optional<String>> failure;
     private final Supplier<Map<String, String>> readiness;
-    private final Supplier<ClusterConfig.Limits> configured;
+    private final Supplier<LimitsSection> configured;
     private final Supplier<Set<String>> drivers;
     private final Supplier<Set<String>> architectures;
 
@@ -50,7 +50,7 @@ public final class ServiceFeature implements Feature {
             Supplier<ObjectNode> openApi,
             Supplier<Optional<String>> failure,
             Supplier<Map<String, String>> readiness,
-            Supplier<ClusterConfig.Limits> configured,
+            Supplier<LimitsSection> configured,
             Supplier<Set<String>> drivers,
             Supplier<Set<String>> architectures) {
         this.architectures = architectures;
@@ -114,7 +114,7 @@ public final class ServiceFeature implements Feature {
         ArrayNode offered = out.putArray("drivers");
         drivers.get().stream().sorted().forEach(offered::add);
         architectures.get().stream().sorted().forEach(out.putArray("architectures")::add);
-        ClusterConfig.Limits limits = configured.get();
+        LimitsSection limits = configured.get();
         out.putObject("limits")
                 .put("body_bytes", limits.body().bytes())
                 .put("page_items", limits.pageItems())

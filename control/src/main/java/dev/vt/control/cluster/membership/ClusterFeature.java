@@ -1,6 +1,6 @@
 package dev.vt.control.cluster.membership;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.RaftSection;
 import dev.vt.control.cluster.metadata.ClusterProjection;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.http.Endpoint;
@@ -42,7 +42,7 @@ public final class ClusterFeature implements Feature {
             Maintenance maintenance,
             ReadAudits reads,
             @Nullable Supplier<RaftMembership> group,
-            Supplier<ClusterConfig.Raft> config,
+            Supplier<RaftSection> config,
             String self,
             Clock clock,
             Predicate<String> diverged,

@@ -2,7 +2,7 @@ package dev.vt.control.cluster.membership;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.RaftSection;
 import dev.vt.control.cluster.membership.ServerDecider.Command;
 import dev.vt.control.cluster.membership.Servers.Server;
 import dev.vt.control.cluster.metadata.Cluster;
@@ -58,7 +58,7 @@ final class ClusterHandlers {
     private final Maintenance maintenance;
     private final ReadAudits reads;
     private final @Nullable Supplier<RaftMembership> group;
-    private final Supplier<ClusterConfig.Raft> config;
+    private final Supplier<RaftSection> config;
     private final String self;
     private final Supplier<List<ClusterCondition>> otherConditions;
 
@@ -70,7 +70,7 @@ final class ClusterHandlers {
             Maintenance maintenance,
             ReadAudits reads,
             @Nullable Supplier<RaftMembership> group,
-            Supplier<ClusterConfig.Raft> config,
+            Supplier<RaftSection> config,
             String self,
             Supplier<List<ClusterCondition>> otherConditions) {
         this.otherConditions = otherConditions;

@@ -1,7 +1,7 @@
 package dev.vt.control.cluster.membership;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.RaftSection;
 import dev.vt.control.cluster.membership.MembershipPlan.Step;
 import dev.vt.control.cluster.membership.Servers.Server;
 import dev.vt.control.framework.resource.ReconcileReport;
@@ -43,7 +43,7 @@ final class MembershipController implements Reconciler {
     private final Servers servers;
     private final SystemMutations system;
     private final String self;
-    private final Supplier<ClusterConfig.Raft> config;
+    private final Supplier<RaftSection> config;
     private final Clock clock;
     private final DoubleSupplier random;
     private final Predicate<String> diverged;
@@ -60,7 +60,7 @@ final class MembershipController implements Reconciler {
             Servers servers,
             SystemMutations system,
             String self,
-            Supplier<ClusterConfig.Raft> config,
+            Supplier<RaftSection> config,
             Clock clock,
             DoubleSupplier random,
             Predicate<String> diverged) {

@@ -1,6 +1,6 @@
 package dev.vt.control.cluster.membership;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.RaftSection;
 import dev.vt.control.cluster.membership.Servers.Server;
 import dev.vt.eventlog.raft.Membership;
 import java.time.Duration;
@@ -26,7 +26,7 @@ record MembershipPlan(
         Map<String, Duration> silence,
         Map<String, Duration> up,
         String self,
-        ClusterConfig.Raft config) {
+        RaftSection config) {
     /** One change to the group. */
     sealed interface Step {
         record Add(String id, String address) implements Step {}

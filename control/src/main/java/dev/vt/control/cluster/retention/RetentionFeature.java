@@ -1,6 +1,6 @@
 package dev.vt.control.cluster.retention;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.RetentionSection;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.History;
@@ -17,10 +17,7 @@ public final class RetentionFeature implements Feature {
     private final RetentionReconciler reconciler;
 
     public RetentionFeature(
-            ServerContext context,
-            Clusters clusters,
-            Supplier<ClusterConfig.Retention> config,
-            List<History> histories) {
+            ServerContext context, Clusters clusters, Supplier<RetentionSection> config, List<History> histories) {
         this.projection = new RetentionProjection(histories);
         this.reconciler = new RetentionReconciler(context, clusters, config, histories);
     }

@@ -1,6 +1,6 @@
 package dev.vt.control.cluster.retention;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.RetentionSection;
 import dev.vt.control.cluster.membership.FeatureLevels;
 import dev.vt.control.cluster.metadata.Cluster;
 import dev.vt.control.cluster.metadata.Clusters;
@@ -29,14 +29,11 @@ final class RetentionReconciler implements Reconciler {
 
     private final ServerContext context;
     private final Clusters clusters;
-    private final Supplier<ClusterConfig.Retention> config;
+    private final Supplier<RetentionSection> config;
     private final List<History> histories;
 
     RetentionReconciler(
-            ServerContext context,
-            Clusters clusters,
-            Supplier<ClusterConfig.Retention> config,
-            List<History> histories) {
+            ServerContext context, Clusters clusters, Supplier<RetentionSection> config, List<History> histories) {
         this.context = context;
         this.clusters = clusters;
         this.config = config;
@@ -65,7 +62,7 @@ final class RetentionReconciler implements Reconciler {
             return ReconcileReport.NOTHING;
         }
         AggregateKey key = new AggregateKey("retention", cluster.id());
-        ClusterConfig.Retention retention = config.get();
+        RetentionSection retention = config.get();
         List<SystemMutations.Outcome> outcomes = new ArrayList<>();
         int examined = 0;
         for (History history : histories) {
@@ -79,7 +76,7 @@ final class RetentionReconciler implements Reconciler {
         return ReconcileReport.of(examined, outcomes);
     }
 
-    private static Duration retained(History.Kind kind, ClusterConfig.Retention retention) {
+    private static Duration retained(History.Kind kind, RetentionSection retention) {
         return kind == History.Kind.TOKENS || kind == History.Kind.ENROLLMENT_TOKENS
                 ? retention.credentials()
                 : retention.history();

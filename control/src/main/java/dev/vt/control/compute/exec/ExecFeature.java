@@ -1,6 +1,6 @@
 package dev.vt.control.compute.exec;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.http.ClusterRole;
 import dev.vt.control.framework.http.Endpoint;
@@ -51,7 +51,7 @@ public final class ExecFeature implements Feature {
             NodeLinks links,
             ExecRelays relays,
             BiPredicate<String, String> envProtected,
-            Supplier<ClusterConfig.Limits> limits,
+            Supplier<LimitsSection> limits,
             TokenAuthenticator callers,
             EnvSecrets secrets,
             ExecServers servers,

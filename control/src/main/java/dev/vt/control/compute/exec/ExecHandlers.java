@@ -2,7 +2,7 @@ package dev.vt.control.compute.exec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Protection;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
 import dev.vt.control.crypto.masterkey.SealBrokenException;
 import dev.vt.control.framework.http.Access;
@@ -100,7 +100,7 @@ final class ExecHandlers {
     private final ExecRelays relays;
     private final BiPredicate<String, String> envProtected;
     private final EnvSecrets secrets;
-    private final Supplier<ClusterConfig.Limits> limits;
+    private final Supplier<LimitsSection> limits;
     private final SecureRandom random;
     private final Clock clock;
 
@@ -114,7 +114,7 @@ final class ExecHandlers {
             ExecRelays relays,
             BiPredicate<String, String> envProtected,
             EnvSecrets secrets,
-            Supplier<ClusterConfig.Limits> limits,
+            Supplier<LimitsSection> limits,
             SecureRandom random,
             Clock clock) {
         this.mutations = mutations;
@@ -356,7 +356,7 @@ final class ExecHandlers {
                 MAY_RUN.contains(instance.status()),
                 instance.status());
         refuseUnlessReachable(target);
-        ClusterConfig.Limits max = limits.get();
+        LimitsSection max = limits.get();
         if (sessions.open("instance_id", instance.instanceId(), forward) >= max.execPerInstance()
                 || sessions.open("env_id", instance.envId(), forward) >= max.execPerEnv()) {
             throw tooMany();

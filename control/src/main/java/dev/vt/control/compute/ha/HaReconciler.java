@@ -1,6 +1,6 @@
 package dev.vt.control.compute.ha;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.HaSection;
 import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.compute.ha.FailoverDecider.Facts;
@@ -57,7 +57,7 @@ public final class HaReconciler implements Feature, Reconciler {
     private final VmRestores restores;
     private final HaStatuses statuses;
     private final FenceHook hook;
-    private final Supplier<ClusterConfig.Ha> config;
+    private final Supplier<HaSection> config;
     private final ServerMetrics metrics;
     private volatile boolean idle;
 
@@ -68,7 +68,7 @@ public final class HaReconciler implements Feature, Reconciler {
             VmRestores restores,
             HaStatuses statuses,
             FenceHook hook,
-            Supplier<ClusterConfig.Ha> config,
+            Supplier<HaSection> config,
             ServerMetrics metrics) {
         this.context = context;
         this.renewals = renewals;
@@ -159,7 +159,7 @@ public final class HaReconciler implements Feature, Reconciler {
     }
 
     private LeaseSettings settings() {
-        ClusterConfig.Ha ha = config.get();
+        HaSection ha = config.get();
         return new LeaseSettings(
                 ha.guardKillAfter().toMillis(),
                 Math.max(MIN_ACK_WINDOW_MS, ha.guardAckWindow().toMillis()),

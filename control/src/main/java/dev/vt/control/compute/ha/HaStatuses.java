@@ -1,6 +1,6 @@
 package dev.vt.control.compute.ha;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.HaSection;
 import dev.vt.control.compute.ha.FailoverDecider.Facts;
 import dev.vt.control.compute.ha.FailoverDecider.Phase;
 import dev.vt.control.compute.ha.FailoverDecider.Verdict;
@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads the facts of a failover. Users see the same verdict that the leader acts on. Thread-safe. */
 public final class HaStatuses implements VmHaLookup {
     private final VmBackupLookup backups;
-    private final Supplier<ClusterConfig.Ha> config;
+    private final Supplier<HaSection> config;
     private final FenceHook hook;
     private final Clock clock;
 
-    public HaStatuses(VmBackupLookup backups, Supplier<ClusterConfig.Ha> config, FenceHook hook, Clock clock) {
+    public HaStatuses(VmBackupLookup backups, Supplier<HaSection> config, FenceHook hook, Clock clock) {
         this.backups = backups;
         this.config = config;
         this.hook = hook;

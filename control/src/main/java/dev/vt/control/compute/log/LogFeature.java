@@ -1,6 +1,6 @@
 package dev.vt.control.compute.log;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
@@ -28,7 +28,7 @@ public final class LogFeature implements Feature {
             BiPredicate<String, String> envExists,
             Function<String, Optional<String>> vmNodes,
             BiConsumer<Call, String> readAudit,
-            Supplier<ClusterConfig.Limits> limits,
+            Supplier<LimitsSection> limits,
             Clock clock) {
         this.handlers = new LogHandlers(instances, queries, envExists, vmNodes, readAudit, limits, clock);
     }

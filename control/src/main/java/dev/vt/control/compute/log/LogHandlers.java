@@ -1,7 +1,7 @@
 package dev.vt.control.compute.log;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -70,7 +70,7 @@ final class LogHandlers {
             BiPredicate<String, String> envExists,
             Function<String, Optional<String>> vmNodes,
             BiConsumer<Call, String> readAudit,
-            Supplier<ClusterConfig.Limits> limits,
+            Supplier<LimitsSection> limits,
             Clock clock) {
         this.instances = instances;
         this.queries = queries;

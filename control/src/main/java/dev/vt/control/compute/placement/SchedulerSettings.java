@@ -1,6 +1,7 @@
 package dev.vt.control.compute.placement;
 
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SchedulerSection;
 import dev.vt.scheduler.view.Resources;
 import dev.vt.scheduler.view.SchedulerConfig;
 import dev.vt.scheduler.view.Strategy;
@@ -23,7 +24,7 @@ final class SchedulerSettings implements Supplier<SchedulerConfig> {
     }
 
     static SchedulerConfig of(ClusterConfig config) {
-        ClusterConfig.Scheduler rules = config.scheduler();
+        SchedulerSection rules = config.scheduler();
         return new SchedulerConfig(
                 rules.reservedMemory().bytes(),
                 rules.reservedMemoryPercent(),
@@ -56,7 +57,7 @@ final class SchedulerSettings implements Supplier<SchedulerConfig> {
 
     /** Returns how long a node must be unchanged before instances are moved to it; empty if they are not moved. */
     Optional<Duration> respreadAfter() {
-        ClusterConfig.Scheduler rules = config.get().scheduler();
+        SchedulerSection rules = config.get().scheduler();
         return rules.respread() ? Optional.of(rules.respreadAfter()) : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package dev.vt.control.compute.relocation;
 
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SchedulerSection;
 import dev.vt.control.compute.vm.MovableVm;
 import dev.vt.control.compute.vm.VmMoves;
 import dev.vt.control.fleet.node.NodeState;
@@ -52,7 +53,7 @@ final class Rebalancing implements Reconciler {
     }
 
     private RebalancePlan plan(VmMoves.Survey survey) {
-        ClusterConfig.Scheduler settings = config.get().scheduler();
+        SchedulerSection settings = config.get().scheduler();
         int migrating =
                 (int) survey.vms().stream().filter(vm -> vm.movingTo() != null).count();
         String paused = state.read(Nodes::all).stream()
@@ -70,7 +71,7 @@ final class Rebalancing implements Reconciler {
                 planned.stream().map(RebalancePlan.Move::of).toList());
     }
 
-    private List<Rebalancer.Move> planMoves(VmMoves.Survey survey, ClusterConfig.Scheduler settings) {
+    private List<Rebalancer.Move> planMoves(VmMoves.Survey survey, SchedulerSection settings) {
         Instant rested = clock.instant().minus(settings.rebalanceRest());
         VmPlanner planner = survey.view().planner();
         List<Rebalancer.Running> running = new ArrayList<>();
@@ -128,7 +129,7 @@ final class Rebalancing implements Reconciler {
 
     @Override
     public ReconcileReport reconcile() {
-        ClusterConfig.Scheduler settings = config.get().scheduler();
+        SchedulerSection settings = config.get().scheduler();
         if (!settings.rebalance() || clock.instant().isBefore(lastPass.plus(settings.rebalanceEvery()))) {
             return ReconcileReport.NOTHING;
         }

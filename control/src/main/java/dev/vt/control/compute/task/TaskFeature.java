@@ -2,7 +2,7 @@ package dev.vt.control.compute.task;
 
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.compute.exec.EnvSecrets;
 import dev.vt.control.compute.log.LogQueries;
 import dev.vt.control.compute.placement.PlacementFeature;
@@ -35,7 +35,7 @@ public final class TaskFeature implements Feature {
             PlacementFeature placement,
             LogQueries logs,
             EnvSecrets secrets,
-            Supplier<ClusterConfig.Limits> limits,
+            Supplier<LimitsSection> limits,
             Clock clock) {}
 
     private final TaskHandlers handlers;

@@ -2,7 +2,7 @@ package dev.vt.control.compute.task;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.LimitsSection;
 import dev.vt.control.compute.log.InstanceLog;
 import dev.vt.control.compute.log.LogQueries;
 import dev.vt.control.framework.http.Call;
@@ -39,7 +39,7 @@ final class TaskOutput {
     private final StreamSlots slots;
     private final Clock clock;
 
-    TaskOutput(Tasks tasks, LogQueries logs, ReadAudits audits, Supplier<ClusterConfig.Limits> limits, Clock clock) {
+    TaskOutput(Tasks tasks, LogQueries logs, ReadAudits audits, Supplier<LimitsSection> limits, Clock clock) {
         this.tasks = tasks;
         this.logs = logs;
         this.audits = audits;

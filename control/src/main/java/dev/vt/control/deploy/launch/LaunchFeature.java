@@ -7,7 +7,7 @@ import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.release.ImageLookup;
 import dev.vt.control.apps.release.ReleaseImage;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.EdgeSection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
@@ -31,9 +31,9 @@ public final class LaunchFeature implements Feature {
     private final Apps apps;
     private final Envs envs;
     private final ImageLookup images;
-    private final Supplier<ClusterConfig.Edge> config;
+    private final Supplier<EdgeSection> config;
 
-    public LaunchFeature(Apps apps, Envs envs, ImageLookup images, Supplier<ClusterConfig.Edge> config) {
+    public LaunchFeature(Apps apps, Envs envs, ImageLookup images, Supplier<EdgeSection> config) {
         this.apps = apps;
         this.envs = envs;
         this.images = images;

@@ -1,6 +1,6 @@
 package dev.vt.control.fleet.carotation;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.CertificatesSection;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
 import dev.vt.control.framework.http.Endpoint;
@@ -25,7 +25,7 @@ public final class AuthorityFeature implements Feature {
             Clusters clusters,
             AuthorityFollowers followers,
             KeyWrapper keys,
-            Supplier<ClusterConfig.Certificates> config,
+            Supplier<CertificatesSection> config,
             Clock clock) {
         this.handlers = new AuthorityHandlers(
                 mutations,

@@ -3,7 +3,7 @@ package dev.vt.control.fleet.gossip;
 import com.google.protobuf.ByteString;
 import dev.vt.api.proto.MemberAddress;
 import dev.vt.api.proto.Membership;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.gossip.Addresses;
 import java.net.InetAddress;
 import java.util.function.Supplier;
@@ -15,9 +15,9 @@ final class MembershipNotices {
     private final String serverId;
     private final Rosters rosters;
     private final ServerGossip gossip;
-    private final Supplier<ClusterConfig.Detection> config;
+    private final Supplier<DetectionSection> config;
 
-    MembershipNotices(String serverId, Rosters rosters, ServerGossip gossip, Supplier<ClusterConfig.Detection> config) {
+    MembershipNotices(String serverId, Rosters rosters, ServerGossip gossip, Supplier<DetectionSection> config) {
         this.serverId = serverId;
         this.rosters = rosters;
         this.gossip = gossip;

@@ -1,6 +1,6 @@
 package dev.vt.control.fleet.liveness;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.gossip.MemberState;
 import dev.vt.gossip.ProbeResult;
 import java.time.Clock;
@@ -39,10 +39,10 @@ public final class Liveness {
     }
 
     private final ObserverClock clock;
-    private final Supplier<ClusterConfig.Detection> config;
+    private final Supplier<DetectionSection> config;
     private final Map<String, Track> tracks = new HashMap<>();
 
-    public Liveness(Clock clock, Supplier<ClusterConfig.Detection> config) {
+    public Liveness(Clock clock, Supplier<DetectionSection> config) {
         this.clock = new ObserverClock(clock);
         this.config = config;
     }

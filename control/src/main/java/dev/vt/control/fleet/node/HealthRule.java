@@ -1,6 +1,7 @@
 package dev.vt.control.fleet.node;
 
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.fleet.liveness.Signals;
 import dev.vt.control.fleet.node.NodeState.Health;
 import dev.vt.gossip.MemberState;
@@ -33,9 +34,9 @@ final class HealthRule {
     /** @param verdicts by node id */
     record Assessment(boolean massSuspicion, Map<String, Verdict> verdicts) {}
 
-    private final ClusterConfig.Detection config;
+    private final DetectionSection config;
 
-    HealthRule(ClusterConfig.Detection config) {
+    HealthRule(DetectionSection config) {
         this.config = config;
     }
 

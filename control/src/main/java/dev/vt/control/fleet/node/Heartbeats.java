@@ -1,7 +1,7 @@
 package dev.vt.control.fleet.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.fleet.liveness.Liveness;
 import dev.vt.kernel.Json;
 import java.time.Clock;
@@ -28,11 +28,11 @@ public final class Heartbeats {
     public record Last(Instant at, int count, Duration clockOffset, long cursorEventId, JsonNode observed) {}
 
     private final Clock clock;
-    private final Supplier<ClusterConfig.Detection> config;
+    private final Supplier<DetectionSection> config;
     private final Liveness liveness;
     private final Map<String, Last> last = new ConcurrentHashMap<>();
 
-    public Heartbeats(Clock clock, Supplier<ClusterConfig.Detection> config) {
+    public Heartbeats(Clock clock, Supplier<DetectionSection> config) {
         this.clock = clock;
         this.config = config;
         this.liveness = new Liveness(clock, config);

@@ -1,9 +1,9 @@
 package dev.vt.control.fleet.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.ConfigEdits;
 import dev.vt.control.cluster.config.ConfigEdits.Edit;
+import dev.vt.control.cluster.config.section.KernelSection;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
@@ -65,7 +65,7 @@ public final class KernelRollback implements Feature, Reconciler {
     }
 
     /** Pure. Leaves the fallback unchanged, so that the setting cannot oscillate. */
-    static Optional<Edit> plan(ClusterConfig.Kernel kernel, List<JsonNode> reported) {
+    static Optional<Edit> plan(KernelSection kernel, List<JsonNode> reported) {
         List<JsonNode> ofDefault = reported.stream()
                 .filter(node -> node.path("wanted").asText().equals(kernel.bundle()))
                 .toList();

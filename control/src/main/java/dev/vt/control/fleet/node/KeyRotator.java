@@ -1,6 +1,6 @@
 package dev.vt.control.fleet.node;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.SystemMutations;
@@ -23,10 +23,10 @@ final class KeyRotator implements Reconciler {
 
     private final Nodes nodes;
     private final Heartbeats heartbeats;
-    private final Supplier<ClusterConfig.Network> config;
+    private final Supplier<NetworkSection> config;
     private final Clock clock;
 
-    KeyRotator(Nodes nodes, Heartbeats heartbeats, Supplier<ClusterConfig.Network> config, Clock clock) {
+    KeyRotator(Nodes nodes, Heartbeats heartbeats, Supplier<NetworkSection> config, Clock clock) {
         this.nodes = nodes;
         this.heartbeats = heartbeats;
         this.config = config;

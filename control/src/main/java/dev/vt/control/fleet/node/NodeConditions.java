@@ -1,6 +1,6 @@
 package dev.vt.control.fleet.node;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,11 +23,11 @@ public final class NodeConditions {
 
     private final Clock clock;
     private final Heartbeats heartbeats;
-    private final Supplier<ClusterConfig.Detection> config;
+    private final Supplier<DetectionSection> config;
     private final Map<String, Flaps> flaps = new HashMap<>();
     private volatile boolean massSuspicion;
 
-    public NodeConditions(Clock clock, Heartbeats heartbeats, Supplier<ClusterConfig.Detection> config) {
+    public NodeConditions(Clock clock, Heartbeats heartbeats, Supplier<DetectionSection> config) {
         this.clock = clock;
         this.heartbeats = heartbeats;
         this.config = config;
@@ -64,7 +64,7 @@ public final class NodeConditions {
 
     synchronized void changed(String nodeId) {
         Instant now = clock.instant();
-        ClusterConfig.Detection rules = config.get();
+        DetectionSection rules = config.get();
         Duration window = rules.flapWindow();
         Duration maxPenalty = rules.flapStableMax();
         Flaps known = flaps.computeIfAbsent(nodeId, id -> new Flaps());

@@ -1,6 +1,7 @@
 package dev.vt.control.fleet.node;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -32,8 +33,8 @@ public final class NodeFeature implements Feature {
             Predicate<String> connected,
             Predicate<String> elsewhere,
             List<NodeWorkloads> workloads,
-            Supplier<ClusterConfig.Detection> config,
-            Supplier<ClusterConfig.Network> network,
+            Supplier<DetectionSection> config,
+            Supplier<NetworkSection> network,
             Clock clock) {
         this.handlers = new NodeHandlers(mutations, state, nodes, heartbeats, conditions, connected, workloads);
         this.monitor = new NodeMonitor(nodes, heartbeats, conditions, connected, elsewhere, config, clock);

@@ -1,7 +1,7 @@
 package dev.vt.control.fleet.node;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.fleet.node.NodeState.Admission;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
@@ -36,7 +36,7 @@ final class NodeMonitor implements Reconciler {
     private final NodeConditions conditions;
     private final Predicate<String> connected;
     private final Predicate<String> elsewhere;
-    private final Supplier<ClusterConfig.Detection> config;
+    private final Supplier<DetectionSection> config;
     private final Clock clock;
 
     /**
@@ -49,7 +49,7 @@ final class NodeMonitor implements Reconciler {
             NodeConditions conditions,
             Predicate<String> connected,
             Predicate<String> elsewhere,
-            Supplier<ClusterConfig.Detection> config,
+            Supplier<DetectionSection> config,
             Clock clock) {
         this.clock = clock;
         this.elsewhere = elsewhere;

@@ -1,6 +1,6 @@
 package dev.vt.control.fleet.node;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.fleet.liveness.AgentReport;
 import dev.vt.control.fleet.liveness.Signals;
 import dev.vt.gossip.MemberState;
@@ -47,7 +47,7 @@ public record NodeSignals(Heartbeat heartbeat, MemberState gossip, ProbeResult p
     }
 
     /** @param last the node's latest heartbeat */
-    static NodeSignals of(Signals signals, Optional<Heartbeats.Last> last, ClusterConfig.Detection config) {
+    static NodeSignals of(Signals signals, Optional<Heartbeats.Last> last, DetectionSection config) {
         boolean heard = last.isPresent() && signals.silence().compareTo(new HealthRule(config).interruption()) < 0;
         if (signals.report().restarting() || !heard) {
             boolean restarting =

@@ -1,6 +1,6 @@
 package dev.vt.control.network.certificate;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.AcmeSection;
 import dev.vt.control.crypto.ca.CertificateAuthority.Identity;
 import dev.vt.control.network.certificate.CertificateEvent.ChallengePublished;
 import dev.vt.control.network.certificate.CertificateEvent.Reason;
@@ -56,12 +56,12 @@ final class AcmeClient implements AutoCloseable {
         void publish(ChallengePublished challenge) throws IssuanceException, InterruptedException;
     }
 
-    private final ClusterConfig.Acme config;
+    private final AcmeSection config;
     private final KeyPair accountKey;
     private final HttpClient http;
     private @Nullable Login login;
 
-    AcmeClient(ClusterConfig.Acme config, KeyPair accountKey) {
+    AcmeClient(AcmeSection config, KeyPair accountKey) {
         this.config = config;
         this.accountKey = accountKey;
         this.http = HttpClient.newBuilder()

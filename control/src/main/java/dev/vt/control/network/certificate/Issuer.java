@@ -1,6 +1,6 @@
 package dev.vt.control.network.certificate;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.AcmeSection;
 import dev.vt.kernel.Digests;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -11,7 +11,7 @@ sealed interface Issuer {
     /** @param fingerprint of the CA that currently signs; it changes when the CA is rotated */
     record ClusterCa(String fingerprint) implements Issuer {}
 
-    record Acme(ClusterConfig.Acme config) implements Issuer {
+    record Acme(AcmeSection config) implements Issuer {
         /** Changes with every setting that can make a failed attempt succeed. */
         String settings() {
             String all = String.join("\n", config.directory(), config.email(), config.trustedCa());
@@ -28,7 +28,7 @@ sealed interface Issuer {
      * @param development whether this server runs with {@code --dev}
      * @param serverNames the names under which clients and machines reach the servers, in lower case
      */
-    record Policy(ClusterConfig.Acme acme, boolean development, String caFingerprint, Set<String> serverNames) {
+    record Policy(AcmeSection acme, boolean development, String caFingerprint, Set<String> serverNames) {
         private static final List<String> LOCAL = List.of("localhost", "local", "internal", "home.arpa");
 
         /** Reserved by RFC 2606, or by convention: no public CA issues for them. */
@@ -78,7 +78,7 @@ sealed interface Issuer {
         }
 
         private boolean usesDefaultDirectory() {
-            return acme.directory().equals(ClusterConfig.Acme.DEFAULT_DIRECTORY);
+            return acme.directory().equals(AcmeSection.DEFAULT_DIRECTORY);
         }
 
         private static boolean isUnder(String hostname, List<String> domains) {

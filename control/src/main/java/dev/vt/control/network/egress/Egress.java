@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.NodeNetwork.Destination;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.kernel.Json;
 import dev.vt.overlay.address.Ipv6Prefix;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public record Egress(Mode mode, List<Destination> destinations, boolean ipv4) {
     }
 
     /** Returns the cluster's limit, which no environment can exceed. */
-    public static Egress clusterLimit(ClusterConfig.Network config) {
+    public static Egress clusterLimit(NetworkSection config) {
         return new Egress(
                 Mode.of(config.egress()),
                 config.egress().equals("list")

@@ -1,7 +1,7 @@
 package dev.vt.control.network.egress;
 
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -16,11 +16,7 @@ public final class EgressFeature implements Feature {
     private final EgressHandlers handlers;
 
     public EgressFeature(
-            Mutations mutations,
-            StateReader state,
-            Envs envs,
-            EgressTraffic traffic,
-            Supplier<ClusterConfig.Network> config) {
+            Mutations mutations, StateReader state, Envs envs, EgressTraffic traffic, Supplier<NetworkSection> config) {
         this.handlers = new EgressHandlers(mutations, state, envs, traffic, config);
     }
 

@@ -5,7 +5,7 @@ import dev.vt.api.node.NodeNetwork.Destination;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Checks;
@@ -45,14 +45,10 @@ final class EgressHandlers {
     private final StateReader state;
     private final Envs envs;
     private final EgressTraffic traffic;
-    private final Supplier<ClusterConfig.Network> config;
+    private final Supplier<NetworkSection> config;
 
     EgressHandlers(
-            Mutations mutations,
-            StateReader state,
-            Envs envs,
-            EgressTraffic traffic,
-            Supplier<ClusterConfig.Network> config) {
+            Mutations mutations, StateReader state, Envs envs, EgressTraffic traffic, Supplier<NetworkSection> config) {
         this.mutations = mutations;
         this.state = state;
         this.envs = envs;

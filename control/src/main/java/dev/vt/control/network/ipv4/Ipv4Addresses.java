@@ -1,6 +1,6 @@
 package dev.vt.control.network.ipv4;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.Precondition;
@@ -73,7 +73,7 @@ public final class Ipv4Addresses {
     }
 
     /** Returns the share of the pool that is allocated or in cooldown, from 0 to 1; 0 if there is no pool. */
-    public double used(ClusterConfig.Network config, Instant now) {
+    public double used(NetworkSection config, Instant now) {
         Ipv4Pool pool = Ipv4Pool.of(config.ipv4Pool(), config.ipv4Excluded());
         long size = pool.addresses().count();
         Set<String> taken = taken(now);

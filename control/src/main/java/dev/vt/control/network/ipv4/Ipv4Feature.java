@@ -1,7 +1,7 @@
 package dev.vt.control.network.ipv4;
 
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
 import dev.vt.control.framework.resource.Mutations;
@@ -21,7 +21,7 @@ public final class Ipv4Feature implements Feature {
             Envs envs,
             Ipv4Addresses addresses,
             Function<String, List<String>> dependentRoutes,
-            Supplier<ClusterConfig.Network> config) {
+            Supplier<NetworkSection> config) {
         this.handlers = new Ipv4Handlers(mutations, envs, addresses, dependentRoutes, config);
     }
 

@@ -3,7 +3,7 @@ package dev.vt.control.network.ipv4;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -36,14 +36,14 @@ final class Ipv4Handlers {
     private final Envs envs;
     private final Ipv4Addresses addresses;
     private final Function<String, List<String>> dependentRoutes;
-    private final Supplier<ClusterConfig.Network> config;
+    private final Supplier<NetworkSection> config;
 
     Ipv4Handlers(
             Mutations mutations,
             Envs envs,
             Ipv4Addresses addresses,
             Function<String, List<String>> dependentRoutes,
-            Supplier<ClusterConfig.Network> config) {
+            Supplier<NetworkSection> config) {
         this.mutations = mutations;
         this.envs = envs;
         this.addresses = addresses;

@@ -6,7 +6,7 @@ import dev.vt.api.node.NodeNetwork.Member;
 import dev.vt.api.node.NodeNetwork.OwnKey;
 import dev.vt.api.node.NodeNetwork.Peer;
 import dev.vt.api.node.NodeNetwork.RoutedPort;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.fleet.node.OverlayKey;
 import dev.vt.control.network.egress.Egress;
 import dev.vt.control.network.overlay.NetworkFacts.Host;
@@ -34,7 +34,7 @@ final class NetworkPlanner {
     private NetworkPlanner() {}
 
     /** Returns empty if there is no such node. */
-    static Optional<NodeNetwork> plan(String nodeId, NetworkFacts facts, ClusterConfig.Network config) {
+    static Optional<NodeNetwork> plan(String nodeId, NetworkFacts facts, NetworkSection config) {
         return facts.nodes().stream()
                 .filter(node -> node.nodeId().equals(nodeId))
                 .findFirst()
@@ -63,7 +63,7 @@ final class NetworkPlanner {
         return key.switchAt() == null ? null : key.switchAt().toString();
     }
 
-    private static List<Peer> peers(Host self, NetworkFacts facts, ClusterConfig.Network config) {
+    private static List<Peer> peers(Host self, NetworkFacts facts, NetworkSection config) {
         if (!isMember(self)) {
             return List.of();
         }
@@ -115,7 +115,7 @@ final class NetworkPlanner {
                 .toList();
     }
 
-    private static NodeNetwork.Settings settings(ClusterConfig.Network config) {
+    private static NodeNetwork.Settings settings(NetworkSection config) {
         return new NodeNetwork.Settings(
                 config.wireguardPort(),
                 config.mtu(),
@@ -150,7 +150,7 @@ final class NetworkPlanner {
         return out;
     }
 
-    private static List<Environment> environments(NetworkFacts facts, ClusterConfig.Network config) {
+    private static List<Environment> environments(NetworkFacts facts, NetworkSection config) {
         Map<String, List<Member>> members = new TreeMap<>();
         for (Placed instance : facts.instances()) {
             members.computeIfAbsent(instance.envId(), env -> new ArrayList<>())

@@ -1,6 +1,6 @@
 package dev.vt.control.network.overlay;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState.Admission;
@@ -21,7 +21,7 @@ public final class NetworkWatch {
     private final Nodes nodes;
     private final Heartbeats heartbeats;
     private final Ipv4Addresses ipv4;
-    private final Supplier<ClusterConfig.Network> config;
+    private final Supplier<NetworkSection> config;
     private final Clock clock;
 
     public NetworkWatch(
@@ -29,7 +29,7 @@ public final class NetworkWatch {
             Nodes nodes,
             Heartbeats heartbeats,
             Ipv4Addresses ipv4,
-            Supplier<ClusterConfig.Network> config,
+            Supplier<NetworkSection> config,
             Clock clock) {
         this.state = state;
         this.nodes = nodes;

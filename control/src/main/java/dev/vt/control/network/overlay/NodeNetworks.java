@@ -6,7 +6,7 @@ import dev.vt.api.node.NodeNetwork.Allowance;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.cluster.membership.Servers;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.compute.placement.EnvMembers;
@@ -54,7 +54,7 @@ public final class NodeNetworks implements Sources.Networks {
     private final Clusters clusters;
     private final Servers servers;
     private final EnvMembers members;
-    private final Supplier<ClusterConfig.Network> config;
+    private final Supplier<NetworkSection> config;
 
     /** @param config read for each plan */
     public NodeNetworks(
@@ -62,7 +62,7 @@ public final class NodeNetworks implements Sources.Networks {
             Clusters clusters,
             Servers servers,
             EnvMembers members,
-            Supplier<ClusterConfig.Network> config) {
+            Supplier<NetworkSection> config) {
         this.state = state;
         this.clusters = clusters;
         this.servers = servers;

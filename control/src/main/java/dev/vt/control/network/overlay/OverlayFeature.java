@@ -1,6 +1,6 @@
 package dev.vt.control.network.overlay;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.compute.placement.Instances;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Nodes;
@@ -28,7 +28,7 @@ public final class OverlayFeature implements Feature {
             Instances instances,
             NodeNetworks networks,
             NetworkWatch watch,
-            Supplier<ClusterConfig.Network> config,
+            Supplier<NetworkSection> config,
             Clock clock) {
         this.handlers = new OverlayHandlers(state, nodes, heartbeats, instances, networks, watch);
         this.relays = new RelayReconciler(state, nodes, heartbeats, system, config, clock);

@@ -1,6 +1,6 @@
 package dev.vt.control.network.overlay;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.NetworkSection;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.Nodes;
@@ -29,7 +29,7 @@ final class RelayReconciler implements Reconciler {
     private final Nodes nodes;
     private final Heartbeats heartbeats;
     private final SystemMutations system;
-    private final Supplier<ClusterConfig.Network> config;
+    private final Supplier<NetworkSection> config;
     private final Clock clock;
     private final RelayDecisions decisions = new RelayDecisions();
 
@@ -38,7 +38,7 @@ final class RelayReconciler implements Reconciler {
             Nodes nodes,
             Heartbeats heartbeats,
             SystemMutations system,
-            Supplier<ClusterConfig.Network> config,
+            Supplier<NetworkSection> config,
             Clock clock) {
         this.state = state;
         this.nodes = nodes;

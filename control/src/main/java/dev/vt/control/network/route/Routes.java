@@ -1,7 +1,7 @@
 package dev.vt.control.network.route;
 
 import dev.vt.control.apps.env.Env;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.EdgeSection;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.ResourceQueries;
@@ -64,10 +64,10 @@ public final class Routes extends ResourceQueries<Route> {
     /** {@code hostname.reservation_lifted}; the aggregate's id is the hostname. */
     public static final String RESERVATION_LIFTED = "hostname.reservation_lifted";
 
-    private final Supplier<ClusterConfig.Edge> config;
+    private final Supplier<EdgeSection> config;
     private final Ipv4Addresses ipv4;
 
-    public Routes(StateReader state, Supplier<ClusterConfig.Edge> config, Ipv4Addresses ipv4) {
+    public Routes(StateReader state, Supplier<EdgeSection> config, Ipv4Addresses ipv4) {
         super(state, Route.TYPE);
         this.config = config;
         this.ipv4 = ipv4;
@@ -162,7 +162,7 @@ public final class Routes extends ResourceQueries<Route> {
             RouteDefinition route,
             @Nullable Set<Integer> declaredPorts,
             Map<String, String> challenges) {
-        ClusterConfig.Edge edge = config.get();
+        EdgeSection edge = config.get();
         String hostname = route.hostname();
         Optional<Precondition> held = ipv4.held(env.id());
         if (route.ipv4().equals("required")) {

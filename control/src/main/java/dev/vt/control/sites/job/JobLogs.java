@@ -1,6 +1,6 @@
 package dev.vt.control.sites.job;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
@@ -46,9 +46,9 @@ final class JobLogs {
     private static final String KIND = "job_log";
 
     private final StateReader state;
-    private final Supplier<ClusterConfig.Sites> config;
+    private final Supplier<SitesSection> config;
 
-    JobLogs(StateReader state, Supplier<ClusterConfig.Sites> config) {
+    JobLogs(StateReader state, Supplier<SitesSection> config) {
         this.state = state;
         this.config = config;
     }

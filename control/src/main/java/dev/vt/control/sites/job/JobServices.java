@@ -1,6 +1,6 @@
 package dev.vt.control.sites.job;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.cluster.metric.ServerMetrics;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.sites.env.SiteEnvs;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 public record JobServices(
         ServerContext context,
         String serverId,
-        Supplier<ClusterConfig.Sites> config,
+        Supplier<SitesSection> config,
         ServerMetrics metrics,
         Jobs jobs,
         SiteHosts hosts,

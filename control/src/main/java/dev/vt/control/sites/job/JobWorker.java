@@ -1,6 +1,6 @@
 package dev.vt.control.sites.job;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.JsonColumns;
@@ -46,7 +46,7 @@ final class JobWorker {
         this.logs = logs;
         this.job = job;
         this.kind = services.jobs().kind(job);
-        ClusterConfig.Sites limits = services.config().get();
+        SitesSection limits = services.config().get();
         this.buffer = new LogBuffer(services.context().clock(), job.attempt());
         this.signal = new StopSignal(services.context().clock(), limits.jobTimeout(), limits.jobSilence());
         this.run = new JobRun(services, job, buffer, signal);

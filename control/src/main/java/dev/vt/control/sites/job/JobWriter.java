@@ -2,7 +2,7 @@ package dev.vt.control.sites.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.resource.Draft;
 import dev.vt.control.framework.resource.StateReader;
@@ -29,9 +29,9 @@ final class JobWriter {
     private final StateReader state;
     private final Jobs jobs;
     private final SiteEnvs envs;
-    private final Supplier<ClusterConfig.Sites> config;
+    private final Supplier<SitesSection> config;
 
-    JobWriter(StateReader state, Jobs jobs, SiteEnvs envs, Supplier<ClusterConfig.Sites> config) {
+    JobWriter(StateReader state, Jobs jobs, SiteEnvs envs, Supplier<SitesSection> config) {
         this.state = state;
         this.jobs = jobs;
         this.envs = envs;

@@ -2,7 +2,7 @@ package dev.vt.control.sites.promotion;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.framework.http.OrgScope;
 import dev.vt.control.framework.json.RecordJson;
 import dev.vt.control.sites.backup.SiteBackup;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads what the guards need. Thread-safe. */
 record PromotionFacts(
-        Supplier<ClusterConfig.Sites> config, SiteEnvs envs, Jobs jobs, SiteBackups backups, DriftCheckJob driftJob) {
+        Supplier<SitesSection> config, SiteEnvs envs, Jobs jobs, SiteBackups backups, DriftCheckJob driftJob) {
     /** @throws ProblemException if the environment is not a copy of one that still exists */
     SiteEnv targetOf(SiteEnv source) {
         String id = source.sourceEnvId();

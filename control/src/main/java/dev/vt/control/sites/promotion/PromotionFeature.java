@@ -2,7 +2,7 @@ package dev.vt.control.sites.promotion;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.SitesSection;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -50,7 +50,7 @@ public final class PromotionFeature implements Feature {
 
     public PromotionFeature(
             Clock clock,
-            Supplier<ClusterConfig.Sites> config,
+            Supplier<SitesSection> config,
             SiteEnvs envs,
             Jobs jobs,
             SiteBackups backups,

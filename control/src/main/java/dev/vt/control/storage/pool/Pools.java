@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.vt.api.node.DataDisk;
 import dev.vt.api.node.Inventory;
 import dev.vt.api.node.PlannedPools;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.vm.Vms;
 import dev.vt.control.compute.vmdisk.Disk;
 import dev.vt.control.compute.vmdisk.DiskSpace;
@@ -59,13 +59,13 @@ public final class Pools implements DiskSpace {
 
     private final StateReader state;
     private final Heartbeats heartbeats;
-    private final Supplier<ClusterConfig.Storage> config;
+    private final Supplier<StorageSection> config;
     private final Function<Handle, List<VolumeUsage>> volumes;
 
     public Pools(
             StateReader state,
             Heartbeats heartbeats,
-            Supplier<ClusterConfig.Storage> config,
+            Supplier<StorageSection> config,
             Function<Handle, List<VolumeUsage>> volumes) {
         this.state = state;
         this.heartbeats = heartbeats;
@@ -260,7 +260,7 @@ public final class Pools implements DiskSpace {
         if (reported.degraded() != null) {
             return State.DEGRADED;
         }
-        ClusterConfig.Storage limits = config.get();
+        StorageSection limits = config.get();
         if (StoragePool.hasLessFree(free, reported.capacityBytes(), limits.poolLowPercent())) {
             return State.LOW;
         }

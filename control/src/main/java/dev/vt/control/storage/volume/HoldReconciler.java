@@ -1,6 +1,6 @@
 package dev.vt.control.storage.volume;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.framework.resource.ReconcileReport;
 import dev.vt.control.framework.resource.Reconciler;
 import dev.vt.control.framework.resource.StateReader;
@@ -24,15 +24,11 @@ final class HoldReconciler implements Reconciler {
     private final Volumes volumes;
     private final StateReader state;
     private final SystemMutations system;
-    private final Supplier<ClusterConfig.Storage> config;
+    private final Supplier<StorageSection> config;
     private final Clock clock;
 
     HoldReconciler(
-            Volumes volumes,
-            StateReader state,
-            SystemMutations system,
-            Supplier<ClusterConfig.Storage> config,
-            Clock clock) {
+            Volumes volumes, StateReader state, SystemMutations system, Supplier<StorageSection> config, Clock clock) {
         this.volumes = volumes;
         this.state = state;
         this.system = system;

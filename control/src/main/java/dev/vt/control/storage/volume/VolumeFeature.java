@@ -3,7 +3,7 @@ package dev.vt.control.storage.volume;
 import dev.vt.control.apps.desired.DesiredReleases;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.scale.Scales;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.placement.Instances;
 import dev.vt.control.framework.http.Endpoint;
 import dev.vt.control.framework.resource.Feature;
@@ -38,7 +38,7 @@ public final class VolumeFeature implements Feature {
             Instances instances,
             DesiredReleases desired,
             Scales scales,
-            Supplier<ClusterConfig.Storage> config,
+            Supplier<StorageSection> config,
             Clock clock) {
         this.handlers = new VolumeHandlers(mutations, state, envs, volumes, desired, scales);
         AttachmentChanges changes = new AttachmentChanges(volumes, instances, handlers::facts);

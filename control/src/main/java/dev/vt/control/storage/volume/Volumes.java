@@ -3,7 +3,7 @@ package dev.vt.control.storage.volume;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.control.apps.app.Apps;
 import dev.vt.control.apps.env.Env;
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.StorageSection;
 import dev.vt.control.compute.placement.Instances;
 import dev.vt.control.fleet.node.Node;
 import dev.vt.control.fleet.node.NodeState;
@@ -44,7 +44,7 @@ public final class Volumes {
     private final StateReader state;
     private final Instances instances;
     private final Pools pools;
-    private final Supplier<ClusterConfig.Storage> config;
+    private final Supplier<StorageSection> config;
     private final IntSupplier featureLevel;
     private final Recovery recovery;
 
@@ -52,7 +52,7 @@ public final class Volumes {
             StateReader state,
             Instances instances,
             Pools pools,
-            Supplier<ClusterConfig.Storage> config,
+            Supplier<StorageSection> config,
             IntSupplier featureLevel,
             Recovery recovery) {
         this.state = state;
@@ -241,7 +241,7 @@ public final class Volumes {
     }
 
     HomeNodePlanner.Limits limits() {
-        ClusterConfig.Storage now = config.get();
+        StorageSection now = config.get();
         return new HomeNodePlanner.Limits(now.poolOvercommitPercent(), now.poolLowPercent());
     }
 
@@ -255,7 +255,7 @@ public final class Volumes {
         return out;
     }
 
-    ClusterConfig.Storage settings() {
+    StorageSection settings() {
         return config.get();
     }
 

@@ -2,6 +2,7 @@ package dev.vt.control.cluster.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.vt.control.cluster.config.section.Key;
 import dev.vt.kernel.ByteSize;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -89,7 +90,7 @@ class ClusterConfigKeysTest {
                 }
                 for (PoolEntry entry : model.constantPool()) {
                     if (entry instanceof MemberRefEntry member
-                            && member.owner().asInternalName().startsWith(PACKAGE + "ClusterConfig$")) {
+                            && member.owner().asInternalName().startsWith(PACKAGE + "section/")) {
                         out.computeIfAbsent(
                                         member.owner().asInternalName() + "."
                                                 + member.name().stringValue(),

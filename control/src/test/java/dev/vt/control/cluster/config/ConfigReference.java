@@ -1,5 +1,6 @@
 package dev.vt.control.cluster.config;
 
+import dev.vt.control.cluster.config.section.Key;
 import dev.vt.control.reference.Page;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the keys of the cluster configuration, with the Javadoc of {@link ClusterConfig} as their descriptions. */
+/** Lists the keys of the cluster configuration, with the Javadoc of their sections as their descriptions. */
 public final class ConfigReference {
-    private static final String SOURCE = "control/src/main/java/dev/vt/control/cluster/config/ClusterConfig.java";
+    private static final String SECTIONS = "control/src/main/java/dev/vt/control/cluster/config/section";
     private static final String INTRODUCTION = """
             These keys apply to the whole cluster. The settings of one machine are the [flags of its roles](roles.md), which
             [files in `/etc/vt`](../operations/production.md#configuration-files) can hold.
@@ -30,14 +31,13 @@ public final class ConfigReference {
     private ConfigReference() {}
 
     public static String markdown() throws IOException {
-        String source = Files.readString(Page.ROOT.resolve(SOURCE));
         Page page = new Page("Cluster configuration", "ClusterConfig", INTRODUCTION);
         List<ConfigKey> active = ConfigSchema.keys().stream()
                 .filter(key -> key.noEffect().isEmpty())
                 .toList();
         String section = "";
         for (ConfigKey key : active) {
-            String javadoc = javadoc(source, key.component().getDeclaringRecord());
+            String javadoc = javadoc(key.component().getDeclaringRecord());
             if (!key.section().equals(section)) {
                 section = key.section();
                 page.section(
@@ -51,7 +51,7 @@ public final class ConfigReference {
             Matcher description = Pattern.compile("@param " + key.component().getName() + " (.+?)(?= @param|$)")
                     .matcher(javadoc);
             if (!description.find()) {
-                throw new IllegalStateException(key.path() + " needs a @param line in ClusterConfig");
+                throw new IllegalStateException(key.path() + " needs a @param line in its section");
             }
             page.row(
                     Page.code(key.path()),
@@ -68,8 +68,9 @@ public final class ConfigReference {
         return page.markdown();
     }
 
-    /** Returns the comment of a nested record as one line of Markdown. */
-    private static String javadoc(String source, Class<?> record) {
+    /** Returns the comment of a section as one line of Markdown. */
+    private static String javadoc(Class<?> record) throws IOException {
+        String source = Files.readString(Page.ROOT.resolve(SECTIONS).resolve(record.getSimpleName() + ".java"));
         int declaration = source.indexOf("record " + record.getSimpleName() + "(");
         return source.substring(source.lastIndexOf("/**", declaration) + 3, source.lastIndexOf("*/", declaration))
                 .replaceAll("(\n +\\*? *)+", " ")

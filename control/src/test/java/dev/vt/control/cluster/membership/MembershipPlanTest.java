@@ -3,6 +3,7 @@ package dev.vt.control.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.RaftSection;
 import dev.vt.control.cluster.membership.MembershipPlan.Step;
 import dev.vt.control.cluster.membership.Servers.Server;
 import dev.vt.eventlog.raft.Membership;
@@ -64,9 +65,9 @@ class MembershipPlanTest {
         return new MembershipPlan(new Membership(members), byId, lag, silence, up, "a", config(desiredVoters));
     }
 
-    private static ClusterConfig.Raft config(int desiredVoters) {
-        ClusterConfig.Raft all = ClusterConfig.DEFAULT.raft();
-        return new ClusterConfig.Raft(
+    private static RaftSection config(int desiredVoters) {
+        RaftSection all = ClusterConfig.DEFAULT.raft();
+        return new RaftSection(
                 desiredVoters,
                 all.compareEvery(),
                 all.promoteAfterUp(),

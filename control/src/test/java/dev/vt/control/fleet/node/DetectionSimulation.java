@@ -1,6 +1,6 @@
 package dev.vt.control.fleet.node;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.fleet.liveness.AgentReport;
 import dev.vt.control.fleet.liveness.Liveness;
 import dev.vt.control.fleet.node.NodeState.Health;
@@ -141,7 +141,7 @@ final class DetectionSimulation {
     double loss;
     boolean leader = true;
 
-    private final ClusterConfig.Detection config;
+    private final DetectionSection config;
     private final Clock clock = new Clock() {
         @Override
         public Instant instant() {
@@ -161,7 +161,7 @@ final class DetectionSimulation {
     private Heartbeats heartbeats;
 
     /** @param size the number of nodes */
-    DetectionSimulation(long seed, int size, ClusterConfig.Detection config) {
+    DetectionSimulation(long seed, int size, DetectionSection config) {
         this.random = new Random(seed * 7919);
         this.config = config;
         restartServer();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.ConfigDocuments;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.fleet.node.DetectionSimulation.Fault;
 import dev.vt.control.fleet.node.DetectionSimulation.Machine;
 import dev.vt.control.fleet.node.NodeState.Health;
@@ -18,7 +19,7 @@ class HealthRuleTest {
         scenario(ClusterConfig.DEFAULT.detection(), script);
     }
 
-    private static void scenario(ClusterConfig.Detection config, BiConsumer<DetectionSimulation, Machine> script) {
+    private static void scenario(DetectionSection config, BiConsumer<DetectionSimulation, Machine> script) {
         for (int seed = 0; seed < SEEDS; seed++) {
             DetectionSimulation world = new DetectionSimulation(seed, 2 + seed % 4, config);
             try {
@@ -212,7 +213,7 @@ class HealthRuleTest {
 
     @Test
     void aRaisedOfflineTimeoutTurnsFastFailoverOff() {
-        ClusterConfig.Detection patient = ConfigDocuments.of("""
+        DetectionSection patient = ConfigDocuments.of("""
                 {"detection": {"offline_after_seconds": 90}}""").detection();
         scenario(
                 patient,
@@ -222,7 +223,7 @@ class HealthRuleTest {
 
     @Test
     void slowHeartbeatsAreNotMistakenForSilenceWhenAFirewallCloses() {
-        ClusterConfig.Detection slow = ConfigDocuments.of("""
+        DetectionSection slow = ConfigDocuments.of("""
                 {"detection": {"heartbeat_every_seconds": 14}}""").detection();
         scenario(slow, (world, victim) -> {
             victim.gossipBlocked = true;

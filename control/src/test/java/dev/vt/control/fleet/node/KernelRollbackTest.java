@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.node.NodePlan;
-import dev.vt.control.cluster.config.ClusterConfig.Kernel;
 import dev.vt.control.cluster.config.ConfigEdits.Edit;
+import dev.vt.control.cluster.config.section.KernelSection;
 import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tests when boot failures roll the kernel bundle back. */
 class KernelRollbackTest {
     private static final String CONFIG = "/v1/cluster/config";
-    private static final Kernel NEW = new Kernel("vtk-2", "vtk-1", 20, 10);
+    private static final KernelSection NEW = new KernelSection("vtk-2", "vtk-1", 20, 10);
 
     @RegisterExtension
     static final TestServer server = new TestServer();
@@ -29,7 +29,7 @@ class KernelRollbackTest {
         return Json.object().put("wanted", bundle).put("boots", boots).put("failed_boots", failed);
     }
 
-    private static Optional<String> next(Kernel kernel, JsonNode... reported) {
+    private static Optional<String> next(KernelSection kernel, JsonNode... reported) {
         return KernelRollback.plan(kernel, List.of(reported)).map(Edit::value);
     }
 
@@ -44,7 +44,7 @@ class KernelRollbackTest {
     @Test
     void otherBundlesDoNotCountAndTheFallbackHasNone() {
         assertThat(next(NEW, reported("vtk-1", 20, 20), Json.object())).isEmpty();
-        assertThat(next(new Kernel("vtk-1", "vtk-1", 20, 10), reported("vtk-1", 20, 20)))
+        assertThat(next(new KernelSection("vtk-1", "vtk-1", 20, 10), reported("vtk-1", 20, 20)))
                 .isEmpty();
     }
 

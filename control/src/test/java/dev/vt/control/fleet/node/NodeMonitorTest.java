@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.cluster.config.ClusterConfig;
 import dev.vt.control.cluster.config.ConfigDocuments;
+import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.control.cluster.membership.ClusterFeature;
 import dev.vt.control.cluster.store.ControlStore;
 import dev.vt.control.fleet.node.NodeState.Health;
@@ -36,7 +37,7 @@ class NodeMonitorTest {
     private final ControlStore store = new ControlStore();
     private final Set<String> connected = new HashSet<>();
     private final Set<String> elsewhere = new HashSet<>();
-    private ClusterConfig.Detection detection = ClusterConfig.DEFAULT.detection();
+    private DetectionSection detection = ClusterConfig.DEFAULT.detection();
     private Nodes nodes;
     private Heartbeats heartbeats;
     private NodeConditions conditions;

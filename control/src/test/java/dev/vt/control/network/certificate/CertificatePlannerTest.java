@@ -2,7 +2,7 @@ package dev.vt.control.network.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.AcmeSection;
 import dev.vt.control.network.certificate.CertificateEvent.AttemptFailed;
 import dev.vt.control.network.certificate.CertificateEvent.DnsChecked;
 import dev.vt.control.network.certificate.CertificateEvent.Issued;
@@ -22,7 +22,7 @@ class CertificatePlannerTest {
     private static final Issuer.Acme ACME = acme(DIRECTORY, "");
 
     private static Issuer.Acme acme(String directory, String email) {
-        return new Issuer.Acme(new ClusterConfig.Acme(directory, email, "", ""));
+        return new Issuer.Acme(new AcmeSection(directory, email, "", ""));
     }
 
     private static CertificateState issued(CertificateState state, Source source, Instant at) {

@@ -3,14 +3,15 @@ package dev.vt.control.network.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.cluster.config.ClusterConfig;
+import dev.vt.control.cluster.config.section.AcmeSection;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class IssuerTest {
-    private static final ClusterConfig.Acme OWN = new ClusterConfig.Acme("https://ca.test/dir", "", "", "");
+    private static final AcmeSection OWN = new AcmeSection("https://ca.test/dir", "", "", "");
 
-    private static String issuer(ClusterConfig.Acme acme, boolean development, String hostname) {
+    private static String issuer(AcmeSection acme, boolean development, String hostname) {
         return switch (new Issuer.Policy(acme, development, "ab", Set.of("api.corp.internal")).issuer(hostname)) {
             case Issuer.Acme _ -> "acme";
             case Issuer.ClusterCa _ -> "cluster";
@@ -31,7 +32,7 @@ class IssuerTest {
 
     @Test
     void theDefaultDirectoryIsNotUsedInDevelopmentOrForReservedNames() {
-        ClusterConfig.Acme unset = ClusterConfig.DEFAULT.acme();
+        AcmeSection unset = ClusterConfig.DEFAULT.acme();
         assertThat(issuer(unset, false, "shop.acme.dev")).isEqualTo("acme");
         assertThat(issuer(unset, true, "shop.acme.dev")).isEqualTo("acme_disabled");
         for (String reserved : List.of("a.test", "a.example", "example.com", "shop.example.org", "a.localdomain")) {

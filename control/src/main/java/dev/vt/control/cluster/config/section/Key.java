@@ -1,4 +1,4 @@
-package dev.vt.control.cluster.config;
+package dev.vt.control.cluster.config.section;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -6,12 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares a component of {@link ClusterConfig} as a configuration key. The key's name is the component's name in snake
+ * Declares a component of a section as a configuration key. The key's name is the component's name in snake
  * case plus its unit: {@code suspectAfter} in seconds is {@code suspect_after_seconds}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
-@interface Key {
+public @interface Key {
     /** The unit of a {@code Duration} key. */
     enum Unit {
         NONE(0, ""),
@@ -29,11 +29,11 @@ import java.lang.annotation.Target;
             this.suffix = suffix;
         }
 
-        long millis() {
+        public long millis() {
             return millis;
         }
 
-        String suffix() {
+        public String suffix() {
             return suffix;
         }
     }
