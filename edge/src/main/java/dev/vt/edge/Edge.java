@@ -8,10 +8,12 @@ import dev.vt.edge.observe.EdgeFamilies;
 import dev.vt.edge.observe.EdgeMetrics;
 import dev.vt.edge.observe.EdgeStatus;
 import dev.vt.edge.plane.EdgeIdentity;
+import dev.vt.edge.plane.KnownServers;
 import dev.vt.edge.plane.RouteCondition;
 import dev.vt.edge.plane.TableApplier;
 import dev.vt.edge.plane.TableFollower;
 import dev.vt.edge.probe.BackendProbes;
+import dev.vt.edge.probe.OverlayWait;
 import dev.vt.edge.relay.ConnectionObserver;
 import dev.vt.edge.relay.Relay;
 import dev.vt.edge.relay.RelaySettings;
@@ -68,13 +70,14 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
     private final CurrentIdentity certificate;
     private final CertificateRenewal renewal;
     private final BackendProbes probes;
+    private final OverlayWait overlay;
     private final HttpSupervisor http;
     private volatile @Nullable AdminServer admin;
     private final Optional<PidFile> pidFile;
     private final RequestedDrain requestedDrain;
     private volatile boolean draining;
 
-    /** Starts listening with the saved routing table before it contacts any server. */
+    /** Applies the saved routing table before it contacts any server, and listens as soon as a backend is reachable. */
     Edge(EdgeOptions options, EdgeIdentity identity) throws IOException {
         this.options = options;
         this.identity = identity;
@@ -92,22 +95,27 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         this.applier = new TableApplier(identity, relay, new TableStore(dataDir.resolve("tables")), this::tableApplied);
         this.pidFile = options.pidFile().map(PidFile::new);
         Optional<ProcessHandle> predecessor = pidFile.flatMap(PidFile::otherEdge);
+        relay.hold();
+        this.overlay = new OverlayWait(relay::release);
         if (predecessor.isPresent()) {
             relay.suspend();
+            // The ports must be open before the predecessor closes them.
+            overlay.end();
         }
         applier.restore();
         MemberFiles files = EdgeIdentity.files(dataDir);
         this.certificate = CurrentIdentity.open(files);
         TrustedAuthorities authorities = TrustedAuthorities.open(files);
+        KnownServers servers = new KnownServers(dataDir, options.servers());
         this.renewal = new CertificateRenewal(
                 files,
                 certificate,
                 authorities,
-                request -> Enrollment.renew(options.servers(), authorities, request),
+                request -> Enrollment.renew(servers.all(), authorities, request),
                 Clock.systemUTC(),
                 "vt tokens create --kind edge; vt edge enroll --data-dir " + dataDir);
-        this.follower = new TableFollower(
-                identity, authorities, certificate, renewal, options.servers(), applier, relay, http, VERSION);
+        this.follower =
+                new TableFollower(identity, authorities, certificate, renewal, servers, applier, relay, http, VERSION);
         if (predecessor.isEmpty()) {
             openAdmin();
         }
@@ -180,6 +188,9 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         metrics.tableApplied(active, nanos);
         applier.active().ifPresent(table -> http.setRoutes(table, relay.table().http()));
         requestedDrain.setDraining(relay.table().draining());
+        if (active) {
+            overlay.tableApplied(relay.table());
+        }
     }
 
     private ProxyOptions proxyOptions(String socketName) {
@@ -209,6 +220,8 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
         }
         if (relay.table().revision() == 0) {
             reasons.add("no table yet");
+        } else if (relay.isHeld()) {
+            reasons.add("waiting for the overlay: no backend responds yet");
         }
         // A proxy that fails or starts later must not take the L4 routes out of a load balancer.
         if (http.isStartingWithEdge()) {
@@ -298,6 +311,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
             closeAdmin();
         }
         draining = true;
+        overlay.close();
         requestedDrain.close();
         log.info("edge is draining open={}", relay.openConnections());
         TimeUnit.MILLISECONDS.sleep(replaced ? 0 : options.unreadyTime().toMillis());
@@ -309,6 +323,7 @@ final class Edge implements AdminServer.Sources, AutoCloseable {
 
     @Override
     public void close() {
+        overlay.close();
         requestedDrain.close();
         probes.close();
         follower.close();

@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * The validated options of {@code vt edge run}.
  *
- * @param servers gRPC addresses of the servers, tried in turn
+ * @param servers gRPC addresses of the servers, tried in turn before those that the edge has learned
  * @param listenAddress the address that listeners bind
  * @param adminAddress the address for metrics and health checks; port 0 selects a free port, which is written to
  *     {@code admin.json}

@@ -132,6 +132,11 @@ final class ControlPlaneFixture implements AutoCloseable {
                         .build());
     }
 
+    /** Sends one message to the connected edge. */
+    synchronized void send(ToEdge message) {
+        Objects.requireNonNull(edge).onNext(message);
+    }
+
     /** Sends an incremental change. */
     synchronized void change(EdgeTable before, EdgeTable next) {
         table = ByteString.copyFrom(Json.bytes(next));

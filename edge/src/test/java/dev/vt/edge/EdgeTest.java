@@ -7,7 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.vt.api.edge.EdgeTable;
 import dev.vt.api.proto.FromEdge;
+import dev.vt.api.proto.MemberAddress;
+import dev.vt.api.proto.Ping;
 import dev.vt.api.proto.RenewRequest;
+import dev.vt.api.proto.ServerList;
+import dev.vt.api.proto.ToEdge;
 import dev.vt.edge.plane.EdgeIdentity;
 import dev.vt.edge.relay.TestBackend;
 import dev.vt.edge.table.Tables;
@@ -358,6 +362,58 @@ class EdgeTest {
             control.send(Tables.revision(9).tcp("rt_new", port, backend.port()).build());
             assertThat(control.await(FromEdge::hasApplied).getApplied().getRevision())
                     .isEqualTo(9);
+            assertThat(roundTrip()).isEqualTo("Ax");
+        }
+    }
+
+    @Test
+    void silentServerIsLeftForALearnedOneThatIsRememberedAcrossRestarts() throws Exception {
+        control.send(table(5));
+        try (ControlPlaneFixture second = new ControlPlaneFixture(authority, 0)) {
+            String address = "[::1]:" + second.port();
+            second.send(table(6));
+            try (Edge edge = start()) {
+                control.await(FromEdge::hasApplied);
+                control.send(ToEdge.newBuilder()
+                        .setServers(ServerList.newBuilder()
+                                .setServerId("srv_1")
+                                .addServers(MemberAddress.newBuilder()
+                                        .setId("srv_2")
+                                        .setAddress(address)))
+                        .build());
+
+                // The connection stays open, but no further ping follows.
+                control.send(
+                        ToEdge.newBuilder().setPing(Ping.getDefaultInstance()).build());
+
+                await(() -> edge.status().appliedRevision() == 6);
+                assertThat(edge.status().server()).isEqualTo(address);
+            }
+            control.close();
+            try (Edge edge = start()) {
+                await(() -> edge.status().server().equals(address));
+            }
+        }
+    }
+
+    @Test
+    void portsStayClosedWhileNoBackendOfTheSavedTableIsRoutable() throws Exception {
+        // The kernel refuses TCP to a multicast address as it does without a route, and sends nothing.
+        control.send(
+                ByteString.copyFromUtf8(new String(Json.bytes(table(5)), UTF_8).replace("\"::1\"", "\"ff01::1\"")));
+        try (Edge _ = start()) {
+            assertThat(control.await(FromEdge::hasApplied).getApplied().getRevision())
+                    .isEqualTo(5);
+        }
+        try (Edge edge = start()) {
+            control.await(FromEdge::hasApplied);
+            assertThat(edge.reasonsNotReady()).singleElement().asString().contains("overlay");
+            assertThat(edge.status().routes().getFirst().state()).isEqualTo("starting");
+            assertThat(isRefused(port)).isTrue();
+
+            control.send(table(6));
+
+            await(() -> edge.reasonsNotReady().isEmpty());
             assertThat(roundTrip()).isEqualTo("Ax");
         }
     }

@@ -57,6 +57,7 @@ public final class TransportDomain implements NodeLinks {
                 fleet.nodes,
                 fleet.heartbeats,
                 fleet.gossip::membership,
+                fleet.gossip::servers,
                 fleet.leases,
                 fleet.edges,
                 fleet.presence,

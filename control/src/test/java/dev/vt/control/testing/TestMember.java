@@ -197,13 +197,14 @@ public final class TestMember implements AutoCloseable {
     }
 
     public TestStream<FromEdge, ToEdge> follow(boolean takesChanges) {
+        return follow(EdgeHello.newBuilder().setTakesChanges(takesChanges));
+    }
+
+    public TestStream<FromEdge, ToEdge> follow(EdgeHello.Builder hello) {
         TestStream<FromEdge, ToEdge> stream =
                 TestStream.open(responses -> EdgePlaneGrpc.newStub(channel).follow(responses));
         stream.send(FromEdge.newBuilder()
-                .setHello(EdgeHello.newBuilder()
-                        .setEdgeId(id())
-                        .setVersion("0.1.0")
-                        .setTakesChanges(takesChanges))
+                .setHello(hello.setEdgeId(id()).setVersion("0.1.0"))
                 .build());
         return stream;
     }

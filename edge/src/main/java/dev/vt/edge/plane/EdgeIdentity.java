@@ -55,7 +55,8 @@ public record EdgeIdentity(String edgeId, String clusterId) {
         write(certificateFile(dataDir), certificatePem);
     }
 
-    private static void write(Path target, byte[] content) throws IOException {
+    /** Replaces a file atomically, with mode 0600. */
+    static void write(Path target, byte[] content) throws IOException {
         Path temporary = target.resolveSibling(target.getFileName() + ".new");
         Files.deleteIfExists(temporary);
         try (FileChannel channel = FileChannel.open(

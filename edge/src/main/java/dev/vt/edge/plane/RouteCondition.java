@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** The serving state of a route on this edge, with the reason for a failure. */
 public enum RouteCondition {
     BOUND("bound", ""),
-    /** The HTTP proxy has not confirmed the route yet; servers get no report until it has. */
+    /** The ports are not open yet, or the HTTP proxy has not confirmed the route. Servers get no report until then. */
     STARTING("starting", ""),
     BIND_FAILED("failed", "bind_failed"),
     HTTP_PROXY_DOWN("failed", "http_proxy_down"),
@@ -24,16 +24,19 @@ public enum RouteCondition {
     }
 
     /** The state of listeners and of the HTTP proxy at one moment. */
-    public record Facts(Set<Integer> failedPorts, Set<Integer> failedHttpPorts, HttpStatus http) {
+    public record Facts(boolean held, Set<Integer> failedPorts, Set<Integer> failedHttpPorts, HttpStatus http) {
         public static Facts of(Relay relay, HttpStatus http) {
             Set<Integer> failedHttpPorts = relay.table().http().ports().stream()
                     .filter(relay::isHttpPortFailed)
                     .collect(Collectors.toUnmodifiableSet());
-            return new Facts(relay.failedPorts(), failedHttpPorts, http);
+            return new Facts(relay.isHeld(), relay.failedPorts(), failedHttpPorts, http);
         }
     }
 
     public static RouteCondition of(Route route, Facts facts) {
+        if (facts.held()) {
+            return STARTING;
+        }
         if (route.kind() != Route.Kind.HTTP) {
             return facts.failedPorts().contains(route.port()) ? BIND_FAILED : BOUND;
         }

@@ -14,19 +14,15 @@ import dev.vt.identity.ServerAddress;
 import dev.vt.identity.ServerChannels;
 import dev.vt.identity.TrustedAuthorities;
 import dev.vt.os.ThisProcess;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.stub.ClientCallStreamObserver;
-import io.grpc.stub.ClientResponseObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +36,10 @@ public final class TableFollower implements AutoCloseable {
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
     private static final Duration MIN_PAUSE = Duration.ofSeconds(1);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
+    /** The time to connect if there is another server to try. The backoff is added, so that a slow connection succeeds eventually. */
+    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
+    /** A stream that lasted this long starts a new round of attempts. */
+    private static final Duration STABLE = Duration.ofSeconds(2);
 
     private static final int NICE = 10;
 
@@ -47,15 +47,16 @@ public final class TableFollower implements AutoCloseable {
     private final TrustedAuthorities authorities;
     private final CurrentIdentity certificate;
     private final MemberCredentials credentials;
-    private final List<ServerAddress> servers;
+    private final KnownServers servers;
     private final TableApplier applier;
     private final Relay relay;
     private final HttpSupervisor http;
     private final String version;
     private final Thread thread;
     private final RequestMeter connections = new RequestMeter(System.nanoTime());
+    private final ServerSilence silence = new ServerSilence();
     private volatile boolean closed;
-    private volatile @Nullable Stream current;
+    private volatile @Nullable TableStream current;
     private volatile String connectedTo = "";
     private volatile String lastRejection = "";
     private volatile long offeredRevision;
@@ -71,7 +72,7 @@ public final class TableFollower implements AutoCloseable {
             TrustedAuthorities authorities,
             CurrentIdentity certificate,
             MemberCredentials credentials,
-            List<ServerAddress> servers,
+            KnownServers servers,
             TableApplier applier,
             Relay relay,
             HttpSupervisor http,
@@ -80,7 +81,7 @@ public final class TableFollower implements AutoCloseable {
         this.authorities = authorities;
         this.certificate = certificate;
         this.credentials = credentials;
-        this.servers = List.copyOf(servers);
+        this.servers = servers;
         this.applier = applier;
         this.relay = relay;
         this.http = http;
@@ -94,7 +95,7 @@ public final class TableFollower implements AutoCloseable {
 
     /** Reports to the server now instead of with the next heartbeat. May be called by any thread. */
     public void reportNow() {
-        Stream stream = current;
+        TableStream stream = current;
         if (stream != null) {
             stream.wake();
         }
@@ -123,17 +124,14 @@ public final class TableFollower implements AutoCloseable {
     private void follow() {
         // Lower this thread's priority: applying a large table would otherwise delay connections on the same core.
         ThisProcess.lowerThreadPriority(NICE);
+        ServerAddress server = servers.all().getFirst();
         Duration pause = MIN_PAUSE;
-        int turn = 0;
+        int tried = 0;
         while (!closed) {
-            ServerAddress server = servers.get(turn++ % servers.size());
+            long began = System.nanoTime();
+            Ending ending = Ending.NO_TABLE;
             try {
-                pause = switch (followOnce(server)) {
-                    case NO_TABLE -> pause;
-                    case SERVED -> MIN_PAUSE;
-                    // A successor process has taken over the stream. Reconnecting soon would displace it.
-                    case REPLACED -> MAX_PAUSE;
-                };
+                ending = followOnce(server, CONNECT_LIMIT.plus(pause));
             } catch (IOException | RuntimeException e) {
                 log.warn("cannot stream tables from server server={}", server, e);
             } catch (InterruptedException e) {
@@ -143,10 +141,23 @@ public final class TableFollower implements AutoCloseable {
                 lostAt = System.nanoTime();
                 connectedTo = "";
             }
-            if (!backOff(pause)) {
-                return;
+            pause = switch (ending) {
+                case NO_TABLE -> pause;
+                case SERVED -> MIN_PAUSE;
+                // A successor process has taken over the stream. Reconnecting soon would displace it.
+                case REPLACED -> MAX_PAUSE;
+            };
+            // The other servers are tried immediately; the backoff follows each round.
+            boolean stable = ending == Ending.SERVED && System.nanoTime() - began > STABLE.toNanos();
+            tried = stable ? 1 : tried + 1;
+            if (ending == Ending.REPLACED || tried >= servers.all().size()) {
+                if (!backOff(pause)) {
+                    return;
+                }
+                pause = longer(pause);
+                tried = 0;
             }
-            pause = longer(pause);
+            server = servers.after(server);
         }
     }
 
@@ -179,10 +190,10 @@ public final class TableFollower implements AutoCloseable {
         REPLACED
     }
 
-    private Ending followOnce(ServerAddress server) throws IOException, InterruptedException {
+    private Ending followOnce(ServerAddress server, Duration connectLimit) throws IOException, InterruptedException {
         ManagedChannel channel = ServerChannels.asMember(server, authorities, certificate);
         try {
-            Stream stream = new Stream(credentials);
+            TableStream stream = new TableStream(credentials);
             current = stream;
             StreamObserver<FromEdge> out = EdgePlaneGrpc.newStub(channel).follow(stream);
             out.onNext(FromEdge.newBuilder()
@@ -191,19 +202,26 @@ public final class TableFollower implements AutoCloseable {
                             .setVersion(version)
                             .setAppliedRevision(relay.table().revision())
                             .setTakesChanges(true)
-                            .setServesHttp(true))
+                            .setServesHttp(true)
+                            .setTakesPings(true)
+                            .setTakesServers(true))
                     .build());
-            return serve(server, stream, new ServerReports(out, relay, http, credentials, connections));
+            return serve(
+                    server,
+                    stream,
+                    new ServerReports(out, relay, http, credentials, connections),
+                    () -> channel.getState(false) != ConnectivityState.READY && silence.exceeds(connectLimit));
         } finally {
             channel.shutdownNow();
         }
     }
 
-    private Ending serve(ServerAddress server, Stream stream, ServerReports reports)
+    private Ending serve(
+            ServerAddress server, TableStream stream, ServerReports reports, BooleanSupplier connectTimedOut)
             throws IOException, InterruptedException {
-        boolean served = false;
+        silence.observe(true, System.nanoTime());
         while (!closed) {
-            ToEdge message = stream.next(HEARTBEAT);
+            ToEdge message = stream.next(ServerSilence.TICK);
             if (stream.hasEnded()) {
                 Throwable failure = stream.failure();
                 log.warn(
@@ -215,152 +233,58 @@ public final class TableFollower implements AutoCloseable {
                 }
                 break;
             }
-            if (message != null && message.hasCertificatesJson()) {
-                http.setCertificates(
-                        CertificateStore.parse(message.getCertificatesJson().newInput()));
-                reports.certificatesReceived();
-            } else if (message != null) {
-                if (!served) {
-                    served = true;
-                    connectedTo = server.toString();
-                    log.info("following server={}", server);
-                }
-                TableApplier.Outcome outcome = message.hasChangeJson()
-                        ? applier.applyChange(message.getChangeJson().newInput())
-                        : applier.apply(message.getTableJson().newInput());
-                offeredRevision = outcome.revision();
-                lastRejection = outcome.rejection().orElse("");
-                reports.applied(outcome);
-            } else {
-                relay.retryBinds();
+            silence.observe(stream.takeHeard() || message != null, System.nanoTime());
+            if (message != null) {
+                accept(server, message, reports);
+            } else if (isLost(stream, connectTimedOut)) {
+                log.warn("server does not respond, trying the next one server={}", server);
+                break;
             }
-            // A stream of frequent table changes must not suppress heartbeats.
-            if (message == null || reports.sinceHeartbeat().compareTo(HEARTBEAT) >= 0) {
+            if (stream.takeWoken() || reports.sinceHeartbeat().compareTo(HEARTBEAT) >= 0) {
+                relay.retryBinds();
                 reports.heartbeat();
             }
             reports.routes();
             reports.certificates();
         }
-        return served ? Ending.SERVED : Ending.NO_TABLE;
+        return connectedTo.isEmpty() ? Ending.NO_TABLE : Ending.SERVED;
+    }
+
+    /**
+     * Only gRPC's keepalive ends a stream to the only known server, to one that sends no pings, or during the first table,
+     * which can delay pings by its size.
+     */
+    private boolean isLost(TableStream stream, BooleanSupplier connectTimedOut) {
+        if (servers.all().size() == 1) {
+            return false;
+        }
+        return connectedTo.isEmpty() ? connectTimedOut.getAsBoolean() : stream.isPinged() && silence.giveUp();
+    }
+
+    private void accept(ServerAddress server, ToEdge message, ServerReports reports) throws IOException {
+        if (message.hasServers()) {
+            servers.learn(server, message.getServers());
+        } else if (message.hasCertificatesJson()) {
+            http.setCertificates(
+                    CertificateStore.parse(message.getCertificatesJson().newInput()));
+            reports.certificatesReceived();
+        } else {
+            if (connectedTo.isEmpty()) {
+                connectedTo = server.toString();
+                log.info("following server={}", server);
+            }
+            TableApplier.Outcome outcome = message.hasChangeJson()
+                    ? applier.applyChange(message.getChangeJson().newInput())
+                    : applier.apply(message.getTableJson().newInput());
+            offeredRevision = outcome.revision();
+            lastRejection = outcome.rejection().orElse("");
+            reports.applied(outcome);
+        }
     }
 
     @Override
     public void close() {
         closed = true;
         thread.interrupt();
-    }
-
-    /**
-     * The receiving side of the stream. It holds one message at a time, and requests the next when that one is taken.
-     */
-    private static final class Stream implements ClientResponseObserver<FromEdge, ToEdge> {
-        private final ReentrantLock lock = new ReentrantLock();
-        private final Condition changed = lock.newCondition();
-        private final MemberCredentials credentials;
-        private @Nullable ClientCallStreamObserver<FromEdge> call;
-        private @Nullable ToEdge waiting;
-        private boolean ended;
-        private boolean woken;
-        private @Nullable Throwable failure;
-
-        Stream(MemberCredentials credentials) {
-            this.credentials = credentials;
-        }
-
-        @Override
-        public void beforeStart(ClientCallStreamObserver<FromEdge> request) {
-            // Apply backpressure: while the server cannot send, it merges the pending changes.
-            request.disableAutoRequestWithInitial(1);
-            call = request;
-        }
-
-        @Override
-        public void onNext(ToEdge message) {
-            if (message.hasTableJson() || message.hasChangeJson() || message.hasCertificatesJson()) {
-                lock.lock();
-                try {
-                    waiting = message;
-                    changed.signalAll();
-                } finally {
-                    lock.unlock();
-                }
-                return;
-            }
-            if (message.hasTrustedAuthorities()) {
-                credentials.trust(message.getTrustedAuthorities().getCaDerList());
-            }
-            Objects.requireNonNull(call).request(1);
-        }
-
-        @Override
-        public void onError(Throwable reason) {
-            end(reason);
-        }
-
-        @Override
-        public void onCompleted() {
-            end(null);
-        }
-
-        private void end(@Nullable Throwable reason) {
-            lock.lock();
-            try {
-                ended = true;
-                failure = reason;
-                changed.signalAll();
-            } finally {
-                lock.unlock();
-            }
-        }
-
-        void wake() {
-            lock.lock();
-            try {
-                woken = true;
-                changed.signalAll();
-            } finally {
-                lock.unlock();
-            }
-        }
-
-        /** Takes the pending message. Returns null on timeout or after {@link #wake}. */
-        @Nullable
-        ToEdge next(Duration timeout) throws InterruptedException {
-            lock.lock();
-            try {
-                long left = timeout.toNanos();
-                while (waiting == null && !ended && !woken && left > 0) {
-                    left = changed.awaitNanos(left);
-                }
-                ToEdge taken = waiting;
-                waiting = null;
-                woken = false;
-                if (taken != null) {
-                    Objects.requireNonNull(call).request(1);
-                }
-                return taken;
-            } finally {
-                lock.unlock();
-            }
-        }
-
-        boolean hasEnded() {
-            lock.lock();
-            try {
-                return ended;
-            } finally {
-                lock.unlock();
-            }
-        }
-
-        @Nullable
-        Throwable failure() {
-            lock.lock();
-            try {
-                return failure;
-            } finally {
-                lock.unlock();
-            }
-        }
     }
 }

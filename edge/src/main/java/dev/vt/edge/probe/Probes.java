@@ -6,6 +6,7 @@ import dev.vt.edge.table.BackendState;
 import dev.vt.edge.table.Route;
 import dev.vt.edge.table.RoutingTable;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
@@ -74,15 +75,31 @@ final class Probes {
     }
 
     private boolean answers(Target target) {
+        try {
+            connect(target);
+            return true;
+        } catch (IOException e) {
+            log.debug("backend probe failed address={}", target.address(), e);
+            return false;
+        }
+    }
+
+    /** Returns whether packets reach the target, which a refused connection also proves. May be called by any thread. */
+    boolean isRoutable(Target target) {
+        try {
+            connect(target);
+            return true;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
+    }
+
+    private void connect(Target target) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(target.address(), (int) timeout.toMillis());
             if (target.proxied()) {
                 socket.getOutputStream().write(ProxyHeader.local());
             }
-            return true;
-        } catch (IOException e) {
-            log.debug("backend probe failed address={}", target.address(), e);
-            return false;
         }
     }
 }

@@ -59,6 +59,7 @@ public final class Relay implements AutoCloseable {
 
     private boolean draining;
     private boolean suspended;
+    private boolean held;
     private volatile RoutingTable table = RoutingTable.EMPTY;
 
     public Relay(RelaySettings settings, ConnectionObserver observer) throws ErrnoException {
@@ -85,7 +86,7 @@ public final class Relay implements AutoCloseable {
         }
         Map<Endpoint, List<Integer>> opened = new TreeMap<>();
         for (Endpoint endpoint : next.endpoints()) {
-            if (!suspended && !listening.containsKey(endpoint) && !isCovered(endpoint)) {
+            if (!suspended && !held && !listening.containsKey(endpoint) && !isCovered(endpoint)) {
                 opened.put(endpoint, bind(endpoint));
             }
         }
@@ -190,6 +191,20 @@ public final class Relay implements AutoCloseable {
     public synchronized void resume() {
         suspended = false;
         apply(table);
+    }
+
+    /** Keeps the ports closed until {@link #release}, regardless of drains. Call it before the first table. */
+    public synchronized void hold() {
+        held = true;
+    }
+
+    public synchronized void release() {
+        held = false;
+        apply(table);
+    }
+
+    public synchronized boolean isHeld() {
+        return held;
     }
 
     /** Resets all open connections. */

@@ -2,6 +2,7 @@ package dev.vt.control.fleet.gossip;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.api.proto.Membership;
+import dev.vt.api.proto.ServerList;
 import dev.vt.control.cluster.ClusterDomain;
 import dev.vt.control.cluster.health.ServiceFeature;
 import dev.vt.control.cluster.metadata.Cluster;
@@ -70,6 +71,11 @@ public final class GossipFeature implements Feature {
     /** Returns what the node's agent needs to find the other machines. It contains the gossip keys. */
     public Membership membership(String nodeId) {
         return notices.of(nodeId);
+    }
+
+    /** Returns the addresses of the servers, for edges. */
+    public ServerList servers() {
+        return notices.servers();
     }
 
     @Override

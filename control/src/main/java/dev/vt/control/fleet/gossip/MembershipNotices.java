@@ -3,12 +3,14 @@ package dev.vt.control.fleet.gossip;
 import com.google.protobuf.ByteString;
 import dev.vt.api.proto.MemberAddress;
 import dev.vt.api.proto.Membership;
+import dev.vt.api.proto.ServerList;
 import dev.vt.control.cluster.config.section.DetectionSection;
 import dev.vt.gossip.Addresses;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.function.Supplier;
 
-/** Builds the message that tells an agent about the servers and the gossip pool. Thread-safe. */
+/** Builds the messages that tell agents and edges about the servers, and agents about the gossip pool. Thread-safe. */
 final class MembershipNotices {
     private static final int MAX_NODE_SEEDS = 8;
 
@@ -28,12 +30,9 @@ final class MembershipNotices {
         Roster roster = rosters.get();
         Membership.Builder notice = Membership.newBuilder()
                 .setServerId(serverId)
+                .addAllServers(servers(roster))
                 .setHeartbeatSeconds(
                         Math.toIntExact(config.get().heartbeatEvery().toSeconds()));
-        roster.servers()
-                .forEach(server -> server.addresses()
-                        .ifPresent(addresses -> notice.addServers(
-                                member(server.id(), addresses.grpc().getAuthority()))));
         KeyRing ring = roster.ring();
         InetAddress address = roster.nodes().get(nodeId);
         if (ring == null || address == null || !gossip.isStarted()) {
@@ -49,6 +48,20 @@ final class MembershipNotices {
                 .limit(MAX_NODE_SEEDS)
                 .forEach(seed -> notice.addGossipSeeds(member(seed.id(), Addresses.text(seed.address()))));
         return notice.build();
+    }
+
+    ServerList servers() {
+        return ServerList.newBuilder()
+                .setServerId(serverId)
+                .addAllServers(servers(rosters.get()))
+                .build();
+    }
+
+    private static List<MemberAddress> servers(Roster roster) {
+        return roster.servers().stream()
+                .flatMap(server -> server.addresses().stream()
+                        .map(addresses -> member(server.id(), addresses.grpc().getAuthority())))
+                .toList();
     }
 
     private static MemberAddress member(String id, String address) {

@@ -10,6 +10,7 @@ import dev.vt.api.proto.EdgeHeartbeat;
 import dev.vt.api.proto.EdgeHello;
 import dev.vt.api.proto.FromEdge;
 import dev.vt.api.proto.RouteStatus;
+import dev.vt.api.proto.ServerList;
 import dev.vt.api.proto.ToEdge;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.crypto.masterkey.MasterKeyUnavailableException;
@@ -45,7 +46,8 @@ final class EdgeStreams {
     private static final int MAX_OBSERVED = 256 * 1024;
     private static final Set<String> ROUTE_STATUSES = Set.of("bound", "failed");
 
-    private record EdgeStream(DuplexStream<FromEdge, ToEdge> stream, StreamSender<ToEdge> sender) {
+    private record EdgeStream(
+            DuplexStream<FromEdge, ToEdge> stream, StreamSender<ToEdge> sender, EdgeFailover failover) {
         void end(Status status) {
             stream.fail(status);
             sender.stop();
@@ -58,6 +60,7 @@ final class EdgeStreams {
     private final EdgePresence presence;
     private final Sources.RouteBackends routes;
     private final Sources.Certificates certificates;
+    private final Supplier<ServerList> servers;
     private final AuthorityNotices notices;
     private final Map<String, EdgeStream> streams = new ConcurrentHashMap<>();
 
@@ -68,7 +71,9 @@ final class EdgeStreams {
             EdgePresence presence,
             Sources.RouteBackends routes,
             Sources.Certificates certificates,
+            Supplier<ServerList> servers,
             AuthorityNotices notices) {
+        this.servers = servers;
         this.notices = notices;
         this.state = state;
         this.clusters = clusters;
@@ -122,8 +127,8 @@ final class EdgeStreams {
                         Status.PERMISSION_DENIED.withDescription("forbidden: the certificate belongs to another edge"));
                 return;
             }
-            EdgeStream link =
-                    new EdgeStream(stream, new StreamSender<>("edge-" + edgeId, stream, new Updates(edgeId, hello)));
+            StreamSender<ToEdge> sender = new StreamSender<>("edge-" + edgeId, stream, new Updates(edgeId, hello));
+            EdgeStream link = new EdgeStream(stream, sender, new EdgeFailover(hello, stream, sender, servers));
             EdgeStream before = streams.put(edgeId, link);
             if (before != null) {
                 before.end(Status.ABORTED.withDescription("replaced by a newer stream"));
@@ -148,6 +153,7 @@ final class EdgeStreams {
     }
 
     private void run(String edgeId, EdgeStream link) throws InterruptedException {
+        link.failover().start();
         settle(edgeId, edges.confirm(edgeId), link);
         Thread senderThread = Thread.ofVirtual().name("tables-" + edgeId).start(link.sender()::run);
         try {
@@ -169,6 +175,7 @@ final class EdgeStreams {
                 EdgeHeartbeat heartbeat = message.getHeartbeat();
                 JsonNode observed = observed(edgeId, heartbeat);
                 presence.heard(edgeId, heartbeat.getRevision(), observed);
+                link.failover().sendServers();
                 notices.due(observed)
                         .ifPresent(authorities -> link.sender()
                                 .offer(ToEdge.newBuilder()

@@ -1,6 +1,7 @@
 package dev.vt.control.transport.machineapi;
 
 import dev.vt.api.proto.Membership;
+import dev.vt.api.proto.ServerList;
 import dev.vt.api.proto.ToNode;
 import dev.vt.control.cluster.blob.BlobServer;
 import dev.vt.control.cluster.membership.Servers;
@@ -75,6 +76,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
             Nodes nodes,
             Heartbeats heartbeats,
             Function<String, Membership> membership,
+            Supplier<ServerList> servers,
             LeaseRenewals leases,
             Edges edges,
             EdgePresence presence,
@@ -146,6 +148,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
                 wiring.presence(),
                 wiring.routes(),
                 wiring.certificates(),
+                wiring.servers(),
                 notices);
         this.tail = new LogTail(wiring.state());
         tail.add(nodes::onEvent);

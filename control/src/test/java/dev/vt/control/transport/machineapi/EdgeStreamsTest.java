@@ -8,6 +8,7 @@ import dev.vt.api.edge.EdgeTable;
 import dev.vt.api.edge.EdgeTableChange;
 import dev.vt.api.proto.EdgeApplied;
 import dev.vt.api.proto.EdgeHeartbeat;
+import dev.vt.api.proto.EdgeHello;
 import dev.vt.api.proto.FromEdge;
 import dev.vt.api.proto.RouteStatus;
 import dev.vt.api.proto.ToEdge;
@@ -59,6 +60,23 @@ class EdgeStreamsTest {
             assertThat(shown(edge).path("connected").asBoolean()).isTrue();
             stream.finish();
             await("the end", () -> !shown(edge).path("connected").asBoolean());
+        }
+    }
+
+    @Test
+    void anEdgeThatAsksForThemGetsPingsAndTheServerList() {
+        try (TestMember edge = edge()) {
+            TestStream<FromEdge, ToEdge> stream =
+                    edge.follow(EdgeHello.newBuilder().setTakesPings(true).setTakesServers(true));
+            int pings = 0;
+            String sender = "";
+            for (int i = 0; i < 100 && (pings < 2 || sender.isEmpty()); i++) {
+                ToEdge message = stream.next();
+                pings += message.hasPing() ? 1 : 0;
+                sender = message.hasServers() ? message.getServers().getServerId() : sender;
+            }
+            assertThat(pings).isGreaterThanOrEqualTo(2);
+            assertThat(sender).startsWith("srv_");
         }
     }
 
