@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,17 @@ public record Instance(
                d.secrets_version_id, d.deploy_id, d.group_spec_hash, d.overlay_ipv6, d.cpu_millis, d.memory_bytes,
                d.disk_bytes, d.desired_state, d.desired_since, d.desired_reason, d.task_id
              FROM instances_status s JOIN instances_desired d ON d.id = s.id) AS instances""";
+
+    /** The status that users see, as an SQL expression over {@link #FROM}. Bind {@link #shownParameters}. */
+    static final String SHOWN_STATUS = """
+            CASE WHEN node_id = ANY(string_to_array(:silent, ',')) AND status = ANY(string_to_array(:reported, ','))
+              THEN 'unknown' ELSE status END""";
+
+    static Map<String, String> shownParameters(Map<String, NodeOutage> outages) {
+        return Map.of(
+                "silent", String.join(",", outages.keySet()),
+                "reported", REPORTED.stream().map(InstanceStatus::word).collect(Collectors.joining(",")));
+    }
 
     static Instance of(ResultSet row) throws SQLException {
         return new Instance(

@@ -30,10 +30,7 @@ final class PlacementHandlers {
     private static final String INSTANCE = "/v1/orgs/{org_id}/instances/{instance_id}";
     private static final int RESTART_GRACE_SECONDS = 10;
 
-    private static final String MEMBERS = """
-            (SELECT *, CASE WHEN node_id = ANY(string_to_array(:silent, ','))
-               AND status = ANY(string_to_array(:reported, ',')) THEN 'unknown' ELSE status END AS shown_status
-             FROM\s""" + Instance.FROM + " WHERE task_id IS NULL) AS members";
+    private static final String MEMBERS = "(SELECT *, " + Instance.SHOWN_STATUS + " AS shown_status FROM " + Instance.FROM + " WHERE task_id IS NULL) AS members";
 
     private final Mutations mutations;
     private final StateReader state;
@@ -77,11 +74,9 @@ final class PlacementHandlers {
         Env env = envs.require(call.org(), call.pathParameter("env_id"));
         return state.read(handle -> {
             Map<String, NodeOutage> outages = NodeOutage.all(handle);
-            return ListQuery.of(MEMBERS)
-                    .bind("silent", String.join(",", outages.keySet()))
-                    .bind(
-                            "reported",
-                            Instance.REPORTED.stream().map(InstanceStatus::word).collect(Collectors.joining(",")))
+            ListQuery query = ListQuery.of(MEMBERS);
+            Instance.shownParameters(outages).forEach(query::bind);
+            return query
                     .in(call.org())
                     .equal("env_id", env.id())
                     .filter(call, "process_type")
@@ -164,6 +159,6 @@ final class PlacementHandlers {
                     draft.change(Change.update("instance", instance.id(), instance.processType(), "restarting"));
                     draft.started("instance", instance.id());
                 },
-                id -> instances.find(id).map(Instance::json));
+                id -> instances.find(id).map(instance -> instance.json(state.read(NodeOutage::all))));
     }
 }

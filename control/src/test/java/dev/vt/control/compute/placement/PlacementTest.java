@@ -10,6 +10,7 @@ import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
 import dev.vt.kernel.Json;
 import dev.vt.scheduler.view.InstanceStatus;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -395,6 +396,11 @@ class PlacementTest {
         assertThat(instances("ready")).isEmpty();
         assertThat(instances("unknown").getFirst().at("/actual/status").asText())
                 .isEqualTo("ready");
+        assertThat(new String(server.operator().get("/metrics").body(), StandardCharsets.UTF_8)
+                        .lines()
+                        .filter(line -> line.startsWith("vt_instances{")))
+                .anyMatch(line -> line.contains("state=\"unknown\""))
+                .noneMatch(line -> line.contains("state=\"ready\""));
     }
 
     @Test
