@@ -162,7 +162,7 @@ final class VmDecider {
                         ? Decision.accept(new VmEvent.Placed(place, live.runEpoch() + 1, START))
                         : Decision.unchanged();
             case VmCommand.Wait(String reason, String detail) ->
-                live.status() == VmStatus.SCHEDULING && !reason.equals(live.reasonCode())
+                live.status() == VmStatus.SCHEDULING
                         ? Decision.accept(VmEvent.StatusChanged.own(VmStatus.SCHEDULING, reason, detail))
                         : Decision.unchanged();
             case VmCommand.Report report -> report(live, report);

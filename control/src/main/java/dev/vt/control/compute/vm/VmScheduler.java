@@ -157,11 +157,12 @@ final class VmScheduler implements Reconciler {
             }
             draft.expect(vm.key(), vm.row().resourceVersion());
             switch (placement) {
-                case Placement.Blocked(String reason, String detail) ->
-                    decide(
-                            draft,
-                            vm,
-                            new VmCommand.Wait(reason, detail.substring(0, Math.min(MAX_DETAIL, detail.length()))));
+                case Placement.Blocked(String reason, String detail) -> {
+                    String shown = detail.substring(0, Math.min(MAX_DETAIL, detail.length()));
+                    if (!reason.equals(vm.reasonCode()) || !shown.equals(vm.detail())) {
+                        decide(draft, vm, new VmCommand.Wait(reason, shown));
+                    }
+                }
                 case Placement.Placed placed -> {
                     view.guard(draft);
                     VmLocation home = vm.place();

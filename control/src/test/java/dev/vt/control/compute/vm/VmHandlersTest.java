@@ -186,6 +186,14 @@ class VmHandlersTest {
         ask(first, "start");
         await("a reason code", () -> !vm(first).path("reason_code").isNull());
         assertThat(vm(first).path("status").asText()).isEqualTo("scheduling");
+
+        JsonNode waiting = vm(first);
+        awaitStatus(create("small", 1, true).id(), "running");
+        await("a new detail", () -> !vm(first).path("detail").equals(waiting.path("detail")));
+        assertThat(vm(first).path("reason_code")).isEqualTo(waiting.path("reason_code"));
+        assertThat(vm(first).path("resource_version").asInt())
+                .isEqualTo(waiting.path("resource_version").asInt() + 1);
+
         ask(first, "stop");
         assertThat(vm(first).path("status").asText()).isEqualTo("stopped");
     }
