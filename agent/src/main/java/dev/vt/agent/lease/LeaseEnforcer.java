@@ -33,15 +33,15 @@ public final class LeaseEnforcer implements BootResources.StartGate {
     private final VmGuard guard;
     private final VmDrivers drivers;
     private final String hostBootId;
-    private final NodeLease lease;
 
-    /** The terms in {@link #file}. */
-    private LeaseTerms saved;
+    /** Its terms are those in {@link #file}. */
+    private NodeLease lease;
 
     /** Whether the saved terms are unreadable, so that any VM may be highly available until a server says which. */
     private boolean termsLost;
 
     private boolean wasValid = true;
+    private boolean saveFailed;
 
     public LeaseEnforcer(Path dataDir, Path runDir, VmDrivers drivers, String hostBootId) {
         this.file = dataDir.resolve("lease.json");
@@ -52,7 +52,6 @@ public final class LeaseEnforcer implements BootResources.StartGate {
         this.termsLost = found.isEmpty() && Files.exists(file);
         this.lease = found.map(last -> last.resume(guard, hostBootId))
                 .orElseGet(() -> new NodeLease(LeaseTerms.NONE, NodeLease.EXPIRED));
-        this.saved = lease.terms();
     }
 
     private static Optional<SavedLease> load(Path file) {
@@ -89,25 +88,16 @@ public final class LeaseEnforcer implements BootResources.StartGate {
         return lease.terms();
     }
 
-    /** Returns the version of the terms for the next request; empty if they could not be saved and enforced. */
+    /** Returns the version of the terms for the next request; empty if they could not be enforced. */
     synchronized OptionalInt enforce() throws InterruptedException {
         LeaseTerms terms = lease.terms();
         try {
-            if (!terms.equals(saved)) {
-                StateFiles.write(file, Json.bytes(new SavedLease(terms, hostBootId, lease.deadline())));
-                saved = terms;
-                log.info(
-                        "lease terms saved version={} vms={} witnesses={} kill_after_ms={}",
-                        terms.version(),
-                        terms.vms(),
-                        terms.witnesses().size(),
-                        terms.killAfterMs());
-            }
-            if (terms.version() != 0 && !termsLost) {
+            // A node that has never had a lease has no guard.
+            if (!termsLost && (terms.version() != 0 || Files.exists(file))) {
                 guard.enforce(terms.version(), lease.deadline(), guardedProcesses());
             }
             return OptionalInt.of(terms.version());
-        } catch (IOException | StateFiles.StateException e) {
+        } catch (IOException e) {
             log.error("could not enforce the lease, so it is not renewed", e);
             return OptionalInt.empty();
         }
@@ -126,10 +116,39 @@ public final class LeaseEnforcer implements BootResources.StartGate {
     }
 
     synchronized void onGrant(LeaseTerms granted, int askedUnder, long sentAt) throws InterruptedException {
-        lease.onGrant(granted, askedUnder, sentAt, BootClock.millis());
+        long now = BootClock.millis();
+        NodeLease next = new NodeLease(lease.terms(), lease.deadline());
+        next.onGrant(granted, askedUnder, sentAt, now);
+        if (!next.terms().equals(lease.terms()) && save(next)) {
+            lease = next;
+        } else if (next.terms().equals(granted)) {
+            // The servers allow for the current terms until new ones are confirmed, so a full disk kills no VM.
+            lease.onGrant(lease.terms(), askedUnder, sentAt, now);
+        }
         // A grant without the VMs of the lost terms is safe too: the leader withholds it while a stale run is possible.
         termsLost &= !lease.terms().equals(granted);
         enforce();
+    }
+
+    private boolean save(NodeLease next) {
+        LeaseTerms terms = next.terms();
+        try {
+            StateFiles.write(file, Json.bytes(new SavedLease(terms, hostBootId, next.deadline())));
+        } catch (StateFiles.StateException e) {
+            if (!saveFailed) {
+                log.error("could not save new lease terms, retaining the current ones", e);
+            }
+            saveFailed = true;
+            return false;
+        }
+        saveFailed = false;
+        log.info(
+                "lease terms saved version={} vms={} witnesses={} kill_after_ms={}",
+                terms.version(),
+                terms.vms(),
+                terms.witnesses().size(),
+                terms.killAfterMs());
+        return true;
     }
 
     synchronized void onAnswer(String witnessId, long sentAt) throws InterruptedException {

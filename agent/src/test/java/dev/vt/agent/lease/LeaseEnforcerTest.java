@@ -68,6 +68,31 @@ class LeaseEnforcerTest {
         lease.admit("vm_2");
     }
 
+    @Test
+    void termsThatCannotBeSavedAreNotConfirmedAndTheLeaseIsStillRenewed() throws Exception {
+        LeaseEnforcer lease = agent(BOOT);
+        lease.onGrant(TERMS, 0, BootClock.millis() - 1000);
+        Files.delete(directory.resolve("lease.json"));
+        Files.createDirectories(directory.resolve("lease.json/obstacle"));
+        long sentAt = BootClock.millis();
+
+        lease.onGrant(new LeaseTerms(2, 90_000, 30_000, true, TERMS.witnesses(), TERMS.vms()), 1, sentAt);
+
+        assertThat(lease.enforce()).hasValue(1);
+        assertThat(guard().deadline(1)).hasValue(sentAt + TERMS.killAfterMs());
+    }
+
+    @Test
+    void serversThatWereRestoredToBeforeTheFirstLeaseReleaseTheGuard() throws Exception {
+        granted().onGrant(LeaseTerms.NONE, 1, BootClock.millis());
+
+        assertThat(guard().deadline(0)).hasValue(Long.MAX_VALUE);
+    }
+
+    private VmGuard guard() {
+        return new VmGuard(directory.resolve("run/guard"), BOOT);
+    }
+
     /** The node is its own witness, because loopback has one address. */
     @Test
     void anAnsweredEchoExtendsTheLeaseAndIsTestified() throws Exception {
@@ -77,7 +102,7 @@ class LeaseEnforcerTest {
             port = free.getLocalPort();
         }
         LeaseEcho echo = new LeaseEcho("node_1", port, granted());
-        VmGuard guard = new VmGuard(directory.resolve("run/guard"), BOOT);
+        VmGuard guard = guard();
         long before = guard.deadline(1).orElseThrow();
         Thread serving = Thread.ofVirtual().start(() -> {
             try {
