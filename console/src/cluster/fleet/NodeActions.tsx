@@ -59,7 +59,9 @@ export function FenceNode({ node }: Props) {
       title={`Fence ${node.name}`}
       description="Confirms that the machine runs nothing, so that its workloads can start elsewhere. Power it off first: if it still runs, a workload may run twice."
       disabled={
-        node.fenced ? 'The node is already fenced' : node.health !== 'offline' && 'Only an offline node can be fenced'
+        node.fenced
+          ? 'The node is already fenced'
+          : node.health !== 'offline' && node.health !== 'suspect' && 'Only an offline node can be fenced'
       }
       confirm={node.name}
       fields={{ reason: REASON_FIELD }}

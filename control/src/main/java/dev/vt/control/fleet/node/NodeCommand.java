@@ -48,10 +48,15 @@ sealed interface NodeCommand {
     /** Activates the WireGuard key that the node generated on request. */
     record ActivateKey(String publicKey, Instant activateAt) implements NodeCommand {}
 
-    /** @param reason the operator's reason, which becomes the node's detail */
-    record Fence(String confirmedBy, @Nullable String reason) implements NodeCommand {
+    /**
+     * Records an operator's statement that the node runs nothing.
+     *
+     * @param reason the operator's reason, which becomes the node's detail
+     * @param massSuspicion whether so many nodes are silent that none of them becomes offline
+     */
+    record Fence(String confirmedBy, @Nullable String reason, boolean massSuspicion) implements NodeCommand {
         Fence(String confirmedBy) {
-            this(confirmedBy, null);
+            this(confirmedBy, null, false);
         }
     }
 

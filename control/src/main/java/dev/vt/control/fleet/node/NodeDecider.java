@@ -77,7 +77,7 @@ final class NodeDecider {
                         ? Decision.accept(new NodeEvent.OverlayKeyActivated(
                                 publicKey, member.overlayKey().wantedGeneration(), activateAt))
                         : Decision.unchanged();
-            case NodeCommand.Fence(String confirmedBy, String reason) -> fence(member, confirmedBy, reason);
+            case NodeCommand.Fence fence -> fence(member, fence);
             case NodeCommand.Delete delete -> delete(member, delete);
         };
     }
@@ -163,17 +163,20 @@ final class NodeDecider {
                 : Decision.accept(new NodeEvent.OverlayKeyRequested(Math.addExact(key.generation(), 1)));
     }
 
-    private static Decision<NodeEvent> fence(NodeState.Member member, String confirmedBy, @Nullable String reason) {
-        if (!member.fenced() && member.health() != Health.OFFLINE) {
-            return Decision.refuse(ErrorCode.INVALID_STATE, "only a node that is offline can be fenced");
+    private static Decision<NodeEvent> fence(NodeState.Member member, NodeCommand.Fence fence) {
+        boolean staysSuspect = member.health() == Health.SUSPECT && fence.massSuspicion();
+        if (!member.fenced() && member.health() != Health.OFFLINE && !staysSuspect) {
+            return Decision.refuse(Problem.of(ErrorCode.INVALID_STATE, "only a node that is offline can be fenced")
+                    .withHint("power the machine off, and try again once vt nodes list shows it as offline"));
         }
         List<NodeEvent> events = new ArrayList<>();
-        if (reason != null && !reason.equals(member.detail())) {
+        String reason = fence.reason();
+        if (staysSuspect || (reason != null && !reason.equals(member.detail()))) {
             events.add(
-                    new NodeEvent.StateChanged(member.admission(), member.health(), Json.object(), "operator", reason));
+                    new NodeEvent.StateChanged(member.admission(), Health.OFFLINE, Json.object(), "operator", reason));
         }
         if (!member.fenced()) {
-            events.add(new NodeEvent.Fenced(confirmedBy));
+            events.add(new NodeEvent.Fenced(fence.confirmedBy()));
         }
         return Decision.accept(events);
     }

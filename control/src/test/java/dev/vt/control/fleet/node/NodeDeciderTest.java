@@ -61,7 +61,7 @@ class NodeDeciderTest {
         NodeState forced = new NodeState.Member(
                 Admission.DRAINING, Health.OFFLINE, Json.object(), "1", Map.of(), false, KEY, true, "disk");
         assertThat(NodeDecider.decide(forced, force)).isEqualTo(Decision.unchanged());
-        assertThat(NodeDecider.decide(forced, new NodeCommand.Fence("usr_1", "unplugged")))
+        assertThat(NodeDecider.decide(forced, new NodeCommand.Fence("usr_1", "unplugged", false)))
                 .isEqualTo(Decision.accept(List.of(
                         new NodeEvent.StateChanged(
                                 Admission.DRAINING, Health.OFFLINE, Json.object(), "operator", "unplugged"),

@@ -229,6 +229,13 @@ class NodeMonitorTest {
         assertThat(nodes.find(all.get(0)).orElseThrow().health()).isEqualTo(Health.SUSPECT);
         assertThat(nodes.find(all.get(1)).orElseThrow().health()).isEqualTo(Health.SUSPECT);
         assertThat(nodes.find(all.get(2)).orElseThrow().health()).isEqualTo(Health.ONLINE);
+
+        // Only an operator can end the suspicion of nodes that are really dead.
+        nodes.observe(all.get(2), new NodeCommand.Fence("usr_1", null, true));
+        nodes.observe(all.get(0), new NodeCommand.Fence("usr_1", null, true));
+        monitor.reconcile();
+        assertThat(nodes.all()).filteredOn(Node::fenced).extracting(Node::id).containsExactly(all.get(0));
+        assertThat(nodes.find(all.get(0)).orElseThrow().health()).isEqualTo(Health.OFFLINE);
     }
 
     @Test
