@@ -66,7 +66,14 @@ final class FailoverDecider {
         if (vm.fencing() == Fencing.SELF && !vm.lease().guards(vm.vmId())) {
             return waits(State.NO_WITNESS, "self-fencing needs at least one other online node");
         }
-        return waits(State.PROTECTED, null);
+        return waits(
+                State.PROTECTED,
+                vm.recentRestarts() < vm.maxRestarts() ? null : "a failover would have to wait: " + limitReached(vm));
+    }
+
+    private static String limitReached(Facts vm) {
+        return "the VM has used its " + vm.maxRestarts() + " restarts per hour; to allow one more: "
+                + "vt config set ha.max_restarts_per_hour=" + (vm.recentRestarts() + 1);
     }
 
     private static Verdict onFailedNode(Facts vm, NodeOutage outage) {
@@ -89,10 +96,7 @@ final class FailoverDecider {
                     powersOff ? Action.POWER_OFF : Action.NONE, State.FENCE_PENDING, cause + awaited(vm) + fenceByHand);
         }
         if (vm.recentRestarts() >= vm.maxRestarts()) {
-            return waits(
-                    State.RESTART_LIMIT,
-                    cause + "the VM has used its " + vm.maxRestarts() + " restarts per hour; to allow one more: "
-                            + "vt config set ha.max_restarts_per_hour=" + (vm.recentRestarts() + 1));
+            return waits(State.RESTART_LIMIT, cause + limitReached(vm));
         }
         return new Verdict(Action.RESTART, State.RESTARTING, cause + "the VM is about to restart on another node");
     }

@@ -101,6 +101,13 @@ class FailoverDeciderTest {
     }
 
     @Test
+    void aRunningVmSaysThatItHasNoRestartLeft() {
+        Facts vm = new Facts("vm_1", "db", Phase.ACTIVE, Fencing.SELF, null, held(Fencing.SELF), true, 3, 3);
+
+        assertThat(FailoverDecider.decide(vm).detail()).endsWith("vt config set ha.max_restarts_per_hour=4");
+    }
+
+    @Test
     void aVmOnTheOnlyNodeIsNotCalledProtected() {
         LeaseRecord alone = offered(Fencing.SELF, List.of()).apply(new LeaseChange.Adopted());
 
