@@ -99,7 +99,11 @@ public final class Families {
     public static final Family SIDE_RECORDS = gauge("vt_side_records", "Side records by kind", "kind");
     public static final Family STREAMS_OPEN = gauge("vt_streams_open", "Open streams", "kind");
     public static final Family NODES = gauge("vt_nodes", "Nodes by health", "state");
-    public static final Family INSTANCES = gauge("vt_instances", "Instances that are not stopped; unknown while their node does not report", "state", "driver");
+    public static final Family INSTANCES = gauge(
+            "vt_instances",
+            "Instances that are not stopped; unknown while their node does not report",
+            "state",
+            "driver");
     public static final Family PROCESSES_BLOCKED =
             gauge("vt_processes_blocked", "Processes with instances that cannot be scheduled, by reason", "reason");
     public static final Family VMS = gauge("vt_vms", "Standalone VMs by status", "state");

@@ -10,8 +10,8 @@ import org.jdbi.v3.core.Handle;
 
 /** Publishes the numbers of instances and of processes that cannot be scheduled as metrics. Thread-safe. */
 public final class InstanceGauges implements Runnable {
-    private static final String BY_STATUS_AND_DRIVER = "SELECT " + Instance.SHOWN_STATUS + ", driver, count(*) FROM " + Instance.FROM
-            + " WHERE status <> 'stopped' GROUP BY 1, 2 ORDER BY 1, 2";
+    private static final String BY_STATUS_AND_DRIVER = "SELECT " + Instance.SHOWN_STATUS + ", driver, count(*) FROM "
+            + Instance.FROM + " WHERE status <> 'stopped' GROUP BY 1, 2 ORDER BY 1, 2";
     private static final String BLOCKED =
             "SELECT blocked_reason, count(*) FROM groups WHERE blocked_reason IS NOT NULL GROUP BY 1 ORDER BY 1";
 

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** HTTP endpoints for instances and for the status of processes and environments. */
 final class PlacementHandlers {
@@ -30,7 +29,8 @@ final class PlacementHandlers {
     private static final String INSTANCE = "/v1/orgs/{org_id}/instances/{instance_id}";
     private static final int RESTART_GRACE_SECONDS = 10;
 
-    private static final String MEMBERS = "(SELECT *, " + Instance.SHOWN_STATUS + " AS shown_status FROM " + Instance.FROM + " WHERE task_id IS NULL) AS members";
+    private static final String MEMBERS = "(SELECT *, " + Instance.SHOWN_STATUS + " AS shown_status FROM "
+            + Instance.FROM + " WHERE task_id IS NULL) AS members";
 
     private final Mutations mutations;
     private final StateReader state;
@@ -76,8 +76,7 @@ final class PlacementHandlers {
             Map<String, NodeOutage> outages = NodeOutage.all(handle);
             ListQuery query = ListQuery.of(MEMBERS);
             Instance.shownParameters(outages).forEach(query::bind);
-            return query
-                    .in(call.org())
+            return query.in(call.org())
                     .equal("env_id", env.id())
                     .filter(call, "process_type")
                     .filter(call, "status", "shown_status")

@@ -150,7 +150,11 @@ final class NodeHandlers {
         String reason = call.body(StateChange.class).reason();
         new Checks().text("/reason", reason, 500).done();
         String who = call.caller().actor().id();
-        return change(call, "nodes.fence", node -> new NodeCommand.Fence(who, reason, conditions.massSuspicion()), node -> "fenced");
+        return change(
+                call,
+                "nodes.fence",
+                node -> new NodeCommand.Fence(who, reason, conditions.massSuspicion()),
+                node -> "fenced");
     }
 
     private Reply rotateKey(Call call) {
