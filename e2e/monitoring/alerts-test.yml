@@ -92,7 +92,8 @@ tests:
   - name: VtManyNodesOffline
     interval: 1m
     input_series:
-      - { series: 'vt_nodes{job="vt-server",instance="s1",state="offline"}', values: 3x150 1x120 }
+      - { series: 'vt_nodes{job="vt-server",instance="s1",state="offline"}', values: 1x150 1x120 }
+      - { series: 'vt_nodes{job="vt-server",instance="s1",state="suspect"}', values: 2x150 0x120 }
       - { series: 'vt_nodes{job="vt-server",instance="s1",state="online"}', values: 7x150 9x120 }
     promql_expr_test:
       - { expr: 'count(ALERTS{alertname="VtManyNodesOffline",alertstate="firing"})', eval_time: 2h, exp_samples: [{ value: 1 }] }

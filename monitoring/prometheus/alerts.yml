@@ -94,12 +94,12 @@ groups:
           runbook: docs/operations/troubleshooting.md#vtnodeoffline
       - alert: VtManyNodesOffline
         expr: |-
-          max without (instance, state) (vt_nodes{state="offline"})
+          sum without (state) (max without (instance) (vt_nodes{state=~"offline|suspect"}))
             / sum without (state) (max without (instance) (vt_nodes)) > 0.2
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "More than 20% of the nodes are offline"
+          summary: "More than 20% of the nodes are offline or suspect"
           runbook: docs/operations/troubleshooting.md#vtmanynodesoffline
       - alert: VtAgentDown
         expr: up{job="vt-agent"} == 0
