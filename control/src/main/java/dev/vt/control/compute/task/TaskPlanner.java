@@ -88,7 +88,7 @@ final class TaskPlanner {
     }
 
     private static Step waitFor(Task task, String reason, String detail) {
-        return reason.equals(task.reasonCode())
+        return reason.equals(task.reasonCode()) && detail.equals(task.detail())
                 ? new Step.Wait()
                 : new Step.Append(new TaskEvent.Blocked(reason, detail));
     }

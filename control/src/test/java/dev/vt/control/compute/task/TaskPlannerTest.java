@@ -98,6 +98,15 @@ class TaskPlannerTest {
     }
 
     @Test
+    void aWaitingTaskIsUpdatedOnlyWhenItsDetailChanges() {
+        Task waiting = task(TaskStatus.PENDING, "full");
+
+        assertThat(TaskPlanner.blocked(waiting, "full", "full", START)).isEqualTo(new TaskPlanner.Step.Wait());
+        assertThat(summary(TaskPlanner.blocked(waiting, "full", "other", START)))
+                .isEqualTo("blocked full");
+    }
+
+    @Test
     void aTaskWaitsFiveMinutesForANode() {
         assertThat(summary(TaskPlanner.blocked(PENDING, "no_capacity_memory", "full", START.plusSeconds(299))))
                 .isEqualTo("blocked no_capacity_memory");
