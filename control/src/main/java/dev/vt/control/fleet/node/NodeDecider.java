@@ -166,7 +166,7 @@ final class NodeDecider {
         boolean staysSuspect = member.health() == Health.SUSPECT && fence.massSuspicion();
         if (!member.fenced() && member.health() != Health.OFFLINE && !staysSuspect) {
             return Decision.refuse(Problem.of(ErrorCode.INVALID_STATE, "only a node that is offline can be fenced")
-                    .withHint("power the machine off, and try again once vt nodes list shows it as offline"));
+                    .withHint("power the machine off, and wait until it is offline: vt nodes list"));
         }
         List<NodeEvent> events = new ArrayList<>();
         String reason = fence.reason();
