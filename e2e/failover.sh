@@ -24,10 +24,11 @@ nodes_begin failover
 source e2e/failover/cluster.sh
 source e2e/failover/timeline.sh
 source e2e/failover/steps.sh
+source e2e/failover/disks.sh
 source e2e/failover/faults.sh
 source e2e/failover/disaster.sh
 
-all_steps() { printf '%s\n' up site workloads node_killed node_returns node_cut_off drain_and_leader_killed false_alarms servers_destroyed restored_data summary; }
+all_steps() { printf '%s\n' up site workloads disks node_killed node_returns node_cut_off drain_and_leader_killed false_alarms servers_destroyed restored_data summary; }
 
 step_summary() {
   expect_no_violation

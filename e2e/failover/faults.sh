@@ -7,8 +7,7 @@ expect_return() {
   expect_within 300 spread_over 3
   say "   the instances are on three nodes again after $(($(date +%s) - $(cut -d. -f1 "$home/mark"))) s"
   expect_within 60 all_protected
-  # The edge of a returning host accepts connections before the host's overlay is up.
-  expect_failed_requests_within 30
+  expect_failed_requests_within 0
   expect_no_violation
 }
 
@@ -51,7 +50,6 @@ step_drain_and_leader_killed() {
   power_on "$leader"
   expect_exit 0 operator nodes activate "node-$drained" --yes
   expect_within 300 all_vote
-  # Its allowance for failed requests also covers the edges that followed the dead leader and kept a stopped instance in their tables.
   expect_return "$drained"
 }
 
@@ -92,7 +90,7 @@ step_false_alarms() {
   sleep 70
   signal_host CONT "$paused"
   expect_within 120 all_vote
-  expect_exit 0 operator projects create after-the-pause --server "https://[fd99::$paused]:8440"
+  VT_TOKEN=$(cat "$home/api-token") expect_exit 0 operator projects create after-the-pause --server "https://[fd99::$paused]:8440"
   expect_no_failover "a pause of the leader for 70 s"
   show 0 cluster members
 }

@@ -67,11 +67,12 @@ step_workloads() {
 
 # expect_failover HOST VM: the host failed at the mark.
 expect_failover() {
-  local elsewhere=".node != \"node-$1\" and .node != \"\""
+  local elsewhere=".node != \"node-$1\" and .node != \"\"" new_instance
+  new_instance=".kind == \"instance\" and $elsewhere and (.name | IN($(instances_before_mark)) | not)"
   expect_event "the VM is no longer reported as running" 15 ".kind == \"vm\" and .name == \"$2\" and .state != \"running\""
-  expect_event "the instance is replaced" 15 ".kind == \"instance\" and $elsewhere"
+  expect_event "the instance is replaced" 15 "$new_instance"
   expect_event "the VM's restart begins" 30 ".kind == \"vm\" and .name == \"$2\" and .node != \"node-$1\""
-  expect_event "the new instance is ready" 60 ".kind == \"instance\" and $elsewhere and .state == \"ready\""
+  expect_event "the new instance is ready" 60 "$new_instance and .state == \"ready\""
   expect_event "the VM runs" 90 ".kind == \"vm\" and .name == \"$2\" and $elsewhere and .state == \"running\""
   print_timeline
   expect_within 30 prints "^data of $2" in_vm "$2" 'cat /srv/mine'

@@ -21,6 +21,11 @@ mark() { date +%s.%N >"$home/mark"; }
 # since_mark FILTER: applies a filter to the array of entries since the mark, with their times relative to it.
 since_mark() { jq -sr --argjson mark "$(cat "$home/mark")" "map(.time -= \$mark | select(.time > 0)) | $1" "$timeline"; }
 
+# The ids of the instances that existed at the mark, as a list of jq strings.
+instances_before_mark() {
+  jq -sr --argjson mark "$(cat "$home/mark")" 'map(select(.kind == "instance" and .time <= $mark).name | tojson) | unique | join(",")' "$timeline"
+}
+
 happened() { [ "$(since_mark "any($1)")" = true ]; }
 
 # expect_event WHAT TARGET_SECONDS CONDITION: waits for an entry and prints its time. A run on a busy machine sets $slack, which multiplies the target.
