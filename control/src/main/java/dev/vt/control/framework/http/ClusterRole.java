@@ -51,6 +51,14 @@ public interface ClusterRole {
     /** Waits until a quorum has confirmed the leader and the views contain everything committed before this call. */
     boolean confirm(Duration limit) throws InterruptedException;
 
+    /**
+     * Waits until the views are at most a few seconds behind the leader's. Returns false if they are not within the
+     * limit. Servers that share one database are never behind.
+     */
+    default boolean awaitCaughtUp(Duration limit) throws InterruptedException {
+        return true;
+    }
+
     /** Returns the time since the last contact with the leader; empty if the leader is unknown. */
     Optional<Duration> sinceLeader();
 

@@ -115,6 +115,7 @@ public final class Dispatcher implements AutoCloseable {
             }
         }
         refuseWhenStale(endpoint);
+        refuseWhenBehind(request);
         // Wait before the gate, because authentication and authorization also read the views.
         if (!waitForViews(request.headers())) {
             return forwardToLeader(request, body)
@@ -270,6 +271,16 @@ public final class Dispatcher implements AutoCloseable {
         Optional<Duration> silence = role.sinceLeader();
         if (silence.isEmpty() || silence.get().compareTo(STALE_AFTER) > 0) {
             throw refusal(ErrorCode.STALE_SERVER, "this server has lost contact with the leader");
+        }
+    }
+
+    /** A server that returns from an outage must not present its old state as current, unless the client asks for it. */
+    private void refuseWhenBehind(Request request) throws InterruptedException {
+        boolean exempt = request.endpoint().access() instanceof Access.Anonymous
+                || request.endpoint().local()
+                || "stale".equals(request.headers().get("vt-consistency"));
+        if (!exempt && !role.awaitCaughtUp(READ_WAIT)) {
+            throw refusal(ErrorCode.STALE_SERVER, "this server has not caught up with the leader");
         }
     }
 

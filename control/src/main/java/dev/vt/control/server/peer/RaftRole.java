@@ -22,6 +22,7 @@ public final class RaftRole implements ClusterRole {
     private final String self;
     private final Departures departures;
     private final BooleanSupplier diverged;
+    private final CatchUp catchUp = new CatchUp(this, System::nanoTime);
 
     /** @param log available once the store is open */
     public RaftRole(
@@ -56,6 +57,11 @@ public final class RaftRole implements ClusterRole {
     @Override
     public boolean confirm(Duration limit) throws InterruptedException {
         return log.get().barrier(limit);
+    }
+
+    @Override
+    public boolean awaitCaughtUp(Duration limit) throws InterruptedException {
+        return catchUp.await(limit);
     }
 
     @Override
