@@ -8,6 +8,7 @@
   <description>encrypted SWIM gossip among servers and agents, and the health probe of agents</description>
 
   <dependencies>
+    <dependency><groupId>dev.vt</groupId><artifactId>kernel</artifactId></dependency>
     <dependency><groupId>io.scalecube</groupId><artifactId>scalecube-cluster</artifactId></dependency>
     <dependency><groupId>io.scalecube</groupId><artifactId>scalecube-cluster-api</artifactId></dependency>
     <dependency><groupId>io.scalecube</groupId><artifactId>scalecube-transport-api</artifactId></dependency>

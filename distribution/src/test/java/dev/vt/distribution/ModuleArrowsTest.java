@@ -34,7 +34,7 @@ class ModuleArrowsTest {
             Map.entry("images", Set.of("kernel")),
             Map.entry("runtime", Set.of("kernel", "native")),
             Map.entry("overlay", Set.of("kernel", "api", "runtime")),
-            Map.entry("gossip", Set.of()),
+            Map.entry("gossip", Set.of("kernel")),
             Map.entry("identity", Set.of("kernel", "api")),
             Map.entry("backup", Set.of("kernel", "api", "images")),
             Map.entry(

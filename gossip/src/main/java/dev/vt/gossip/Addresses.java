@@ -1,5 +1,7 @@
 package dev.vt.gossip;
 
+import dev.vt.kernel.Rfc5952;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
@@ -7,10 +9,14 @@ import java.net.InetSocketAddress;
 public final class Addresses {
     private Addresses() {}
 
-    /** Returns {@code address:port}, with an IPv6 address in brackets. */
+    /** Returns {@code address:port}, with an IPv6 address compressed and in brackets. */
     public static String text(InetSocketAddress address) {
         String host = address.getAddress().getHostAddress();
-        return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
+        if (address.getAddress() instanceof Inet6Address ipv6) {
+            String zone = host.contains("%") ? host.substring(host.indexOf('%')) : "";
+            host = "[" + Rfc5952.text(ipv6.getAddress()) + zone + "]";
+        }
+        return host + ":" + address.getPort();
     }
 
     /** @throws IllegalArgumentException if the text is not a result of {@link #text} */

@@ -1,5 +1,6 @@
 package dev.vt.overlay.address;
 
+import dev.vt.kernel.Rfc5952;
 import java.math.BigInteger;
 import java.net.Inet6Address;
 import java.net.InetAddress;

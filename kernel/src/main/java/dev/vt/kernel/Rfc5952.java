@@ -1,13 +1,13 @@
-package dev.vt.overlay.address;
+package dev.vt.kernel;
 
 /** Formats an IPv6 address in its canonical text form (RFC 5952 section 4). */
-final class Rfc5952 {
+public final class Rfc5952 {
     private static final int GROUPS = 8;
 
     private Rfc5952() {}
 
     /** Uses lower case without leading zeros, and {@code ::} for the first longest run of two or more zero groups. */
-    static String text(byte[] address) {
+    public static String text(byte[] address) {
         int[] groups = new int[GROUPS];
         for (int i = 0; i < GROUPS; i++) {
             groups[i] = ((address[2 * i] & 0xff) << 8) | (address[2 * i + 1] & 0xff);
