@@ -118,7 +118,11 @@ public abstract class RaftServers {
                 MasterKeyFile masterKey = MasterKeyFile.createIfAbsent(opened.masterKey(), ids, new SecureRandom());
                 plane = ControlPlane.start(new ControlPlane.Options(
                         dataDir,
-                        new LeaderTerm.Self(id, id, addresses().wire(), "0"),
+                        new LeaderTerm.Self(
+                                id,
+                                dataDir.getFileName().toString(),
+                                addresses().wire(),
+                                "0"),
                         database.address(),
                         masterKey,
                         Telemetry.OFF,

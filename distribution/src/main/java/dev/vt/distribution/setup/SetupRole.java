@@ -5,6 +5,7 @@ import dev.vt.distribution.command.RoleCommand;
 import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Hostname;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.MachineName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -36,7 +37,6 @@ import picocli.CommandLine.Option;
         })
 public final class SetupRole implements RoleCommand {
     private static final int MAX_TOKEN_BYTES = 1024;
-    private static final int MAX_NAME = 32;
     private static final String NAME = "[a-z]([a-z0-9-]{0,30}[a-z0-9])?";
 
     @Option(
@@ -260,17 +260,7 @@ public final class SetupRole implements RoleCommand {
     }
 
     String name() throws IOException {
-        return name != null ? name : nameOf(Files.readString(Path.of("/proc/sys/kernel/hostname")));
-    }
-
-    /** Converts a host name to a valid node name. */
-    static String nameOf(String hostName) {
-        String label = hostName.strip()
-                .toLowerCase(Locale.ROOT)
-                .replaceFirst("\\..*", "")
-                .replaceAll("[^a-z0-9]+", "-");
-        String named = label.matches("[a-z].*") ? label : "node-" + label;
-        return named.substring(0, Math.min(named.length(), MAX_NAME)).replaceFirst("-+$", "");
+        return name != null ? name : MachineName.of(Files.readString(Path.of("/proc/sys/kernel/hostname")));
     }
 
     String address(Host host, Optional<String> destination) throws IOException, InterruptedException, SetupException {

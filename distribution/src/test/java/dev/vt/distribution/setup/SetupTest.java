@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.cli.node.JoinCommand;
 import dev.vt.distribution.command.RoleCommandLine;
+import dev.vt.kernel.MachineName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,9 +53,9 @@ class SetupTest {
 
     @Test
     void hostNamesBecomeNodeNames() {
-        assertThat(SetupRole.nameOf("Web_1.example.com\n")).isEqualTo("web-1");
-        assertThat(SetupRole.nameOf("10-0-0-1")).isEqualTo("node-10-0-0-1");
-        assertThat(SetupRole.nameOf("a".repeat(31) + "-b")).isEqualTo("a".repeat(31));
+        assertThat(MachineName.of("Web_1.example.com\n")).isEqualTo("web-1");
+        assertThat(MachineName.of("10-0-0-1")).isEqualTo("node-10-0-0-1");
+        assertThat(MachineName.of("a".repeat(31) + "-b")).isEqualTo("a".repeat(31));
     }
 
     @Test

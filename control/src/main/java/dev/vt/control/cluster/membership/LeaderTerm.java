@@ -202,7 +202,9 @@ public final class LeaderTerm implements Leadership, AutoCloseable {
     }
 
     private NewEvent joined() {
-        return Servers.joined(self.serverId(), self.name(), self.addresses(), self.version());
+        // Servers that share a database can also share a host name.
+        String name = servers.names().containsValue(self.name()) ? self.serverId() : self.name();
+        return Servers.joined(self.serverId(), name, self.addresses(), self.version());
     }
 
     /** Returns a /48 in fd00::/8 with 40 random bits (RFC 4193). */

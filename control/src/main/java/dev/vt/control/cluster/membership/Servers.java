@@ -12,6 +12,7 @@ import dev.vt.eventlog.Precondition;
 import dev.vt.eventlog.store.LogRecovery;
 import dev.vt.kernel.ErrorCode;
 import dev.vt.kernel.Json;
+import dev.vt.kernel.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,8 @@ public final class Servers {
             String condition,
             String zone,
             Optional<ServerAddresses> addresses) {}
+
+    private static final String NAME_TAKEN = "another server already has this name";
 
     private final StateReader state;
 
@@ -124,13 +127,14 @@ public final class Servers {
      *
      * @param zone from the token's label; empty if it has none
      */
-    public static void enroll(
-            Draft draft, String id, String name, List<String> addresses, String version, String zone) {
+    public void enroll(Draft draft, String id, String name, List<String> addresses, String version, String zone) {
+        // A server that started the cluster holds no claim on its name.
+        if (names().containsValue(name)) {
+            draft.refuse(Problem.of(ErrorCode.NAME_TAKEN, NAME_TAKEN));
+            return;
+        }
         draft.expect(key(id), 0)
-                .require(
-                        new Precondition.Claim("server_name", name, key(id)),
-                        ErrorCode.NAME_TAKEN,
-                        "another server already has this name")
+                .require(new Precondition.Claim("server_name", name, key(id)), ErrorCode.NAME_TAKEN, NAME_TAKEN)
                 .append(joined(id, name, addresses, version));
         if (!zone.isEmpty()) {
             draft.append(zone(id, zone));

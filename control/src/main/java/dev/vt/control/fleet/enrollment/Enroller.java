@@ -59,6 +59,7 @@ public final class Enroller {
     }
 
     private final EnrollmentTokens tokens;
+    private final Servers servers;
     private final EnrollmentResponses responses;
     private final SystemMutations mutations;
     private final Clusters clusters;
@@ -76,6 +77,7 @@ public final class Enroller {
             Supplier<AuthoritySet> authorities,
             KeyWrapper keys) {
         this.tokens = new EnrollmentTokens(state, new SecureRandom());
+        this.servers = new Servers(state);
         this.responses = new EnrollmentResponses(state);
         this.mutations = mutations;
         this.clusters = clusters;
@@ -173,7 +175,7 @@ public final class Enroller {
             }
             case EDGE -> edges.enroll(draft, id, request.name(), request.addresses(), fingerprint);
             case SERVER ->
-                Servers.enroll(
+                servers.enroll(
                         draft,
                         id,
                         request.name(),

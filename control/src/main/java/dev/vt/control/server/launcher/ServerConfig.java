@@ -90,7 +90,7 @@ public record ServerConfig(
     }
 
     /** Read from the kernel, because {@link InetAddress#getLocalHost} waits for DNS. Empty if it is not a valid DNS name. */
-    private static String hostName() {
+    static String hostName() {
         try {
             String name = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
             return name.matches("[A-Za-z]([A-Za-z0-9.-]*[A-Za-z0-9])?") ? name : "";

@@ -30,6 +30,7 @@ import dev.vt.images.client.Retries;
 import dev.vt.kernel.IdSource;
 import dev.vt.kernel.Ids;
 import dev.vt.kernel.IoErrors;
+import dev.vt.kernel.MachineName;
 import dev.vt.telemetry.Telemetry;
 import dev.vt.telemetry.TelemetrySettingsException;
 import java.net.URI;
@@ -246,17 +247,18 @@ public final class ServerMain {
                 tls);
     }
 
-    private static LeaderTerm.Self self(ServerConfig config, String serverId, boolean raft) {
+    static LeaderTerm.Self self(ServerConfig config, String serverId, boolean raft) {
+        String hostName = ServerConfig.hostName();
+        String name = hostName.isEmpty() ? serverId : MachineName.of(hostName);
         boolean shared = config.postgresUrl() != null
                 && config.listen().getPort() > 0
                 && config.grpcListen().getPort() > 0;
         if (raft || shared) {
             return new LeaderTerm.Self(
-                    serverId, serverId, config.addresses().wire(), ServiceFeature.VERSION, config.overlayPrefix());
+                    serverId, name, config.addresses().wire(), ServiceFeature.VERSION, config.overlayPrefix());
         }
         String address = advertisedHost(config) + ":" + config.grpcListen().getPort();
-        return new LeaderTerm.Self(
-                serverId, serverId, List.of(address), ServiceFeature.VERSION, config.overlayPrefix());
+        return new LeaderTerm.Self(serverId, name, List.of(address), ServiceFeature.VERSION, config.overlayPrefix());
     }
 
     private static String advertisedHost(ServerConfig config) {

@@ -2,9 +2,12 @@ package dev.vt.control.server.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.vt.control.server.launcher.ServerConfig.Command;
+import dev.vt.kernel.MachineName;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,14 @@ class ServerConfigTest {
                 Stream.of(flags)
                         .map(flag -> flag.split("=", 2))
                         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
+    }
+
+    @Test
+    void aServerThatStartsAClusterIsNamedAfterItsHost() throws Exception {
+        assumeFalse(ServerConfig.hostName().isEmpty());
+        ServerConfig config = ServerConfig.of(Command.RUN, Map.of("--data-dir", "data"));
+
+        assertThat(ServerMain.self(config, "srv_1", true).name()).isEqualTo(MachineName.of(ServerConfig.hostName()));
     }
 
     @Test

@@ -81,5 +81,11 @@ class ServerJoinTest extends RaftServers {
                     .as("the leader's refusal is reported")
                     .hasMessageContaining("token_invalid");
         }
+        ServerConfig.Join namesake = invited("a", follower, first.dataDir.resolve("master.key"));
+        try (DataDir data = DataDir.open(directory.resolve("namesake"))) {
+            assertThatThrownBy(() -> ServerJoin.join(data, namesake, ADDRESSES, "0"))
+                    .as("the first server's name is taken too")
+                    .hasMessageContaining("name_taken");
+        }
     }
 }
