@@ -19,6 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,6 +40,10 @@ final class Forwarder implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration LEADER_CHECK = Duration.ofMillis(500);
+    /** How long a replaced leader may still take to respond, for example to the request that transferred its leadership. */
+    private static final Duration REPLACED_GRACE = Duration.ofSeconds(3);
+
     private static final List<String> FORWARDED_HEADERS = List.of(
             "authorization",
             "cookie",
@@ -85,7 +93,7 @@ final class Forwarder implements AutoCloseable {
             Optional<URI> leader = headers.containsKey(FORWARDED) ? Optional.empty() : role.leader();
             if (leader.isPresent()) {
                 Optional<HttpResponse<InputStream>> answer =
-                        attempt(request(leader.get(), method, target, headers, requestId, body), method);
+                        attempt(leader.get(), request(leader.get(), method, target, headers, requestId, body), method);
                 if (answer.isPresent()) {
                     return answer;
                 }
@@ -131,10 +139,10 @@ final class Forwarder implements AutoCloseable {
     }
 
     /** Returns empty if it is safe to send the request again. */
-    private Optional<HttpResponse<InputStream>> attempt(HttpRequest request, HttpMethod method)
+    private Optional<HttpResponse<InputStream>> attempt(URI leader, HttpRequest request, HttpMethod method)
             throws InterruptedException {
         try {
-            HttpResponse<InputStream> answer = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> answer = exchange(leader, request);
             return answer.statusCode() == 503 && isNoLeader(answer) ? Optional.empty() : Optional.of(answer);
         } catch (ConnectException | HttpConnectTimeoutException e) {
             log.debug("cannot reach the leader leader={}", request.uri().getAuthority(), e);
@@ -150,6 +158,35 @@ final class Forwarder implements AutoCloseable {
             throw new ProblemException(
                     Problem.of(ErrorCode.COMMIT_UNKNOWN, "the connection to the leader was lost before it responded")
                             .withHint("retry with the same Idempotency-Key to learn the outcome"));
+        }
+    }
+
+    /**
+     * Sends the request, and gives up soon after another server has become the leader. A pooled connection to a host that
+     * lost power reports nothing, so the request would otherwise wait for its timeout.
+     */
+    private HttpResponse<InputStream> exchange(URI leader, HttpRequest request)
+            throws IOException, InterruptedException {
+        Future<HttpResponse<InputStream>> pending =
+                client.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream());
+        try {
+            Duration replacedFor = Duration.ZERO;
+            while (replacedFor.compareTo(REPLACED_GRACE) < 0) {
+                try {
+                    return pending.get(LEADER_CHECK.toMillis(), TimeUnit.MILLISECONDS);
+                } catch (TimeoutException e) {
+                    boolean replaced =
+                            role.executes() || !role.leader().orElse(leader).equals(leader);
+                    replacedFor = replaced ? replacedFor.plus(LEADER_CHECK) : Duration.ZERO;
+                }
+            }
+            throw new IOException("the leader was replaced and has not responded");
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e);
+        } finally {
+            if (!pending.isDone()) {
+                pending.cancel(true);
+            }
         }
     }
 
