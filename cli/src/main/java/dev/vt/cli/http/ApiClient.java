@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
     private static final int TRIES = 4;
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    /** With several servers, a dead or paused one must not delay every command for long. */
+    private static final Duration FAILOVER_CONNECT_TIMEOUT = Duration.ofMillis(2500);
+
+    private static final Duration FAILOVER_HANDSHAKE_TIMEOUT = Duration.ofSeconds(4);
+
     private static final Duration STREAM_READ_TIMEOUT = Duration.ofSeconds(30);
     private static final long FIRST_PAUSE_MILLIS = 500;
     private static final long MAX_PAUSE_MILLIS = 8_000;
@@ -347,9 +352,11 @@ public final class ApiClient {
         if (uri.getHost() == null) {
             throw badServer();
         }
+        boolean failsOver = connection.servers().size() > 1;
         return Http.send(
                 new Http.Request(method, uri, headers, body == null ? null : body.content()),
-                CONNECT_TIMEOUT,
+                failsOver ? FAILOVER_CONNECT_TIMEOUT : CONNECT_TIMEOUT,
+                failsOver ? FAILOVER_HANDSHAKE_TIMEOUT : readTimeout,
                 readTimeout,
                 connection.tls(),
                 connection.interrupts());

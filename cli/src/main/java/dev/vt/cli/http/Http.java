@@ -7,9 +7,12 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -88,12 +91,15 @@ public final class Http {
     /**
      * Sends a request and reads the response headers.
      *
+     * @param handshakeTimeout the read timeout during the TLS handshake; zero for no timeout
      * @param readTimeout zero for no timeout
      * @param interrupts closes the connection on Ctrl-C
+     * @throws ConnectException if the server is unreachable or silent, and the request was not sent
      */
     public static Response send(
             Request request,
             Duration connectTimeout,
+            Duration handshakeTimeout,
             Duration readTimeout,
             @Nullable SSLContext tls,
             Interrupts interrupts)
@@ -105,11 +111,12 @@ public final class Http {
         String address = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
         Socket plain = new Socket();
         Socket socket = plain;
+        boolean connected = false;
         interrupts.watch(plain);
         try {
-            socket.connect(new InetSocketAddress(address, port), Math.toIntExact(connectTimeout.toMillis()));
+            socket.connect(new InetSocketAddress(address, port), millis(connectTimeout));
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(Math.clamp(readTimeout.toMillis(), 0, Integer.MAX_VALUE));
+            socket.setSoTimeout(millis(handshakeTimeout));
             if (secure) {
                 SSLSocketFactory factory =
                         tls == null ? (SSLSocketFactory) SSLSocketFactory.getDefault() : tls.getSocketFactory();
@@ -120,6 +127,8 @@ public final class Http {
                 encrypted.startHandshake();
                 socket = encrypted;
             }
+            connected = true;
+            socket.setSoTimeout(millis(readTimeout));
             Runnable closed = () -> interrupts.forget(plain);
             try {
                 write(socket.getOutputStream(), request, host + ":" + port);
@@ -131,8 +140,17 @@ public final class Http {
         } catch (IOException | RuntimeException e) {
             interrupts.forget(plain);
             socket.close();
+            if (!connected && (e instanceof SocketTimeoutException || e instanceof NoRouteToHostException)) {
+                ConnectException unsent = new ConnectException(e.getMessage());
+                unsent.initCause(e);
+                throw unsent;
+            }
             throw e;
         }
+    }
+
+    private static int millis(Duration timeout) {
+        return Math.clamp(timeout.toMillis(), 0, Integer.MAX_VALUE);
     }
 
     private static void write(OutputStream out, Request request, String host) throws IOException {

@@ -45,6 +45,17 @@ class SeveralServersTest {
                 .isEqualTo("b");
     }
 
+    /** The kernel accepts connections for a paused server, which then never starts the TLS handshake. */
+    @Test
+    void aPausedServerGivesWayBeforeTheRequestIsSent() throws IOException {
+        try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ApiClient api =
+                    client("https://127.0.0.1:" + paused.getLocalPort() + "," + server("b", 200, "{\"name\": \"b\"}"));
+            assertThat(api.post("/v1/auth/login", Map.of(), "signing in").str("name"))
+                    .isEqualTo("b");
+        }
+    }
+
     @Test
     void aServerWithoutLeaderGivesWayToo() throws IOException {
         String problem = "{\"code\": \"no_leader\", \"title\": \"no leader\", \"retryable\": true}";
