@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class InstanceActor {
     private static final Logger log = LoggerFactory.getLogger(InstanceActor.class);
-    /** The time that edges need to learn that an instance is draining. */
+    /** The time that edges need to learn that an instance is draining, unless its assignment sets another. */
     private static final Duration EDGES_NOTICE = Duration.ofSeconds(2);
 
     private static final Duration STOP_MARGIN = Duration.ofSeconds(2);
@@ -283,7 +283,8 @@ final class InstanceActor {
         BootRecord boot = known.requireBoot();
         if (!known.wantsToRun()) {
             boolean immediately = known.named() && known.desired().desiredState() == DesiredState.STOPPED;
-            Instant stopAt = immediately ? now : now.plus(EDGES_NOTICE);
+            Long delayMs = known.desired().drainDelayMs();
+            Instant stopAt = immediately ? now : now.plus(delayMs == null ? EDGES_NOTICE : Duration.ofMillis(delayMs));
             state.save(
                     known.withBoot(boot.stopping(stopAt.toEpochMilli(), false)).withPhase(Phase.DRAINING));
             node.host().volumes().stopping(id);

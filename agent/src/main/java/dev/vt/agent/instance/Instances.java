@@ -102,7 +102,8 @@ public final class Instances {
                         assignment.generation(),
                         assignment.desiredState(),
                         assignment.drainGraceS(),
-                        before);
+                        before,
+                        assignment.drainDelayMs());
         known.actor().desire(complete);
         return true;
     }

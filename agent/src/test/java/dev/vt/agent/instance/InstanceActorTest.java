@@ -291,6 +291,20 @@ class InstanceActorTest extends SimulatedInstances {
     }
 
     @Test
+    void theServerSetsTheTimeForEdges() {
+        instances.desire(Workloads.of(ID).running(1));
+        awaitPhase(Phase.STARTING);
+        timeline.advance(Duration.ofSeconds(2));
+        awaitPhase(Phase.READY);
+        instances.desire(new Assignment(ID, 2, DesiredState.DRAINING, 5, null, 8000L));
+        awaitPhase(Phase.DRAINING);
+        timeline.advance(Duration.ofMillis(7900));
+        assertThat(host.vmCount()).isEqualTo(1);
+        timeline.advance(Duration.ofMillis(200));
+        awaitPhase(Phase.STOPPED);
+    }
+
+    @Test
     void aGuestThatIgnoresItsStopIsKilledAfterTheGrace() {
         script.guests(id -> GuestScript.healthy().ignoringStop());
         instances.desire(Workloads.of(ID).running(1));

@@ -108,6 +108,7 @@ public record NodePlan(
      * @param desiredState running, draining or stopped
      * @param drainGraceS seconds between the stop signal and the kill
      * @param workload what to run; never changes for a known instance
+     * @param drainDelayMs for a draining instance, the time for edges to remove it before the stop signal; absent from older servers
      */
     @JsonNaming(SnakeCaseStrategy.class)
     public record Assignment(
@@ -115,5 +116,18 @@ public record NodePlan(
             long generation,
             DesiredState desiredState,
             int drainGraceS,
-            @Nullable WorkloadSpec workload) {}
+            @Nullable WorkloadSpec workload,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            Long drainDelayMs) {
+        /** Creates an assignment with the agent's default drain delay. */
+        public Assignment(
+                String instanceId,
+                long generation,
+                DesiredState desiredState,
+                int drainGraceS,
+                @Nullable WorkloadSpec workload) {
+            this(instanceId, generation, desiredState, drainGraceS, workload, null);
+        }
+    }
 }

@@ -13,10 +13,12 @@ import dev.vt.overlay.name.Zone;
 import dev.vt.scheduler.view.DesiredState;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jdbi.v3.core.Handle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,9 +34,15 @@ public final class NodePlans implements Sources.Assignments {
     private final StateReader state;
     private final EffectiveProcess processes;
     private final Function<String, Optional<List<String>>> taskCommands;
+    private final Supplier<Duration> drainDelay;
 
     /** @param taskCommands the command of a task by its id, as {@link TaskCommands#open} returns it */
-    NodePlans(StateReader state, EffectiveProcess processes, Function<String, Optional<List<String>>> taskCommands) {
+    NodePlans(
+            StateReader state,
+            EffectiveProcess processes,
+            Function<String, Optional<List<String>>> taskCommands,
+            Supplier<Duration> drainDelay) {
+        this.drainDelay = drainDelay;
         this.taskCommands = taskCommands;
         this.state = state;
         this.processes = processes;
@@ -96,7 +104,8 @@ public final class NodePlans implements Sources.Assignments {
                 row.generation,
                 desired(row.desired),
                 row.drainGraceSeconds,
-                found.map(process -> WorkloadSpecs.of(row.instance, process)).orElse(null));
+                found.map(process -> WorkloadSpecs.of(row.instance, process)).orElse(null),
+                row.desired == DesiredState.DRAINING ? drainDelay.get().toMillis() : null);
     }
 
     private Optional<Row> row(Handle handle, ResultSet row, Names names) throws SQLException {

@@ -60,7 +60,8 @@ public final class PlacementFeature implements Feature {
         EffectiveProcess processes = new EffectiveProcess();
         SchedulerSettings settings = new SchedulerSettings(config);
         SnapshotReader snapshots = new SnapshotReader(processes, settings, volumeLookup, vmLookup, conditions);
-        this.nodePlans = new NodePlans(state, processes, commands::open);
+        this.nodePlans = new NodePlans(
+                state, processes, commands::open, () -> settings.get().edgeDrainDelay());
         this.tasks = new TaskInstances(state, snapshots, processes, settings);
         this.scheduled = new ScheduledProcesses(state, processes);
         this.members = new EnvMembers(processes);

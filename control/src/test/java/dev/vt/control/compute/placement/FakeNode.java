@@ -14,6 +14,7 @@ import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
 import dev.vt.kernel.Json;
 import dev.vt.scheduler.view.InstanceStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -43,7 +44,8 @@ public final class FakeNode {
                 new Instances(server.control().store(), server.control().system());
         TaskCommands commands = new TaskCommands(
                 server.control().store(), MasterKeyFile.open(server.dataDir().resolve("master.key")));
-        this.plans = new NodePlans(server.control().store(), new EffectiveProcess(), commands::open);
+        this.plans = new NodePlans(
+                server.control().store(), new EffectiveProcess(), commands::open, () -> Duration.ofSeconds(2));
     }
 
     /** Enrolled, confirmed and online. */
