@@ -61,6 +61,13 @@ final class ClusterChecks {
                         "voters",
                         "server " + server.name() + " has the condition " + server.condition(),
                         "vt cluster status")));
+        facts.servers().stream()
+                .filter(server -> server.state().equals("unreachable"))
+                .forEach(server -> found.add(new Check(
+                        "voters",
+                        server.voter() ? Check.Verdict.FAIL : Check.Verdict.WARN,
+                        "server " + server.name() + " is unreachable",
+                        "on that server: systemctl status vt-server")));
         long voters = facts.servers().stream().filter(Servers.Server::voter).count();
         if (voters < MIN_VOTERS) {
             found.add(Check.warn(

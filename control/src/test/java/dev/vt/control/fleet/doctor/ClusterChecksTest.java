@@ -21,8 +21,13 @@ class ClusterChecksTest {
     private static List<String> check(int voters, ClusterChecks.BackupFacts backups, ClusterChecks.NodeFacts... nodes) {
         List<Servers.Server> servers = IntStream.range(0, voters)
                 .mapToObj(
-                        n -> new Servers.Server("srv_" + n, 1, "s" + n, true, true, "active", "", "", Optional.empty()))
+                        n -> new Servers.Server("srv_" + n, 1, "s" + n, true, true, "online", "", "", Optional.empty()))
                 .toList();
+        return check(servers, backups, nodes);
+    }
+
+    private static List<String> check(
+            List<Servers.Server> servers, ClusterChecks.BackupFacts backups, ClusterChecks.NodeFacts... nodes) {
         ClusterMembers members = new ClusterMembers("srv_0", null, List.of(), 0, 0);
         return ClusterChecks.of(new ClusterChecks.Facts(NOW, "2", true, servers, List.of(nodes), members, backups))
                 .stream()
@@ -41,6 +46,28 @@ class ClusterChecksTest {
     void aHealthyClusterHasNoFindings() {
         assertThat(check(3, new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()), node(Health.ONLINE, "2")))
                 .isEmpty();
+    }
+
+    @Test
+    void anUnreachableVoterFailsTheCheck() {
+        List<Servers.Server> servers = IntStream.range(0, 3)
+                .mapToObj(n -> new Servers.Server(
+                        "srv_" + n,
+                        1,
+                        "s" + n,
+                        true,
+                        true,
+                        n == 2 ? "unreachable" : "online",
+                        "",
+                        "",
+                        Optional.empty()))
+                .toList();
+
+        assertThat(check(
+                        servers,
+                        new ClusterChecks.BackupFacts(true, List.of(), Optional.empty()),
+                        node(Health.ONLINE, "2")))
+                .containsExactly("FAIL voters: on that server: systemctl status vt-server");
     }
 
     @Test
