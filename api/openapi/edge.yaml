@@ -108,7 +108,7 @@ components:
         cert_fingerprint: { type: string }
         cert_not_after: { type: [string, "null"], format: date-time, description: "When the certificate expires; null until its first renewal." }
         rejected_reason: { type: [string, "null"], description: "Why the edge rejected its latest routing table; cleared when it accepts one." }
-        connected: { type: boolean, description: "Whether it is connected to this server." }
+        connected: { type: boolean, description: "Whether it is connected to this server or, in Raft mode, was connected to another one at most 15 seconds ago." }
         observed_at: { type: string, format: date-time, description: "When this server last received a message from it." }
         revision: { type: integer, description: "The revision of the edge's active routing table." }
         observed: { type: object, description: "The content of the latest heartbeat." }

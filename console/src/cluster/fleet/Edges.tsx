@@ -43,7 +43,7 @@ export default function Edges() {
             ),
           },
           {
-            header: 'Link to this server',
+            header: 'Server link',
             cell: (edge) => <Status value={edge.connected ? 'connected' : 'not_connected'} />,
           },
           { header: 'Ports', cell: (edge) => observedTraffic(edge).ports.join(', ') || '–' },

@@ -30,11 +30,14 @@ import dev.vt.control.framework.resource.Mutations;
 import dev.vt.control.framework.resource.ServerContext;
 import dev.vt.control.framework.resource.StateReader;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Wires the fleet domain. */
 public final class FleetDomain {
+    private static final Duration LEADER_CONTACT = Duration.ofSeconds(2);
+
     public final Nodes nodes;
     public final Edges edges;
     public final Heartbeats heartbeats;
@@ -58,7 +61,8 @@ public final class FleetDomain {
         this.conditions = new NodeConditions(context.clock(), heartbeats, this::detection);
         this.gossip = new GossipFeature(cluster, nodes, heartbeats.liveness());
         this.leases = new LeaseRenewals(context.state(), peers::role);
-        this.presence = new EdgePresence(context.clock());
+        this.presence =
+                new EdgePresence(context.clock(), id -> peers.comparison().isHeardElsewhere(id));
         this.followers = new AuthorityFollowers(
                 context.state(),
                 nodes,
@@ -108,6 +112,14 @@ public final class FleetDomain {
                 new EnrollmentFeature(
                         mutations, state, peers.isRaft(), clock, context.random(), cluster::retainCredentialUntil),
                 new KernelRollback(new ConfigEdits(state, cluster.clusters), heartbeats, context.system()));
+    }
+
+    /** Returns whether this server is the leader or has just heard from it. */
+    public boolean hasLeader() {
+        return peers.role()
+                .sinceLeader()
+                .filter(age -> age.compareTo(LEADER_CONTACT) < 0)
+                .isPresent();
     }
 
     public Enroller enroller() {

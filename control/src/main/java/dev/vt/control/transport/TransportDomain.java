@@ -58,6 +58,7 @@ public final class TransportDomain implements NodeLinks {
                 fleet.heartbeats,
                 fleet.gossip::membership,
                 fleet.gossip::servers,
+                fleet::hasLeader,
                 fleet.leases,
                 fleet.edges,
                 fleet.presence,

@@ -55,17 +55,17 @@ public final class StateComparison implements AutoCloseable {
      * @param chainHash the hash at the requested event; empty if the server does not have that event
      * @param views the view digests at recent boundaries, which may differ between servers
      * @param featureLevel the level that the server supports; 0 if it does not report one
-     * @param heardNodes the ids of the nodes whose heartbeats it receives
+     * @param heardMachines the ids of the nodes and edges whose heartbeats it receives
      * @param followers the members that use its active CAs
      */
     public record Answer(
             Optional<String> chainHash,
             List<ViewDigests> views,
             int featureLevel,
-            Set<String> heardNodes,
+            Set<String> heardMachines,
             Followers followers) {
         public Answer {
-            heardNodes = Set.copyOf(heardNodes);
+            heardMachines = Set.copyOf(heardMachines);
             views = List.copyOf(views);
         }
     }
@@ -85,7 +85,7 @@ public final class StateComparison implements AutoCloseable {
     private final Thread thread = Thread.ofVirtual().name("state-comparison").unstarted(this::run);
     private volatile Set<String> diverged = Set.of();
     private volatile Map<String, Integer> levels = Map.of();
-    private volatile Set<String> heardNodes = Set.of();
+    private volatile Set<String> heardMachines = Set.of();
     private volatile Map<String, Followers> followers = Map.of();
     /** Used only by the comparison thread. */
     private long mark;
@@ -134,9 +134,9 @@ public final class StateComparison implements AutoCloseable {
         return levels.getOrDefault(serverId, 0);
     }
 
-    /** Returns whether another server was receiving the node's heartbeats in the last round, at most 15 seconds ago. */
-    public boolean isHeardElsewhere(String nodeId) {
-        return heardNodes.contains(nodeId);
+    /** Returns whether another server was receiving the heartbeats of a node or edge in the last round, at most 15 seconds ago. */
+    public boolean isHeardElsewhere(String id) {
+        return heardMachines.contains(id);
     }
 
     /** Returns a server's CA report from the last round, or an empty report if it did not respond. */
@@ -184,7 +184,7 @@ public final class StateComparison implements AutoCloseable {
             answer.ifPresent(given -> {
                 kept.put(server.id(), given.views());
                 understood.put(server.id(), given.featureLevel());
-                heard.addAll(given.heardNodes());
+                heard.addAll(given.heardMachines());
                 following.put(server.id(), given.followers());
             });
             Optional<String> hash = answer.flatMap(Answer::chainHash);
@@ -194,7 +194,7 @@ public final class StateComparison implements AutoCloseable {
             }
         }
         levels = Map.copyOf(understood);
-        heardNodes = Set.copyOf(heard);
+        heardMachines = Set.copyOf(heard);
         followers = Map.copyOf(following);
         String leads = leader.get().orElse("");
         Set<String> byLog = Divergence.diverged(hashes, live.size(), leads);

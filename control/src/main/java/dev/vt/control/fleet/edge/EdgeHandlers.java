@@ -95,7 +95,7 @@ final class EdgeHandlers {
         ObjectNode out = edge.json();
         EdgePresence.Last last = presence.last(edge.id()).orElse(null);
         out.put("reason_code", EdgeMonitor.isStuck(edge, clock.instant()) ? EdgeDecider.STUCK : null);
-        out.put("connected", last != null && last.connected());
+        out.put("connected", presence.isConnected(edge.id()));
         if (last != null) {
             out.put("observed_at", last.at().toString()).put("revision", last.revision());
             out.set("observed", last.observed());

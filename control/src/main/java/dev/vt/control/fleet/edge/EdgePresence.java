@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Tracks in memory which edges are connected to this server, and their latest heartbeats. Thread-safe. */
@@ -17,9 +18,12 @@ public final class EdgePresence {
     private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
     private final Clock clock;
+    private final Predicate<String> elsewhere;
     private final Map<String, Last> last = new ConcurrentHashMap<>();
 
-    public EdgePresence(Clock clock) {
+    /** @param elsewhere tests whether an edge follows another server */
+    public EdgePresence(Clock clock, Predicate<String> elsewhere) {
+        this.elsewhere = elsewhere;
         this.clock = clock;
     }
 
@@ -45,6 +49,11 @@ public final class EdgePresence {
                         each.getValue().connected() && each.getValue().at().isAfter(after))
                 .collect(Collectors.toUnmodifiableMap(
                         Map.Entry::getKey, each -> each.getValue().observed()));
+    }
+
+    /** Returns whether the edge follows any server. */
+    public boolean isConnected(String edgeId) {
+        return last(edgeId).filter(Last::connected).isPresent() || elsewhere.test(edgeId);
     }
 
     public Optional<Last> last(String edgeId) {

@@ -164,7 +164,7 @@ final class AcmeReconciler implements Reconciler {
         List<String> late = edges.stream()
                 .filter(behind)
                 .map(Recipient::edge)
-                .filter(edge -> !served || isConnected(edge))
+                .filter(edge -> !served || presence.isConnected(edge.id()))
                 .map(Edge::id)
                 .toList();
         if (!served || !late.isEmpty()) {
@@ -173,10 +173,6 @@ final class AcmeReconciler implements Reconciler {
                     "edges did not acknowledge the challenge in time " + late
                             + "; an operator checks them with vt edges list");
         }
-    }
-
-    private boolean isConnected(Edge edge) {
-        return presence.last(edge.id()).filter(EdgePresence.Last::connected).isPresent();
     }
 
     private List<Recipient> recipients(Certificate certificate) {

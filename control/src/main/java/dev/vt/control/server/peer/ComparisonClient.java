@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +59,8 @@ public final class ComparisonClient implements StateComparison.Peer {
                     answer.getChainHash().isEmpty() ? Optional.empty() : Optional.of(hex(answer.getChainHash())),
                     answer.getViewsList().stream().map(ComparisonClient::views).toList(),
                     answer.getFeatureLevel(),
-                    Set.copyOf(answer.getHeardNodesList()),
+                    Stream.concat(answer.getHeardNodesList().stream(), answer.getHeardEdgesList().stream())
+                            .collect(Collectors.toSet()),
                     new StateComparison.Followers(answer.getAuthoritiesList(), Set.copyOf(answer.getFollowersList()))));
         } catch (StatusRuntimeException | IOException e) {
             if (e instanceof StatusRuntimeException refused

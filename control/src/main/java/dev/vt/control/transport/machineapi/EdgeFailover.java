@@ -6,6 +6,7 @@ import dev.vt.api.proto.Ping;
 import dev.vt.api.proto.ServerList;
 import dev.vt.api.proto.ToEdge;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class EdgeFailover {
     private static final Logger log = LoggerFactory.getLogger(EdgeFailover.class);
     private static final Duration PING_PERIOD = Duration.ofMillis(250);
+    /** Longer than an election. A server that has had no leader for this long may be cut off, and its tables outdated. */
+    private static final Duration MAX_LEADERLESS = Duration.ofSeconds(5);
+
     private static final ToEdge PING =
             ToEdge.newBuilder().setPing(Ping.getDefaultInstance()).build();
 
@@ -25,13 +29,16 @@ final class EdgeFailover {
     private final DuplexStream<FromEdge, ToEdge> stream;
     private final StreamSender<ToEdge> sender;
     private final Supplier<ServerList> servers;
+    private final BooleanSupplier hasLeader;
     private @Nullable ServerList sent;
 
     EdgeFailover(
             EdgeHello hello,
             DuplexStream<FromEdge, ToEdge> stream,
             StreamSender<ToEdge> sender,
-            Supplier<ServerList> servers) {
+            Supplier<ServerList> servers,
+            BooleanSupplier hasLeader) {
+        this.hasLeader = hasLeader;
         this.hello = hello;
         this.stream = stream;
         this.sender = sender;
@@ -64,8 +71,11 @@ final class EdgeFailover {
 
     private void ping() {
         try {
+            long ledAt = System.nanoTime();
             while (stream.isOpen()) {
-                if (stream.isReady()) {
+                long now = System.nanoTime();
+                ledAt = hasLeader.getAsBoolean() ? now : ledAt;
+                if (now - ledAt < MAX_LEADERLESS.toNanos() && stream.isReady()) {
                     stream.send(PING);
                 }
                 Thread.sleep(PING_PERIOD);

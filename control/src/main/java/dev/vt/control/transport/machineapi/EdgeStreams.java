@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,6 +62,7 @@ final class EdgeStreams {
     private final Sources.RouteBackends routes;
     private final Sources.Certificates certificates;
     private final Supplier<ServerList> servers;
+    private final BooleanSupplier hasLeader;
     private final AuthorityNotices notices;
     private final Map<String, EdgeStream> streams = new ConcurrentHashMap<>();
 
@@ -72,7 +74,9 @@ final class EdgeStreams {
             Sources.RouteBackends routes,
             Sources.Certificates certificates,
             Supplier<ServerList> servers,
+            BooleanSupplier hasLeader,
             AuthorityNotices notices) {
+        this.hasLeader = hasLeader;
         this.servers = servers;
         this.notices = notices;
         this.state = state;
@@ -128,7 +132,8 @@ final class EdgeStreams {
                 return;
             }
             StreamSender<ToEdge> sender = new StreamSender<>("edge-" + edgeId, stream, new Updates(edgeId, hello));
-            EdgeStream link = new EdgeStream(stream, sender, new EdgeFailover(hello, stream, sender, servers));
+            EdgeStream link =
+                    new EdgeStream(stream, sender, new EdgeFailover(hello, stream, sender, servers, hasLeader));
             EdgeStream before = streams.put(edgeId, link);
             if (before != null) {
                 before.end(Status.ABORTED.withDescription("replaced by a newer stream"));

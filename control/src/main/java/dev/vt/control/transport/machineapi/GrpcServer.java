@@ -34,6 +34,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.logging.Level;
@@ -77,6 +78,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
             Heartbeats heartbeats,
             Function<String, Membership> membership,
             Supplier<ServerList> servers,
+            BooleanSupplier hasLeader,
             LeaseRenewals leases,
             Edges edges,
             EdgePresence presence,
@@ -149,6 +151,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
                 wiring.routes(),
                 wiring.certificates(),
                 wiring.servers(),
+                wiring.hasLeader(),
                 notices);
         this.tail = new LogTail(wiring.state());
         tail.add(nodes::onEvent);
@@ -210,6 +213,7 @@ public final class GrpcServer implements NodeLinks, AutoCloseable {
                     forServers.snapshots(),
                     forServers.views(),
                     wiring.heartbeats(),
+                    wiring.presence(),
                     forServers.followers(),
                     forServers.blobs()));
             forServers.others().forEach(builder::addService);

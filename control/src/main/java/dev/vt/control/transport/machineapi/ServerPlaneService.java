@@ -16,6 +16,7 @@ import dev.vt.api.proto.ServerViewDigests;
 import dev.vt.control.cluster.blob.BlobServer;
 import dev.vt.control.cluster.membership.FeatureLevels;
 import dev.vt.control.cluster.membership.StateComparison;
+import dev.vt.control.fleet.edge.EdgePresence;
 import dev.vt.control.fleet.node.Heartbeats;
 import dev.vt.control.framework.resource.StateReader;
 import dev.vt.eventlog.ViewDigests;
@@ -45,6 +46,7 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
     private final Supplier<SnapshotSource> snapshots;
     private final Supplier<List<ViewDigests>> views;
     private final Heartbeats heartbeats;
+    private final EdgePresence presence;
     private final Supplier<StateComparison.Followers> followers;
     private final BlobCalls blobs;
     private final Semaphore one = new Semaphore(1);
@@ -54,10 +56,12 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
             Supplier<SnapshotSource> snapshots,
             Supplier<List<ViewDigests>> views,
             Heartbeats heartbeats,
+            EdgePresence presence,
             Supplier<StateComparison.Followers> followers,
             BlobServer shelf) {
         this.followers = followers;
         this.heartbeats = heartbeats;
+        this.presence = presence;
         this.state = state;
         this.snapshots = snapshots;
         this.views = views;
@@ -100,7 +104,8 @@ final class ServerPlaneService extends ServerPlaneGrpc.ServerPlaneImplBase {
                     .setFeatureLevel(FeatureLevels.SUPPORTED)
                     .addAllAuthorities(following.authorities())
                     .addAllFollowers(following.members())
-                    .addAllHeardNodes(heartbeats.responsiveNodes());
+                    .addAllHeardNodes(heartbeats.responsiveNodes())
+                    .addAllHeardEdges(presence.observed().keySet());
             StateComparison.chainHash(state, request.getEventId())
                     .ifPresent(hash -> answer.setChainHash(
                             ByteString.copyFrom(HexFormat.of().parseHex(hash))));
