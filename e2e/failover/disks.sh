@@ -48,6 +48,7 @@ step_disks() {
   show 0 vms backups files
   api '/v1/vm-backups?vm_name=files' | jq -e '.items | map(.stored_bytes) | .[0] > 32e6 and .[1] < .[0] / 2' >/dev/null ||
     fail "the second backup is not incremental"
+  api '/v1/vm-backups?vm_name=files' | jq -e '.items | all(.pause_ms > 0)' >/dev/null || fail "a backup does not report its pause"
 
   in_files 'echo too-late >/data/note && sync'
   expect_exit 0 operator vms stop files --wait --wait-timeout 2m

@@ -77,6 +77,7 @@ function BackupTable({ vm }: { vm?: Vm }) {
           header: 'Added to store',
           cell: ({ stored_bytes }) => (stored_bytes === undefined ? '–' : formatBytes(stored_bytes)),
         },
+        { header: 'VM paused', cell: ({ pause_ms }) => (pause_ms === undefined ? '–' : `${pause_ms} ms`) },
         { header: 'Consistency', cell: (backup) => backup.consistency ?? '–' },
         { header: '', cell: (backup) => <BackupActions backup={backup} /> },
       ]}

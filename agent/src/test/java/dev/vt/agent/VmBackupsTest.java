@@ -55,6 +55,7 @@ class VmBackupsTest {
             source.write(DISK, "data");
             JobStatus backup = source.backUp("vbk_1", null);
             assertThat(backup.getConsistency()).isEqualTo("crash");
+            assertThat(backup.getPauseMs()).isPositive();
             assertThat(backup.getSizeBytes()).as("holes are skipped").isLessThan(Files.size(source.device(ID)));
             assertThat(new SimDriver(source.node.host).state(ID).phase()).isEqualTo(VmState.Phase.RUNNING);
 
@@ -136,7 +137,7 @@ class VmBackupsTest {
         }
 
         JobStatus backUp(String id, VmBackupJob.@Nullable Purge purge) throws InterruptedException {
-            plan(vm(1, DesiredState.RUNNING, null).withBackup(new VmBackupJob(id, REPOSITORY, purge)));
+            plan(vm(1, DesiredState.RUNNING, null).withBackup(new VmBackupJob(id, REPOSITORY, 60, purge)));
             JobStatus result = server.awaitJob(id, PATIENCE);
             assertThat(result.getStatus()).as(result.getReasonCode()).isEqualTo("succeeded");
             return result;

@@ -30,7 +30,7 @@ final class VmGoldens extends GoldenCases {
                         status,
                         status.equals("failed")
                                 ? "\"reason_code\":\"store_full\""
-                                : "\"size_bytes\":734003200,\"stored_bytes\":2097152");
+                                : "\"size_bytes\":734003200,\"stored_bytes\":2097152,\"pause_ms\":420");
     }
 
     private void backups() {

@@ -5,6 +5,7 @@ import dev.vt.agent.pool.PoolException;
 import dev.vt.runtime.channel.ChannelException;
 import dev.vt.runtime.channel.GuestChannel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -23,19 +24,25 @@ public final class ConsistentCopy {
     /** How long the file system is certain to stay frozen, allowing for clock drift. */
     private static final Duration CERTAINLY_FROZEN = Duration.ofSeconds(4);
 
-    private static final Duration MAX_PAUSE = Duration.ofMinutes(10);
+    /** The limit for a copy that has none of its own. */
+    public static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
     private final Pool pool;
     private final GuestAccess guests;
     private final String deviceId;
     private final String fsUuid;
+    private final Duration maxPause;
 
-    /** @param fsUuid the UUID by which the guest identifies the file system */
-    public ConsistentCopy(Pool pool, GuestAccess guests, String deviceId, String fsUuid) {
+    /**
+     * @param fsUuid the UUID by which the guest identifies the file system
+     * @param maxPause the VM resumes after this time even if the copy is stuck, and the copy then fails
+     */
+    public ConsistentCopy(Pool pool, GuestAccess guests, String deviceId, String fsUuid, Duration maxPause) {
         this.pool = pool;
         this.guests = guests;
         this.deviceId = deviceId;
         this.fsUuid = fsUuid;
+        this.maxPause = maxPause;
     }
 
     /**
@@ -76,7 +83,8 @@ public final class ConsistentCopy {
 
     private JobResult copyPaused(String holder, LongSupplier copy, Runnable undo, boolean frozen, long frozenAt)
             throws InterruptedException {
-        Optional<GuestAccess.Pause> pause = guests.pause(holder, MAX_PAUSE);
+        long pausedAt = System.nanoTime();
+        Optional<GuestAccess.Pause> pause = guests.pause(holder, maxPause);
         // The guest's thaw timer does not run while the VM is paused.
         boolean application = frozen && isStillFrozen(frozenAt);
         long bytes;
@@ -85,12 +93,17 @@ public final class ConsistentCopy {
             bytes = copy.getAsLong();
         } finally {
             stayedPaused = pause.isPresent() ? pause.get().end() : pool.isFree(deviceId);
+            // The guest's clock was paused too, and would lag further with each copy.
+            guests.channel(holder).ifPresent(channel -> send("clock", () -> channel.clock(Instant.now())));
         }
         if (!stayedPaused) {
             undo.run();
             throw new PoolException(PoolException.Problem.DRIVER_ERROR, "the VM ran while its device was copied");
         }
-        return end(bytes, application);
+        JobResult result = end(bytes, application);
+        return pause.isPresent()
+                ? result.withPauseMs(Duration.ofNanos(System.nanoTime() - pausedAt).toMillis())
+                : result;
     }
 
     private static JobResult end(long bytes, boolean application) {
@@ -112,13 +125,18 @@ public final class ConsistentCopy {
         }
     }
 
+    /** If the message is lost, the guest thaws on its timer. */
     private void thaw(GuestChannel channel) {
+        send("thaw", () -> channel.thaw(fsUuid));
+    }
+
+    private void send(String name, Runnable message) {
         // The thread of a cancelled job is interrupted, which would fail the write.
         boolean interrupted = Thread.interrupted();
         try {
-            channel.thaw(fsUuid);
+            message.run();
         } catch (ChannelException e) {
-            log.info("could not send thaw, the guest will thaw on its timer device={} detail={}", deviceId, e.detail());
+            log.info("could not send a message to the guest message={} device={} detail={}", name, deviceId, e.detail());
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -16,6 +16,7 @@ import dev.vt.api.proto.VmStatus;
 import dev.vt.api.proto.VolumeStatus;
 import dev.vt.kernel.Json;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -169,6 +170,7 @@ public final class StatusOutbox implements NodeServices.Outbox, VolumeServices.O
                         .setSizeBytes(report.end().sizeBytes())
                         .setStoredBytes(report.end().storedBytes())
                         .setPlaintextSha256(report.end().plaintextSha256())
+                        .setPauseMs(Objects.requireNonNullElse(report.end().pauseMs(), 0L))
                         .setReportedAt(report.reportedAt().toString()))
                 .build();
     }

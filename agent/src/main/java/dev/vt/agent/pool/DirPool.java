@@ -198,22 +198,29 @@ public final class DirPool implements Pool {
     }
 
     @Override
-    public StagedDevice stageCopy(String volumeId, BooleanSupplier cancelled) {
+    public DeviceCopy stageCopy(String volumeId) {
         Path device = requireDevice(volumeId);
-        StagedDevice staged = newStaged(volumeId + ".copy" + SUFFIX, device, pausesWriters() ? size(volumeId) : 0);
-        try {
-            shareOrCopy(device, staged.path(), cancelled);
-            return staged;
-        } catch (IOException e) {
-            staged.close();
-            throw failed("copy " + volumeId, e);
-        } catch (RuntimeException e) {
-            staged.close();
-            throw e;
-        }
+        boolean reflink = !pausesWriters();
+        long bytes = size(volumeId);
+        StagedDevice staged = newStaged(volumeId + ".copy" + SUFFIX, device, reflink ? 0 : bytes);
+        IncrementalCopy incremental = new IncrementalCopy(device, staged.path(), bytes, this::requireSpace);
+        return new DeviceCopy(staged, reflink, cancelled -> {
+            try {
+                if (reflink) {
+                    shareOrCopy(device, staged.path(), cancelled);
+                } else {
+                    incremental.update(cancelled);
+                }
+            } catch (IOException e) {
+                throw failed("copy " + volumeId, e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new PoolException(Problem.CANCELLED, "copying was interrupted", e);
+            }
+        });
     }
 
-    private StagedDevice newStaged(String fileName, Path target, long bytes) {
+    private void requireSpace() {
         Facts now = facts();
         if (now.degraded() != null) {
             throw new PoolException(Problem.DRIVER_ERROR, "pool " + name + " is degraded: " + now.degraded());
@@ -221,6 +228,10 @@ public final class DirPool implements Pool {
         if (now.isFull()) {
             throw new PoolException(Problem.POOL_LOW_SPACE, "less than a tenth of pool " + name + " is free");
         }
+    }
+
+    private StagedDevice newStaged(String fileName, Path target, long bytes) {
+        requireSpace();
         Path file = partial.resolve(fileName);
         try {
             Files.deleteIfExists(file);

@@ -68,13 +68,11 @@ public interface Pool {
     StagedDevice stageReplacement(String volumeId, long bytes);
 
     /**
-     * Copies a device to a temporary file that is not meant to be committed. It is faster than a snapshot, because
-     * nothing is synced.
+     * Stages a temporary copy of a device.
      *
-     * @param cancelled polled during the copy
-     * @throws PoolException {@code POOL_LOW_SPACE}, {@code NOT_ON_NODE}, {@code CANCELLED}
+     * @throws PoolException {@code POOL_LOW_SPACE}, {@code NOT_ON_NODE}
      */
-    StagedDevice stageCopy(String volumeId, BooleanSupplier cancelled);
+    DeviceCopy stageCopy(String volumeId);
 
     /**
      * Extends a device with zeros. A smaller size is a bug and causes an {@code IllegalStateException}.

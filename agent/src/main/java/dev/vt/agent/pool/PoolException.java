@@ -1,5 +1,6 @@
 package dev.vt.agent.pool;
 
+import dev.vt.api.node.VmBackupJob;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ public final class PoolException extends RuntimeException {
         BUSY("busy"),
         /** The operation was cancelled. */
         CANCELLED("cancelled"),
+        /** The copy would pause its VM for longer than allowed. */
+        PAUSE_LIMIT(VmBackupJob.PAUSE_LIMIT),
         DRIVER_ERROR("driver_error");
 
         private final String code;

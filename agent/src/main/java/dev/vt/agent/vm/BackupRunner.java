@@ -8,6 +8,7 @@ import dev.vt.api.node.PlannedVm;
 import dev.vt.api.node.VmBackupJob;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,17 +99,18 @@ final class BackupRunner {
             return job != null && job.backupId().equals(thread.job().backupId());
         }
 
-        private String capture(StagedDisks copies) throws InterruptedException {
+        private JobResult capture(StagedDisks copies) throws InterruptedException {
             try {
                 setCopying(true);
                 long begin = System.nanoTime();
-                String consistency = operations.copyDisks(vm, guest, copies, () -> aborted);
+                Duration maxPause = Duration.ofSeconds(thread.job().maxPauseSeconds());
+                JobResult result = operations.copyDisks(vm, guest, maxPause, copies, () -> aborted);
                 log.info(
-                        "vm disks copied for a backup vm={} copy_ms={}",
+                        "vm disks copied for a backup vm={} copy_ms={} pause_ms={}",
                         vm.vmId(),
-                        Duration.ofNanos(System.nanoTime() - begin).toMillis());
+                        Duration.ofNanos(System.nanoTime() - begin).toMillis(), Objects.requireNonNullElse(result.pauseMs(), 0L));
                 copied = true;
-                return consistency;
+                return result;
             } finally {
                 setCopying(false);
             }

@@ -7,9 +7,11 @@ import dev.vt.agent.diskjob.JobResult;
 import dev.vt.agent.diskjob.JobThread;
 import dev.vt.agent.instance.Instances;
 import dev.vt.agent.instance.ReportedStatus;
+import dev.vt.agent.pool.DeviceCopy;
 import dev.vt.agent.pool.Pool;
 import dev.vt.agent.pool.PoolException;
 import dev.vt.agent.vmbackup.DiskArchive;
+import dev.vt.agent.vmbackup.LiveCopy;
 import dev.vt.agent.vmbackup.StagedDisks;
 import dev.vt.api.node.DataDisk;
 import dev.vt.api.node.NodePlan.Assignment;
@@ -28,6 +30,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -111,16 +114,28 @@ final class DiskOperations {
         return archive;
     }
 
-    /** Copies all disks of a VM at one point in time, for a backup. Returns the consistency of the copies. */
-    String copyDisks(PlannedVm vm, Guest guest, StagedDisks copies, BooleanSupplier cancelled)
+    /** Copies all disks of a VM at one point in time, for a backup. The result has the consistency and the length of the pause. */
+    JobResult copyDisks(PlannedVm vm, Guest guest, Duration maxPause, StagedDisks staged, BooleanSupplier cancelled)
             throws InterruptedException {
-        List<VmDevice> devices = disks.prepare(vm);
-        LongSupplier copy = () -> sum(devices, device -> {
-            String name = device.id().equals(vm.vmId()) ? DiskArchive.ROOT : device.id();
-            copies.add(name, device.pool().stageCopy(device.id(), cancelled));
-            return device.pool().size(device.id());
-        });
-        return read(vm, guest, copy, copies::close).consistency();
+        List<DeviceCopy> copies = new ArrayList<>();
+        for (VmDevice device : disks.prepare(vm)) {
+            DeviceCopy copy = device.pool().stageCopy(device.id());
+            staged.add(device.id().equals(vm.vmId()) ? DiskArchive.ROOT : device.id(), copy.file());
+            copies.add(copy);
+        }
+        LiveCopy live = new LiveCopy(copies, maxPause, cancelled, System::nanoTime);
+        if (guest == Guest.RUNNING) {
+            live.prepare();
+        }
+        LongSupplier finish = () -> {
+            if (guest == Guest.RUNNING) {
+                live.finish();
+            } else {
+                copies.forEach(copy -> copy.updater().update(cancelled));
+            }
+            return 0;
+        };
+        return read(vm, guest, maxPause, finish, staged::close);
     }
 
     private JobResult restored(PlannedVm vm, Operation operation, Cancellation cancellation)
@@ -149,6 +164,7 @@ final class DiskOperations {
                 yield read(
                         vm,
                         guest,
+                        ConsistentCopy.MAX_PAUSE,
                         () -> sum(
                                 devices,
                                 device ->
@@ -294,6 +310,7 @@ final class DiskOperations {
         return read(
                 vm,
                 snapshotId == null ? guest : Guest.OFF,
+                ConsistentCopy.MAX_PAUSE,
                 copy,
                 () -> sources.keySet().forEach(target -> target.pool().delete(target.id())));
     }
@@ -317,13 +334,13 @@ final class DiskOperations {
     }
 
     /** Runs a copy of all the VM's disks, so that it sees them at one point in time. */
-    private JobResult read(PlannedVm vm, Guest guest, LongSupplier copy, Runnable undo) throws InterruptedException {
+    private JobResult read(PlannedVm vm, Guest guest, Duration maxPause, LongSupplier copy, Runnable undo) throws InterruptedException {
         String vmId = vm.vmId();
         return switch (guest) {
             case OFF -> JobResult.snapshot("application", copy.getAsLong());
             case PAUSED -> JobResult.snapshot("crash", copy.getAsLong());
             case RUNNING -> {
-                ConsistentCopy consistent = new ConsistentCopy(pool, guests, vmId, GuestChannel.KEPT_DISK);
+                ConsistentCopy consistent = new ConsistentCopy(pool, guests, vmId, GuestChannel.KEPT_DISK, maxPause);
                 yield vm.dataDisks().isEmpty()
                         ? consistent.run(vmId, copy, undo)
                         : consistent.runWithDataDisks(vmId, copy, undo);

@@ -135,7 +135,7 @@ public final class VmDisks implements BootResources.Scratch {
         return switch (e.problem()) {
             case POOL_LOW_SPACE -> new BootException("driver_start_failed", "disk_full", e);
             case NOT_ON_NODE -> refused(String.valueOf(e.getMessage()), e);
-            case BUSY, CANCELLED, DRIVER_ERROR -> new BootException("driver_start_failed", "device", e);
+            case BUSY, CANCELLED, PAUSE_LIMIT, DRIVER_ERROR -> new BootException("driver_start_failed", "device", e);
         };
     }
 

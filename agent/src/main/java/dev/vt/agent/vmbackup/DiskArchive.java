@@ -31,8 +31,8 @@ public final class DiskArchive {
     /** Copies all disks of a VM at one point in time. */
     @FunctionalInterface
     public interface Capture {
-        /** Returns the consistency of the copies. */
-        String into(StagedDisks copies) throws InterruptedException;
+        /** Returns the consistency of the copies and the length of the pause. */
+        JobResult into(StagedDisks copies) throws InterruptedException;
     }
 
     /** The device that receives a disk of a backup. It need not exist. */
@@ -50,7 +50,7 @@ public final class DiskArchive {
     public JobResult backUp(VmBackupJob job, Capture capture, Cancellation cancellation) throws InterruptedException {
         Repository repository = repository(job.backupId(), job.repository());
         try (StagedDisks copies = new StagedDisks()) {
-            String consistency = capture.into(copies);
+            JobResult captured = capture.into(copies);
             String warning = purge(job, repository, cancellation);
             MessageDigest digest = sha256();
             try (DiskEncoder disks = new DiskEncoder(copies.paths())) {
@@ -60,7 +60,7 @@ public final class DiskArchive {
                         new DigestInputStream(disks, digest),
                         BackupEngine.UNKNOWN_LENGTH,
                         cancellation);
-                return new JobResult("", warning, consistency, disks.length(), stored.addedBytes(), hex(digest));
+                return new JobResult("", warning, captured.consistency(), disks.length(), stored.addedBytes(), hex(digest), captured.pauseMs());
             }
         } catch (IOException e) {
             throw new BackupException(BackupException.Problem.READ_FAILED, "the copy of a disk could not be closed", e);

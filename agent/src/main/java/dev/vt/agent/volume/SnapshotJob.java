@@ -31,7 +31,7 @@ final class SnapshotJob implements JobThread.Body {
         LongSupplier take = () -> pool.takeSnapshot(volume.id(), snapshotId, cancellation::isCancelled);
         return holder == null
                 ? JobResult.snapshot("application", take.getAsLong())
-                : new ConsistentCopy(pool, guests, volume.id(), volume.planned().fsUuid())
+                : new ConsistentCopy(pool, guests, volume.id(), volume.planned().fsUuid(), ConsistentCopy.MAX_PAUSE)
                         .run(holder, take, () -> pool.deleteSnapshot(volume.id(), snapshotId));
     }
 }

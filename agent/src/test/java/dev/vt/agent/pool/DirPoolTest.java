@@ -1,6 +1,7 @@
 package dev.vt.agent.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.vt.agent.pool.PoolException.Problem;
 import java.io.IOException;
@@ -49,6 +50,21 @@ class DirPoolTest extends PoolContract {
                 Problem.POOL_LOW_SPACE,
                 () -> pool.takeSnapshot("vol_0000000000000000000000000a", "snap_2", () -> false));
         assertThat(contents()).hasSize(2);
+    }
+
+    @Test
+    void aCopyStopsBeforeItFillsThePool() throws Exception {
+        long[] free = {50};
+        DirPool pool = new DirPool("default", directory, space(free));
+        assumeTrue(pool.pausesWriters());
+        try (StagedDevice device = pool.stage("vol_b", 1)) {
+            Files.write(device.path(), new byte[] {1});
+            device.commit();
+        }
+        DeviceCopy copy = pool.stageCopy("vol_b");
+        free[0] = 9;
+
+        assertProblem(Problem.POOL_LOW_SPACE, () -> copy.updater().update(() -> false));
     }
 
     /** In a degraded pool, existing volumes keep working and no new ones are created. */

@@ -15,15 +15,19 @@ import org.jspecify.annotations.Nullable;
  * {@code NodePlane.JobCredentials}.
  *
  * @param repository the path of the repository within the store
+ * @param maxPauseSeconds a backup that would pause the VM for longer fails with {@code pause_limit}
  * @param purge earlier backups to remove from the store first. If that fails, the backup continues, and its status
  *     has a detail
  */
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VmBackupJob(
-        String backupId, String repository, @Nullable Purge purge) {
+        String backupId, String repository, long maxPauseSeconds, @Nullable Purge purge) {
     /** Reported with each driver. Older agents refuse a plan that contains a backup or a restore of a VM. */
     public static final String CAPABILITY = "vm_backups";
+
+    /** The reason code of a backup that exceeded {@link #maxPauseSeconds}. */
+    public static final String PAUSE_LIMIT = "pause_limit";
 
     /** Backups in one repository that has the same store and key as the job's own. */
     @JsonNaming(SnakeCaseStrategy.class)

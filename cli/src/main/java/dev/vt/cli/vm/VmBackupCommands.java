@@ -103,7 +103,7 @@ final class VmBackupCommands {
         protected int run(Session session) {
             List<Doc> items = id == null ? session.api().list(PATH, "listing backups of VMs") : backups(session, id);
             session.printList("vm_backup", items, () -> {
-                Table table = new Table("ID", "VM", "STATUS", "REASON", "TRIGGER", "DATA TIME", "SIZE", "STORED");
+                Table table = new Table("ID", "VM", "STATUS", "REASON", "TRIGGER", "DATA TIME", "SIZE", "STORED", "PAUSE");
                 items.forEach(item -> table.row(
                         item.str("id"),
                         item.str("vm_name"),
@@ -112,7 +112,8 @@ final class VmBackupCommands {
                         item.str("trigger"),
                         Text.time(item.str("data_time")),
                         size(item, "size_bytes"),
-                        size(item, "stored_bytes")));
+                        size(item, "stored_bytes"),
+ item.get("pause_ms").isNull() ? "" : item.number("pause_ms") + "ms"));
                 table.print(session.out(), session.width());
             });
             return 0;

@@ -67,7 +67,9 @@ record VmBackup(
             @Doc("The amount of data on the disks.") @Nullable
             Long sizeBytes,
 
-            @Doc("How much the store grew.") @Nullable Long storedBytes) {}
+            @Doc("How much the store grew.") @Nullable Long storedBytes,
+
+            @Doc("How long the VM was paused for it, if it was.") @Nullable Long pauseMs) {}
 
     static VmBackup of(ResultSet row) throws SQLException {
         return new VmBackup(
@@ -134,6 +136,7 @@ record VmBackup(
                 failure != null ? failure.detail() : success != null ? success.warning() : null,
                 success == null ? null : success.consistency(),
                 success == null ? null : success.sizeBytes(),
-                success == null ? null : success.storedBytes());
+                success == null ? null : success.storedBytes(),
+ success == null ? null : success.pauseMs());
     }
 }

@@ -53,6 +53,7 @@ sealed interface VmBackupEvent {
      * @param sizeBytes the length of the stream, which omits unused parts of the disks
      * @param storedBytes how much the store grew
      * @param warning why deleted backups were not removed from the store
+     * @param pauseMs null if the VM was not paused
      */
     @EventType("vm_backup.succeeded")
     record Succeeded(
@@ -60,7 +61,8 @@ sealed interface VmBackupEvent {
             @Range(min = 0) long sizeBytes,
             @Range(min = 0) long storedBytes,
             @Text(max = 64) String sha256,
-            @Text(max = 512) @Nullable String warning)
+            @Text(max = 512) @Nullable String warning,
+            @Range(min = 0) @Nullable Long pauseMs)
             implements VmBackupEvent {}
 
     @EventType("vm_backup.failed")

@@ -1,5 +1,6 @@
 package dev.vt.control.storage.vmbackup;
 
+import dev.vt.api.node.VmBackupJob;
 import dev.vt.control.compute.vm.BackupSchedule;
 import dev.vt.control.compute.vm.VmOperation;
 import dev.vt.control.compute.vm.VmStatus;
@@ -78,7 +79,8 @@ final class VmBackupPlanner {
         if (last == null || !vm.hasDisksOf(last) || (restoredAt != null && restoredAt.isAfter(last.dataTime()))) {
             return Optional.of(Instant.EPOCH);
         }
-        if (last.failure() == null) {
+        // An early retry would copy all the data again, with the same result.
+        if (last.failure() == null || last.failure().reasonCode().equals(VmBackupJob.PAUSE_LIMIT)) {
             return Optional.of(last.dataTime().plus(schedule.every()));
         }
         if (superseded(last, vm).isPresent()) {

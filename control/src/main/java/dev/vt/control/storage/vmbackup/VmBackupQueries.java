@@ -1,6 +1,7 @@
 package dev.vt.control.storage.vmbackup;
 
 import dev.vt.api.node.VmBackupJob;
+import dev.vt.control.cluster.config.ConfigWatch;
 import dev.vt.control.compute.vm.RestorePoint;
 import dev.vt.control.compute.vm.Vm;
 import dev.vt.control.compute.vm.VmBackupLookup;
@@ -55,6 +56,7 @@ public final class VmBackupQueries implements VmBackupLookup {
                     return new VmBackupJob(
                             backup.id(),
                             backup.created().repository(),
+ ConfigWatch.asOf(handle).backup().vmMaxPause().toSeconds(),
                             purge == null ? null : new VmBackupJob.Purge(purge.repository(), purge.backupIds()));
                 });
     }

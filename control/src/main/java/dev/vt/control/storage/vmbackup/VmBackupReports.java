@@ -1,5 +1,6 @@
 package dev.vt.control.storage.vmbackup;
 
+import dev.vt.api.node.VmBackupJob;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.control.cluster.metric.Families;
 import dev.vt.control.cluster.metric.ServerMetrics;
@@ -104,7 +105,8 @@ public final class VmBackupReports {
                         Math.max(0, reported.getSizeBytes()),
                         Math.max(0, reported.getStoredBytes()),
                         reported.getPlaintextSha256(),
-                        warning));
+                        warning,
+ reported.getPauseMs() > 0 ? reported.getPauseMs() : null));
         VmBackupEvent.Purge purge = backup.created().purge();
         if (purge != null && warning == null) {
             purge.backupIds().stream()
@@ -117,6 +119,12 @@ public final class VmBackupReports {
         if (reported.getStatus().equals("succeeded")
                 && reported.getPlaintextSha256().matches("[0-9a-f]{64}")) {
             return Optional.empty();
+        }
+        if (reported.getReasonCode().equals(VmBackupJob.PAUSE_LIMIT)) {
+            return Optional.of(new VmBackupEvent.Failed(
+                    VmBackupJob.PAUSE_LIMIT,
+                    "the VM would be paused for too long: stop it, use a pool with reflinks (XFS, btrfs), or raise the limit"
+                            + " with vt config set backup.vm_max_pause_seconds=SECONDS"));
         }
         String reason = reported.getReasonCode().isEmpty() ? "driver_error" : reported.getReasonCode();
         return Optional.of(

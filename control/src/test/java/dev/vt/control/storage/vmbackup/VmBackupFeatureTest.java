@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import dev.vt.api.node.PlannedVm;
+import dev.vt.api.node.VmBackupJob;
 import dev.vt.api.proto.JobCredentialsRequest;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.control.testing.TestNode;
@@ -39,7 +40,7 @@ class VmBackupFeatureTest {
             String vm = "/v1/vms/" + id;
             assertThat(server.operator().patch(vm, schedule(60)).code()).isEqualTo("not_supported");
             ObjectNode config = Json.object();
-            config.putObject("document").putObject("backup").putArray("stores").add("main=dir:/srv/vt-backups");
+            config.putObject("document").putObject("backup").put("vm_max_pause_seconds", 7).putArray("stores").add("main=dir:/srv/vt-backups");
             ok(server.operator().ifMatch(0).put("/v1/cluster/config", config));
             assertThat(server.operator().patch(vm, schedule(59)).code()).isEqualTo("invalid_argument");
             assertThat(post(vm + "/backups").code()).isEqualTo("vm_state");
@@ -52,14 +53,16 @@ class VmBackupFeatureTest {
             String address = awaitVm(vm, "running").path("overlay_ipv6").asText();
 
             ok(server.operator().patch(vm, schedule(3600)));
-            String good = Objects.requireNonNull(
-                            planned(first, id, plan -> plan.backup() != null).backup())
-                    .backupId();
+            VmBackupJob job = Objects.requireNonNull(
+                    planned(first, id, plan -> plan.backup() != null).backup());
+            assertThat(job.maxPauseSeconds()).isEqualTo(7);
+            String good = job.backupId();
             ByteString key = key(first, good);
             finish(first, good, "");
             await(
                     "latest",
                     () -> get(vm).at("/backup/latest/backup_id").asText().equals(good));
+            assertThat(get(BACKUPS + "/" + good).path("pause_ms").asLong()).isEqualTo(420);
             String failed = ok(post(vm + "/backups")).id();
             finish(first, failed, "store_full");
             await(
@@ -195,6 +198,7 @@ class VmBackupFeatureTest {
                 .setJobId(backup)
                 .setStatus(reason.isEmpty() ? "succeeded" : "failed")
                 .setReasonCode(reason)
+.setPauseMs(420)
                 .setPlaintextSha256("a".repeat(64)));
     }
 }

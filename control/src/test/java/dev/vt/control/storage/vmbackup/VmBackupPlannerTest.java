@@ -39,7 +39,7 @@ class VmBackupPlannerTest {
                 new AggregateRow("vbk_" + minute, null, null, null, null, 1, at, at, deleted ? at : null, 1),
                 new VmBackupEvent.Created(
                         "vm_1", "db", trigger, "node_1", 1, "amd64", "main", "repo", List.of(), purge),
-                status == Status.SUCCEEDED ? new VmBackupEvent.Succeeded("crash", 1, 1, "a", null) : null,
+                status == Status.SUCCEEDED ? new VmBackupEvent.Succeeded("crash", 1, 1, "a", null, null) : null,
                 status == Status.FAILED ? new VmBackupEvent.Failed("store_full", null) : null,
                 status == Status.RUNNING ? null : at);
     }
@@ -80,6 +80,15 @@ class VmBackupPlannerTest {
         assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, failed)).contains(minute(15));
         assertThat(VmBackupPlanner.dueAt(HOURLY, source("node_2", 1, null), null, failed))
                 .contains(minute(5));
+    }
+
+    @Test
+    void aBackupThatExceededThePauseLimitWaitsForTheInterval() {
+        VmBackup failed = backup(5, Status.FAILED);
+        VmBackup tooLong = new VmBackup(
+                failed.row(), failed.created(), null, new VmBackupEvent.Failed("pause_limit", null), failed.endedAt());
+
+        assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, List.of(tooLong))).contains(minute(65));
     }
 
     @Test

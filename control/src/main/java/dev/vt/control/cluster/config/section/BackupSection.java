@@ -18,6 +18,7 @@ import java.util.List;
  * @param volumesAtOncePerNode the limit on concurrent volume backups per node, and separately on scheduled VM backups
  * @param volumeKeepLast the number of successful backups retained per volume
  * @param drillEvery the interval between restore drills, which restore, check and discard one backup of each org
+ * @param vmMaxPause the longest time for which a backup pauses a running VM; a backup that needs more fails
  */
 public record BackupSection(
         @Key(value = 60, min = 1, max = 3600, unit = Unit.SECONDS)
@@ -44,7 +45,10 @@ public record BackupSection(
         @Key(value = 14, min = 1, max = 1000) int volumeKeepLast,
 
         @Key(value = 30, min = 1, max = 365, unit = Unit.DAYS)
-        Duration drillEvery) {
+        Duration drillEvery,
+
+        @Key(value = 60, min = 1, max = 3600, unit = Unit.SECONDS)
+        Duration vmMaxPause) {
     public BackupSection {
         stores = List.copyOf(stores);
     }
