@@ -22,7 +22,7 @@ class VmBackupPlannerTest {
     private static final BackupSource VM = source("node_1", 1, null);
 
     private static BackupSource source(String nodeId, int epoch, VmOperation.@Nullable Kind operation) {
-        return new BackupSource(nodeId, epoch, VmStatus.RUNNING, operation, List.of());
+        return new BackupSource(nodeId, epoch, VmStatus.RUNNING, operation, List.of(), Instant.MIN);
     }
 
     private static Instant minute(int minute) {
@@ -69,7 +69,7 @@ class VmBackupPlannerTest {
         List<VmBackup> good = List.of(backup(5, Status.SUCCEEDED));
         List<VmBackup> failed = List.of(backup(5, Status.FAILED));
         BackupSource withDisk = new BackupSource(
-                "node_1", 1, VmStatus.STOPPED, null, List.of(new SavedDisk("disk_1", "data", 0, 1, "default")));
+                "node_1", 1, VmStatus.STOPPED, null, List.of(new SavedDisk("disk_1", "data", 0, 1, "default")), minute(0));
 
         assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, List.of())).contains(Instant.EPOCH);
         assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, List.of(backup(5, Status.RUNNING))))
@@ -80,6 +80,16 @@ class VmBackupPlannerTest {
         assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, failed)).contains(minute(15));
         assertThat(VmBackupPlanner.dueAt(HOURLY, source("node_2", 1, null), null, failed))
                 .contains(minute(5));
+    }
+
+    @Test
+    void aBackupIsDueOnceADiskWasDetachedAndAttachedAgain() {
+        BackupSource reattached = new BackupSource("node_1", 1, VmStatus.STOPPED, null, VM.disks(), minute(6));
+
+        assertThat(VmBackupPlanner.dueAt(HOURLY, reattached, null, List.of(backup(5, Status.SUCCEEDED))))
+                .contains(Instant.EPOCH);
+        assertThat(VmBackupPlanner.dueAt(HOURLY, reattached, null, List.of(backup(6, Status.SUCCEEDED))))
+                .contains(minute(66));
     }
 
     @Test
