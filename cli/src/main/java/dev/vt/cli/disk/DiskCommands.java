@@ -29,11 +29,6 @@ final class DiskCommands {
                 activity + " disk " + disk.str("name"));
     }
 
-    private static int done(Session session, String sentence, Doc response, Receipt.Next next) {
-        new Receipt(sentence, "", response, session.idempotencyKey(), List.of(next)).print(session);
-        return 0;
-    }
-
     private static Receipt.Next describe(Doc disk) {
         return new Receipt.Next("describe", "vt disks describe " + disk.str("name"));
     }
@@ -62,13 +57,13 @@ final class DiskCommands {
             if (node != null) {
                 body.put(
                         "node_id",
-                        DescribeCommand.find(session, NodeCli.NODE, node).str("id"));
+                        NodeCli.id(session, node));
             }
             if (pool != null) {
                 body.put("pool", pool);
             }
             Doc response = session.change("POST", DiskCli.PATH, body, "creating disk " + name);
-            return done(
+            return Receipt.done(
                     session,
                     "created disk " + name,
                     response,
@@ -76,21 +71,28 @@ final class DiskCommands {
         }
     }
 
-    @Command(name = "attach", description = "Attach a disk to a stopped VM")
     @SuppressWarnings("NullAway.Init")
-    static final class Attach extends VtCommand {
+    abstract static class OnDisk extends VtCommand {
         @Parameters(paramLabel = "DISK", description = "Disk name or ID")
         private String id;
 
+        final Doc disk(Session session) {
+            return DescribeCommand.find(session, DiskCli.DISK, id);
+        }
+    }
+
+    @Command(name = "attach", description = "Attach a disk to a stopped VM")
+    @SuppressWarnings("NullAway.Init")
+    static final class Attach extends OnDisk {
         @Option(names = "--vm", paramLabel = "VM", required = true, description = "VM name or ID")
         private String vmId;
 
         @Override
         protected int run(Session session) {
-            Doc disk = DescribeCommand.find(session, DiskCli.DISK, id);
+            Doc disk = disk(session);
             Doc vm = DescribeCommand.find(session, VmCli.VM, vmId);
             Doc response = post(session, disk, "attach", Map.of("vm_id", vm.str("id")), "attaching");
-            return done(
+            return Receipt.done(
                     session,
                     "attached disk " + disk.str("name") + " to VM " + vm.str("name") + " as "
                             + response.str("resource.device"),
@@ -100,15 +102,11 @@ final class DiskCommands {
     }
 
     @Command(name = "detach", description = "Detach a disk from its stopped VM; the disk retains its data")
-    @SuppressWarnings("NullAway.Init")
-    static final class Detach extends VtCommand {
-        @Parameters(paramLabel = "DISK", description = "Disk name or ID")
-        private String id;
-
+    static final class Detach extends OnDisk {
         @Override
         protected int run(Session session) {
-            Doc disk = DescribeCommand.find(session, DiskCli.DISK, id);
-            return done(
+            Doc disk = disk(session);
+            return Receipt.done(
                     session,
                     "detached disk " + disk.str("name"),
                     post(session, disk, "detach", null, "detaching"),
@@ -118,19 +116,16 @@ final class DiskCommands {
 
     @Command(name = "grow", description = "Grow a disk that is detached or whose VM is stopped")
     @SuppressWarnings("NullAway.Init")
-    static final class Grow extends VtCommand {
-        @Parameters(paramLabel = "DISK", description = "Disk name or ID")
-        private String id;
-
+    static final class Grow extends OnDisk {
         @Option(names = "--size", paramLabel = "SIZE", required = true, description = "New size, for example 40Gi")
         private String size;
 
         @Override
         protected int run(Session session) {
             long bytes = VolumeCommands.bytes(size);
-            Doc disk = DescribeCommand.find(session, DiskCli.DISK, id);
+            Doc disk = disk(session);
             Doc response = post(session, disk, "grow", Map.of("size_bytes", bytes), "growing");
-            return done(
+            return Receipt.done(
                     session,
                     "grew disk " + disk.str("name") + " to " + Sizes.text(bytes)
                             + "; grow its file system in the guest",

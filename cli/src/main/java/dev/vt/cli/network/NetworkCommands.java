@@ -20,11 +20,6 @@ final class NetworkCommands {
 
     private NetworkCommands() {}
 
-    private static int done(Session session, String sentence, Doc response, Receipt.Next next) {
-        new Receipt(sentence, "", response, session.idempotencyKey(), List.of(next)).print(session);
-        return 0;
-    }
-
     private static String vms(Session session, String network) {
         return PATH + "/"
                 + Target.lookUp(session.api(), "network", network, PATH).str("id") + "/vms";
@@ -84,7 +79,7 @@ final class NetworkCommands {
             Map<String, Object> body = new LinkedHashMap<>(Map.of("name", name));
             addressing.add(body);
             Doc response = session.change("POST", PATH, body, "creating network " + name);
-            return done(
+            return Receipt.done(
                     session,
                     "created network " + name,
                     response,
@@ -114,7 +109,7 @@ final class NetworkCommands {
             }
             Doc network = Target.lookUp(session.api(), "network", id, PATH);
             Doc response = session.change("PATCH", PATH + "/" + network.str("id"), body, "changing network " + id);
-            return done(
+            return Receipt.done(
                     session,
                     "updated network " + id,
                     response,
@@ -149,7 +144,7 @@ final class NetworkCommands {
             put(body, "ipv6", ipv6);
             put(body, "ipv4", ipv4);
             Doc response = session.change("POST", vms(session, network), body, "adding " + vm + " to " + network);
-            return done(session, vm + " joined " + network, response, new Receipt.Next("start", "vt vms start " + vm));
+            return Receipt.done(session, vm + " joined " + network, response, new Receipt.Next("start", "vt vms start " + vm));
         }
     }
 
@@ -169,7 +164,7 @@ final class NetworkCommands {
                     vms(session, network) + "/" + vm(session, vm),
                     null,
                     "removing " + vm + " from " + network);
-            return done(
+            return Receipt.done(
                     session,
                     vm + " left " + network,
                     response,

@@ -3,6 +3,7 @@ package dev.vt.cli.node;
 import dev.vt.cli.command.CommandRegistry;
 import dev.vt.cli.command.CommandSet;
 import dev.vt.cli.command.HelpGroup;
+import dev.vt.cli.core.Session;
 import dev.vt.cli.resource.DeleteCommand;
 import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.resource.ListCommand;
@@ -39,6 +40,11 @@ public final class NodeCli implements ResourceProvider {
                     Column.of("STATUS", "status"),
                     Column.time("EXPIRES", "expires_at"))
             .unnamed();
+
+    /** Returns the ID of an existing node. */
+    public static String id(Session session, String nameOrId) {
+        return DescribeCommand.find(session, NODE, nameOrId).str("id");
+    }
 
     @Override
     public List<ResourceType> resourceTypes() {

@@ -71,6 +71,17 @@ public record Receipt(
         this(sentence, target, response, idempotencyKey, outcome, List.of(), warnings, List.of(), next);
     }
 
+    /** Returns the receipt of a change to a resource that belongs to no org. */
+    public static Receipt inCluster(Session session, String sentence, Doc response, Next... next) {
+        return new Receipt(sentence, "", response, session.idempotencyKey(), List.of(next));
+    }
+
+    /** Prints {@link #inCluster} and returns the exit code. */
+    public static int done(Session session, String sentence, Doc response, Next... next) {
+        inCluster(session, sentence, response, next).print(session);
+        return 0;
+    }
+
     public Receipt withSentence(String text) {
         return new Receipt(text, target, response, idempotencyKey, outcome, reasons, warnings, urls, next);
     }

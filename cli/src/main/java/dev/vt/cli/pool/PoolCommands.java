@@ -52,7 +52,7 @@ final class PoolCommands {
     }
 
     private static Receipt receipt(Session session, String sentence, Doc response) {
-        return new Receipt(sentence, "", response, session.idempotencyKey(), List.of(LIST));
+        return Receipt.inCluster(session, sentence, response, LIST);
     }
 
     @Command(
@@ -87,7 +87,7 @@ final class PoolCommands {
         protected int run(Session session) {
             Map<String, Object> body = new TreeMap<>(Map.of(
                     "node_id",
-                    DescribeCommand.find(session, NodeCli.NODE, node).str("id"),
+                    NodeCli.id(session, node),
                     "name",
                     name,
                     "path",

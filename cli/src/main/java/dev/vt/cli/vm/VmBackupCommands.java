@@ -70,26 +70,22 @@ final class VmBackupCommands {
 
     @Command(name = "backup", description = "Back up all disks of a VM to the backup store")
     @SuppressWarnings("NullAway.Init")
-    static final class Create extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "VM name or ID")
-        private String id;
-
+    static final class Create extends VmCommand {
         @Mixin
         private WaitOptions wait;
 
         @Override
         protected int run(Session session) {
-            Doc vm = DescribeCommand.find(session, VmCli.VM, id);
+            Doc vm = vm(session);
             String name = vm.str("name");
             Doc response =
-                    session.change("POST", "/v1/vms/" + vm.str("id") + "/backups", null, "backing up VM " + name);
+                    session.change("POST", path(vm) + "/backups", null, "backing up VM " + name);
             String backup = response.str("receipt.ids.vm_backup");
-            Receipt receipt = new Receipt(
+            Receipt receipt = Receipt.inCluster(
+                    session,
                     "started backup " + backup + " of VM " + name,
-                    "",
                     response,
-                    session.idempotencyKey(),
-                    List.of(new Receipt.Next("list", "vt vms backups " + name)));
+                    new Receipt.Next("list", "vt vms backups " + name));
             return new StatusWait("backup " + backup, PATH + "/" + backup, "succeeded").finish(session, wait, receipt);
         }
     }
@@ -126,23 +122,13 @@ final class VmBackupCommands {
 
     @Command(name = "delete-backup", description = "Delete a backup of a VM, or cancel a running one")
     @SuppressWarnings("NullAway.Init")
-    static final class Delete extends VtCommand {
-        @Parameters(index = "0", paramLabel = "VM", description = "VM name or ID")
-        private String id;
-
+    static final class Delete extends VmCommand {
         @Parameters(index = "1", paramLabel = "BACKUP", description = "Backup ID")
         private String backupId;
 
         @Override
         protected int run(Session session) {
-            Doc backup = backup(session, id, backupId);
-            Confirm.byTyping(session, id, "delete backup " + backupId + " of VM " + id);
-            Doc response =
-                    session.change("DELETE", PATH + "/" + backup.str("id"), null, "deleting a backup of VM " + id);
-            Receipt.Next list = new Receipt.Next("list", "vt vms backups " + id);
-            new Receipt("deleted backup " + backupId, "", response, session.idempotencyKey(), List.of(list))
-                    .print(session);
-            return 0;
+            return confirmAndDelete(session, id, "backup", PATH, backup(session, id, backupId).str("id"));
         }
     }
 
@@ -181,7 +167,7 @@ final class VmBackupCommands {
             if (node != null) {
                 body.put(
                         "node_id",
-                        DescribeCommand.find(session, NodeCli.NODE, node).str("id"));
+                        NodeCli.id(session, node));
             }
             if (newName == null) {
                 Confirm.byTyping(session, id, "replace the disks of VM " + id + " with " + from);

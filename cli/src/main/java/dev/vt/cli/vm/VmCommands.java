@@ -73,11 +73,6 @@ final class VmCommands {
         }
     }
 
-    private static int done(Session session, String sentence, Doc response, Receipt.Next... next) {
-        new Receipt(sentence, "", response, session.idempotencyKey(), List.of(next)).print(session);
-        return 0;
-    }
-
     private static Receipt.Next describe(String vm) {
         return new Receipt.Next("describe", "vt vms describe " + vm);
     }
@@ -86,7 +81,7 @@ final class VmCommands {
     private static int reach(Session session, WaitOptions wait, String sentence, Doc response, Doc vm, String status) {
         Receipt.Next next = new Receipt.Next("wait", "vt wait vm " + vm.str("name") + " --for " + status);
         return new StatusWait("VM " + vm.str("name"), PATH + "/" + vm.str("id"), status)
-                .finish(session, wait, new Receipt(sentence, "", response, session.idempotencyKey(), List.of(next)));
+                .finish(session, wait, Receipt.inCluster(session, sentence, response, next));
     }
 
     @Command(name = "create", description = "Create a VM from an OCI image or a template")
@@ -195,7 +190,7 @@ final class VmCommands {
             if (node != null) {
                 body.put(
                         "node_id",
-                        DescribeCommand.find(session, NodeCli.NODE, node).str("id"));
+                        NodeCli.id(session, node));
             }
             if (firmware != null) {
                 body.put("firmware", firmware);
@@ -209,7 +204,7 @@ final class VmCommands {
             Doc response = session.change("POST", PATH, body, "creating VM " + name);
             return start
                     ? reach(session, wait, "created VM " + name, response, response.get("resource"), "running")
-                    : done(session, "created VM " + name, response, new Receipt.Next("start", "vt vms start " + name));
+                    : Receipt.done(session, "created VM " + name, response, new Receipt.Next("start", "vt vms start " + name));
         }
     }
 
@@ -283,7 +278,7 @@ final class VmCommands {
             Doc template = DescribeCommand.find(session, VmCli.TEMPLATE, id);
             Doc response =
                     session.change("PATCH", "/v1/templates/" + template.str("id"), body, "changing template " + id);
-            return done(session, "updated template " + id, response, new Receipt.Next("list", "vt templates list"));
+            return Receipt.done(session, "updated template " + id, response, new Receipt.Next("list", "vt templates list"));
         }
     }
 
@@ -332,7 +327,7 @@ final class VmCommands {
             }
             Doc vm = DescribeCommand.find(session, VmCli.VM, id);
             Doc response = session.change("PATCH", PATH + "/" + vm.str("id"), body, "changing VM " + id);
-            return done(session, "updated VM " + id, response, describe(metadata.name == null ? id : metadata.name));
+            return Receipt.done(session, "updated VM " + id, response, describe(metadata.name == null ? id : metadata.name));
         }
     }
 
@@ -352,7 +347,7 @@ final class VmCommands {
             Confirm.byTyping(session, name, "delete VM " + name + " and its disk");
             Doc response = session.change(
                     "DELETE", PATH + "/" + vm.str("id") + (force ? "?force=true" : ""), null, "deleting VM " + name);
-            return done(session, "deleted VM " + name, response, new Receipt.Next("list", "vt vms list"));
+            return Receipt.done(session, "deleted VM " + name, response, new Receipt.Next("list", "vt vms list"));
         }
     }
 

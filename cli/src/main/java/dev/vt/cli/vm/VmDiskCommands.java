@@ -28,10 +28,6 @@ import picocli.CommandLine.Parameters;
 final class VmDiskCommands {
     private VmDiskCommands() {}
 
-    private static String path(Doc vm) {
-        return "/v1/vms/" + vm.str("id");
-    }
-
     /** Prints the receipt of an asynchronous operation. Suggests {@code vt wait} if an operation was started. */
     static int printStarted(Session session, WaitOptions wait, String sentence, Doc response, Receipt.Next... more) {
         String operation = response.str("receipt.ids.operation");
@@ -57,15 +53,12 @@ final class VmDiskCommands {
     }
 
     private static List<Doc> snapshots(Session session, Doc vm) {
-        return session.api().list(path(vm) + "/snapshots", "listing snapshots of VM " + vm.str("name"));
+        return session.api().list(VmCommand.path(vm) + "/snapshots", "listing snapshots of VM " + vm.str("name"));
     }
 
     @Command(name = "snapshot", description = "Take a snapshot of a VM's disk")
     @SuppressWarnings("NullAway.Init")
-    static final class Snapshot extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "VM name or ID")
-        private String id;
-
+    static final class Snapshot extends VmCommand {
         @Option(names = "--note", paramLabel = "TEXT", description = "Note to store with the snapshot")
         private @Nullable String note;
 
@@ -74,7 +67,7 @@ final class VmDiskCommands {
 
         @Override
         protected int run(Session session) {
-            Doc vm = DescribeCommand.find(session, VmCli.VM, id);
+            Doc vm = vm(session);
             String name = vm.str("name");
             Map<String, Object> body = note == null ? Map.of() : Map.of("note", note);
             Doc response = session.change("POST", path(vm) + "/snapshots", body, "taking a snapshot of VM " + name);
@@ -89,14 +82,10 @@ final class VmDiskCommands {
     }
 
     @Command(name = "snapshots", description = "List the snapshots of a VM")
-    @SuppressWarnings("NullAway.Init")
-    static final class Snapshots extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "VM name or ID")
-        private String id;
-
+    static final class Snapshots extends VmCommand {
         @Override
         protected int run(Session session) {
-            List<Doc> items = snapshots(session, DescribeCommand.find(session, VmCli.VM, id));
+            List<Doc> items = snapshots(session, vm(session));
             session.printList("vm_snapshot", items, () -> {
                 Table table = new Table("ID", "STATUS", "NOTE", "SIZE", "CONSISTENCY", "CREATED");
                 items.forEach(item -> table.row(
@@ -114,33 +103,20 @@ final class VmDiskCommands {
 
     @Command(name = "delete-snapshot", description = "Delete a snapshot of a VM")
     @SuppressWarnings("NullAway.Init")
-    static final class DeleteSnapshot extends VtCommand {
-        @Parameters(index = "0", paramLabel = "VM", description = "VM name or ID")
-        private String id;
-
+    static final class DeleteSnapshot extends VmCommand {
         @Parameters(index = "1", paramLabel = "SNAPSHOT", description = "Snapshot ID")
         private String snapshot;
 
         @Override
         protected int run(Session session) {
-            Doc vm = DescribeCommand.find(session, VmCli.VM, id);
-            String name = vm.str("name");
-            Confirm.byTyping(session, name, "delete snapshot " + snapshot + " of VM " + name);
-            Doc response = session.change(
-                    "DELETE", path(vm) + "/snapshots/" + snapshot, null, "deleting a snapshot of VM " + name);
-            Receipt.Next list = new Receipt.Next("list", "vt vms snapshots " + name);
-            new Receipt("deleted snapshot " + snapshot, "", response, session.idempotencyKey(), List.of(list))
-                    .print(session);
-            return 0;
+            Doc vm = vm(session);
+            return confirmAndDelete(session, vm.str("name"), "snapshot", path(vm) + "/snapshots", snapshot);
         }
     }
 
     @Command(name = "revert", description = "Revert a stopped VM's disk to a snapshot; later writes are lost")
     @SuppressWarnings("NullAway.Init")
-    static final class Revert extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "VM name or ID")
-        private String id;
-
+    static final class Revert extends VmCommand {
         @Option(names = "--to", paramLabel = "SNAPSHOT", description = "Snapshot ID (default: the latest)")
         private @Nullable String snapshot;
 
@@ -149,7 +125,7 @@ final class VmDiskCommands {
 
         @Override
         protected int run(Session session) {
-            Doc vm = DescribeCommand.find(session, VmCli.VM, id);
+            Doc vm = vm(session);
             String name = vm.str("name");
             String to = snapshot == null ? newest(session, vm).str("id") : snapshot;
             if (to.isEmpty()) {
@@ -169,10 +145,7 @@ final class VmDiskCommands {
 
     @Command(name = "clone", description = "Create a VM from a copy of another VM's disk")
     @SuppressWarnings("NullAway.Init")
-    static final class Clone extends VtCommand {
-        @Parameters(index = "0", paramLabel = "VM", description = "VM name or ID")
-        private String id;
-
+    static final class Clone extends VmCommand {
         @Parameters(index = "1", paramLabel = "NAME", description = "Name of the new VM")
         private String name;
 
@@ -190,7 +163,7 @@ final class VmDiskCommands {
 
         @Override
         protected int run(Session session) {
-            Doc vm = DescribeCommand.find(session, VmCli.VM, id);
+            Doc vm = vm(session);
             Map<String, Object> body = new LinkedHashMap<>(Map.of("name", name));
             if (snapshot != null) {
                 body.put("snapshot_id", snapshot);
@@ -208,10 +181,7 @@ final class VmDiskCommands {
 
     @Command(name = "migrate", description = "Move a VM to another node, keeping its disk and address")
     @SuppressWarnings("NullAway.Init")
-    static final class Migrate extends VtCommand {
-        @Parameters(paramLabel = "VM", description = "VM name or ID")
-        private String id;
-
+    static final class Migrate extends VmCommand {
         @Option(names = "--to", paramLabel = "NODE", required = true, description = "Node name or ID")
         private String node;
 
@@ -220,7 +190,7 @@ final class VmDiskCommands {
 
         @Override
         protected int run(Session session) {
-            Doc vm = DescribeCommand.find(session, VmCli.VM, id);
+            Doc vm = vm(session);
             Doc to = DescribeCommand.find(session, NodeCli.NODE, node);
             String name = vm.str("name");
             Doc response =
@@ -273,10 +243,7 @@ final class VmDiskCommands {
         protected int run(Session session) {
             Doc response =
                     session.change("POST", "/v1/operations/" + id + "/cancel", null, "cancelling operation " + id);
-            Receipt.Next list = new Receipt.Next("list", "vt operations list");
-            new Receipt("cancelled operation " + id, "", response, session.idempotencyKey(), List.of(list))
-                    .print(session);
-            return 0;
+            return Receipt.done(session, "cancelled operation " + id, response, new Receipt.Next("list", "vt operations list"));
         }
     }
 }
