@@ -60,6 +60,10 @@ final class VmGoldens extends GoldenCases {
         text("vms-restore-unconfirmed", "vms restore db", restores);
         text("vms-restore-as", "vms restore db --as db-copy --start", restores);
         text(
+                "vms-restore-renamed",
+                "vms restore db --yes",
+                api -> api.on("GET /v1/vms", page()).on("GET /v1/vm-backups", page(backup(good, "succeeded"))));
+        text(
                 "vms-restore-no-backup",
                 "vms restore db --yes",
                 api -> api.on("GET /v1/vms", page(Fixtures.vm("stopped"))).on("GET /v1/vm-backups", page(failed)));

@@ -30,17 +30,22 @@ final class VmBackupCommands {
 
     private VmBackupCommands() {}
 
-    /** Returns the backups of a VM, oldest first. A name that no VM has selects the deleted VMs of that name. */
-    private static List<Doc> backups(Session session, String vm) {
-        if (vm.isEmpty()) {
-            throw new CliException(CliError.usage("invalid_argument", "the VM's name is empty", "vt vms list"));
-        }
-        String id = Target.isId(vm)
+    /** Returns "" for a name that no VM has. */
+    private static String vmId(Session session, String vm) {
+        return Target.isId(vm)
                 ? vm
                 : session.api().list(ApiClient.path("/v1/vms", "name", vm), "finding VM " + vm).stream()
                         .map(live -> live.str("id"))
                         .findFirst()
                         .orElse("");
+    }
+
+    /** Returns the backups of a VM, oldest first. A name that no VM has selects the deleted VMs of that name. */
+    private static List<Doc> backups(Session session, String vm) {
+        if (vm.isEmpty()) {
+            throw new CliException(CliError.usage("invalid_argument", "the VM's name is empty", "vt vms list"));
+        }
+        String id = vmId(session, vm);
         String path = id.isEmpty() ? ApiClient.path(PATH, "vm_name", vm) : ApiClient.path(PATH, "vm_id", id);
         List<Doc> backups = session.api().list(path, "listing backups of VM " + vm);
         if (backups.isEmpty()) {
@@ -170,6 +175,7 @@ final class VmBackupCommands {
                         NodeCli.id(session, node));
             }
             if (newName == null) {
+                requireOwn(session, backup);
                 Confirm.byTyping(session, id, "replace the disks of VM " + id + " with " + from);
             } else {
                 body.put("name", newName);
@@ -183,6 +189,18 @@ final class VmBackupCommands {
                     "restoring VM " + name + " from " + from,
                     response,
                     new Receipt.Next("describe", "vt vms describe " + name));
+        }
+
+        /** The server replaces the disks of the backup's own VM, which may have another name today. */
+        private void requireOwn(Session session, Doc backup) {
+            String named = vmId(session, id);
+            if (!backup.str("vm_id").equals(named)) {
+                throw new CliException(CliError.usage(
+                        "invalid_argument",
+                        "backup " + backup.str("id") + " belongs to an earlier VM named " + id + ", which was deleted or renamed",
+                        "restore it as a new VM: vt vms restore " + id + " --backup " + backup.str("id") + " --as "
+                                + (named.isEmpty() ? id : id + "-restored")));
+            }
         }
 
         private Doc latest(Session session) {
