@@ -102,7 +102,8 @@ public final class ConsistentCopy {
         }
         JobResult result = end(bytes, application);
         return pause.isPresent()
-                ? result.withPauseMs(Duration.ofNanos(System.nanoTime() - pausedAt).toMillis())
+                ? result.withPauseMs(
+                        Duration.ofNanos(System.nanoTime() - pausedAt).toMillis())
                 : result;
     }
 
@@ -136,7 +137,8 @@ public final class ConsistentCopy {
         try {
             message.run();
         } catch (ChannelException e) {
-            log.info("could not send a message to the guest message={} device={} detail={}", name, deviceId, e.detail());
+            log.info(
+                    "could not send a message to the guest message={} device={} detail={}", name, deviceId, e.detail());
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -18,10 +18,22 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonNaming(SnakeCaseStrategy.class)
 public record JobResult(
-        String reason, String detail, String consistency, long sizeBytes, long storedBytes, String plaintextSha256, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long pauseMs) {
+        String reason,
+        String detail,
+        String consistency,
+        long sizeBytes,
+        long storedBytes,
+        String plaintextSha256,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long pauseMs) {
     public static final JobResult NONE = new JobResult("", "", "", 0, 0, "");
 
-    public JobResult(String reason, String detail, String consistency, long sizeBytes, long storedBytes, String plaintextSha256) {
+    public JobResult(
+            String reason,
+            String detail,
+            String consistency,
+            long sizeBytes,
+            long storedBytes,
+            String plaintextSha256) {
         this(reason, detail, consistency, sizeBytes, storedBytes, plaintextSha256, null);
     }
 

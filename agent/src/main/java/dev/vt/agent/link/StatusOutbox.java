@@ -16,12 +16,12 @@ import dev.vt.api.proto.VmStatus;
 import dev.vt.api.proto.VolumeStatus;
 import dev.vt.kernel.Json;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
 

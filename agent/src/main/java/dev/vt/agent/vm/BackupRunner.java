@@ -108,7 +108,8 @@ final class BackupRunner {
                 log.info(
                         "vm disks copied for a backup vm={} copy_ms={} pause_ms={}",
                         vm.vmId(),
-                        Duration.ofNanos(System.nanoTime() - begin).toMillis(), Objects.requireNonNullElse(result.pauseMs(), 0L));
+                        Duration.ofNanos(System.nanoTime() - begin).toMillis(),
+                        Objects.requireNonNullElse(result.pauseMs(), 0L));
                 copied = true;
                 return result;
             } finally {

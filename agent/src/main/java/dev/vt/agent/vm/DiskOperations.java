@@ -334,7 +334,8 @@ final class DiskOperations {
     }
 
     /** Runs a copy of all the VM's disks, so that it sees them at one point in time. */
-    private JobResult read(PlannedVm vm, Guest guest, Duration maxPause, LongSupplier copy, Runnable undo) throws InterruptedException {
+    private JobResult read(PlannedVm vm, Guest guest, Duration maxPause, LongSupplier copy, Runnable undo)
+            throws InterruptedException {
         String vmId = vm.vmId();
         return switch (guest) {
             case OFF -> JobResult.snapshot("application", copy.getAsLong());

@@ -60,7 +60,14 @@ public final class DiskArchive {
                         new DigestInputStream(disks, digest),
                         BackupEngine.UNKNOWN_LENGTH,
                         cancellation);
-                return new JobResult("", warning, captured.consistency(), disks.length(), stored.addedBytes(), hex(digest), captured.pauseMs());
+                return new JobResult(
+                        "",
+                        warning,
+                        captured.consistency(),
+                        disks.length(),
+                        stored.addedBytes(),
+                        hex(digest),
+                        captured.pauseMs());
             }
         } catch (IOException e) {
             throw new BackupException(BackupException.Problem.READ_FAILED, "the copy of a disk could not be closed", e);

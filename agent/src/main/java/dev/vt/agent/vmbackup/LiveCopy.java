@@ -31,7 +31,8 @@ public final class LiveCopy {
      * @throws PoolException {@code PAUSE_LIMIT} if the rehearsal takes too long
      */
     public void prepare() {
-        List<DeviceCopy> slow = copies.stream().filter(copy -> !copy.isReflink()).toList();
+        List<DeviceCopy> slow =
+                copies.stream().filter(copy -> !copy.isReflink()).toList();
         BooleanSupplier late = startTimer();
         slow.forEach(copy -> copy.updater().update(cancelled));
         if (late.getAsBoolean()) {

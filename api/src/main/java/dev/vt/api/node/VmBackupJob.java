@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 @JsonNaming(SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record VmBackupJob(
-        String backupId, String repository, long maxPauseSeconds, @Nullable Purge purge) {
+        String backupId,
+        String repository,
+        long maxPauseSeconds,
+        @Nullable Purge purge) {
     /** Reported with each driver. Older agents refuse a plan that contains a backup or a restore of a VM. */
     public static final String CAPABILITY = "vm_backups";
 

@@ -9,7 +9,6 @@ import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.vm.VmCli;
 import dev.vt.cli.volume.VolumeCommands;
 import dev.vt.manifest.Sizes;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +54,7 @@ final class DiskCommands {
         protected int run(Session session) {
             Map<String, Object> body = new TreeMap<>(Map.of("name", name, "size_bytes", VolumeCommands.bytes(size)));
             if (node != null) {
-                body.put(
-                        "node_id",
-                        NodeCli.id(session, node));
+                body.put("node_id", NodeCli.id(session, node));
             }
             if (pool != null) {
                 body.put("pool", pool);

@@ -6,7 +6,6 @@ import dev.vt.cli.core.VtCommand;
 import dev.vt.cli.json.Doc;
 import dev.vt.cli.output.Receipt;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -144,7 +143,8 @@ final class NetworkCommands {
             put(body, "ipv6", ipv6);
             put(body, "ipv4", ipv4);
             Doc response = session.change("POST", vms(session, network), body, "adding " + vm + " to " + network);
-            return Receipt.done(session, vm + " joined " + network, response, new Receipt.Next("start", "vt vms start " + vm));
+            return Receipt.done(
+                    session, vm + " joined " + network, response, new Receipt.Next("start", "vt vms start " + vm));
         }
     }
 

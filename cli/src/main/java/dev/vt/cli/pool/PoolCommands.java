@@ -9,7 +9,6 @@ import dev.vt.cli.json.Doc;
 import dev.vt.cli.node.NodeCli;
 import dev.vt.cli.output.Outcome;
 import dev.vt.cli.output.Receipt;
-import dev.vt.cli.resource.DescribeCommand;
 import dev.vt.cli.rollout.EnvWait;
 import dev.vt.cli.rollout.StatusWait;
 import dev.vt.cli.rollout.WaitOptions;

@@ -83,8 +83,7 @@ final class VmBackupCommands {
         protected int run(Session session) {
             Doc vm = vm(session);
             String name = vm.str("name");
-            Doc response =
-                    session.change("POST", path(vm) + "/backups", null, "backing up VM " + name);
+            Doc response = session.change("POST", path(vm) + "/backups", null, "backing up VM " + name);
             String backup = response.str("receipt.ids.vm_backup");
             Receipt receipt = Receipt.inCluster(
                     session,
@@ -104,7 +103,8 @@ final class VmBackupCommands {
         protected int run(Session session) {
             List<Doc> items = id == null ? session.api().list(PATH, "listing backups of VMs") : backups(session, id);
             session.printList("vm_backup", items, () -> {
-                Table table = new Table("ID", "VM", "STATUS", "REASON", "TRIGGER", "DATA TIME", "SIZE", "STORED", "PAUSE");
+                Table table =
+                        new Table("ID", "VM", "STATUS", "REASON", "TRIGGER", "DATA TIME", "SIZE", "STORED", "PAUSE");
                 items.forEach(item -> table.row(
                         item.str("id"),
                         item.str("vm_name"),
@@ -114,7 +114,7 @@ final class VmBackupCommands {
                         Text.time(item.str("data_time")),
                         size(item, "size_bytes"),
                         size(item, "stored_bytes"),
- item.get("pause_ms").isNull() ? "" : item.number("pause_ms") + "ms"));
+                        item.get("pause_ms").isNull() ? "" : item.number("pause_ms") + "ms"));
                 table.print(session.out(), session.width());
             });
             return 0;
@@ -133,7 +133,8 @@ final class VmBackupCommands {
 
         @Override
         protected int run(Session session) {
-            return confirmAndDelete(session, id, "backup", PATH, backup(session, id, backupId).str("id"));
+            return confirmAndDelete(
+                    session, id, "backup", PATH, backup(session, id, backupId).str("id"));
         }
     }
 
@@ -170,9 +171,7 @@ final class VmBackupCommands {
             String from = "backup " + backup.str("id") + " (data from " + Text.time(backup.str("data_time")) + ")";
             Map<String, Object> body = new LinkedHashMap<>(Map.of("start", start));
             if (node != null) {
-                body.put(
-                        "node_id",
-                        NodeCli.id(session, node));
+                body.put("node_id", NodeCli.id(session, node));
             }
             if (newName == null) {
                 requireOwn(session, backup);
@@ -197,7 +196,8 @@ final class VmBackupCommands {
             if (!backup.str("vm_id").equals(named)) {
                 throw new CliException(CliError.usage(
                         "invalid_argument",
-                        "backup " + backup.str("id") + " belongs to an earlier VM named " + id + ", which was deleted or renamed",
+                        "backup " + backup.str("id") + " belongs to an earlier VM named " + id
+                                + ", which was deleted or renamed",
                         "restore it as a new VM: vt vms restore " + id + " --backup " + backup.str("id") + " --as "
                                 + (named.isEmpty() ? id : id + "-restored")));
             }

@@ -188,9 +188,7 @@ final class VmCommands {
             ha.add(body);
             placement.addTo(body);
             if (node != null) {
-                body.put(
-                        "node_id",
-                        NodeCli.id(session, node));
+                body.put("node_id", NodeCli.id(session, node));
             }
             if (firmware != null) {
                 body.put("firmware", firmware);
@@ -204,7 +202,8 @@ final class VmCommands {
             Doc response = session.change("POST", PATH, body, "creating VM " + name);
             return start
                     ? reach(session, wait, "created VM " + name, response, response.get("resource"), "running")
-                    : Receipt.done(session, "created VM " + name, response, new Receipt.Next("start", "vt vms start " + name));
+                    : Receipt.done(
+                            session, "created VM " + name, response, new Receipt.Next("start", "vt vms start " + name));
         }
     }
 
@@ -278,7 +277,8 @@ final class VmCommands {
             Doc template = DescribeCommand.find(session, VmCli.TEMPLATE, id);
             Doc response =
                     session.change("PATCH", "/v1/templates/" + template.str("id"), body, "changing template " + id);
-            return Receipt.done(session, "updated template " + id, response, new Receipt.Next("list", "vt templates list"));
+            return Receipt.done(
+                    session, "updated template " + id, response, new Receipt.Next("list", "vt templates list"));
         }
     }
 
@@ -327,7 +327,8 @@ final class VmCommands {
             }
             Doc vm = DescribeCommand.find(session, VmCli.VM, id);
             Doc response = session.change("PATCH", PATH + "/" + vm.str("id"), body, "changing VM " + id);
-            return Receipt.done(session, "updated VM " + id, response, describe(metadata.name == null ? id : metadata.name));
+            return Receipt.done(
+                    session, "updated VM " + id, response, describe(metadata.name == null ? id : metadata.name));
         }
     }
 

@@ -243,7 +243,8 @@ final class VmDiskCommands {
         protected int run(Session session) {
             Doc response =
                     session.change("POST", "/v1/operations/" + id + "/cancel", null, "cancelling operation " + id);
-            return Receipt.done(session, "cancelled operation " + id, response, new Receipt.Next("list", "vt operations list"));
+            return Receipt.done(
+                    session, "cancelled operation " + id, response, new Receipt.Next("list", "vt operations list"));
         }
     }
 }

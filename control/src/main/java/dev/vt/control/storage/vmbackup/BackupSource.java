@@ -25,16 +25,20 @@ record BackupSource(
         int runEpoch,
         VmStatus status,
         VmOperation.@Nullable Kind operation,
-        List<SavedDisk> disks, Instant lastAttachedAt) {
+        List<SavedDisk> disks,
+        Instant lastAttachedAt) {
     static BackupSource of(Handle handle, Vm vm) {
- List<Disk> attached = Disks.attached(handle, vm.id());
+        List<Disk> attached = Disks.attached(handle, vm.id());
         return new BackupSource(
                 vm.place() == null || !vm.diskExists() ? null : vm.place().nodeId(),
                 vm.runEpoch(),
                 vm.status(),
                 vm.operation() == null ? null : vm.operation().kind(),
                 attached.stream().map(SavedDisk::of).toList(),
- attached.stream().map(disk -> Objects.requireNonNull(disk.attachment()).since()).max(Instant::compareTo).orElse(Instant.MIN));
+                attached.stream()
+                        .map(disk -> Objects.requireNonNull(disk.attachment()).since())
+                        .max(Instant::compareTo)
+                        .orElse(Instant.MIN));
     }
 
     /** Whether the backup has exactly the data disks that are attached. A restore skips a disk that was attached again since. */

@@ -69,7 +69,8 @@ record VmBackup(
 
             @Doc("How much the store grew.") @Nullable Long storedBytes,
 
-            @Doc("How long the VM was paused for it, if it was.") @Nullable Long pauseMs) {}
+            @Doc("How long the VM was paused for it, if it was.") @Nullable
+            Long pauseMs) {}
 
     static VmBackup of(ResultSet row) throws SQLException {
         return new VmBackup(
@@ -137,6 +138,6 @@ record VmBackup(
                 success == null ? null : success.consistency(),
                 success == null ? null : success.sizeBytes(),
                 success == null ? null : success.storedBytes(),
- success == null ? null : success.pauseMs());
+                success == null ? null : success.pauseMs());
     }
 }

@@ -56,7 +56,7 @@ public final class VmBackupQueries implements VmBackupLookup {
                     return new VmBackupJob(
                             backup.id(),
                             backup.created().repository(),
- ConfigWatch.asOf(handle).backup().vmMaxPause().toSeconds(),
+                            ConfigWatch.asOf(handle).backup().vmMaxPause().toSeconds(),
                             purge == null ? null : new VmBackupJob.Purge(purge.repository(), purge.backupIds()));
                 });
     }

@@ -106,7 +106,7 @@ public final class VmBackupReports {
                         Math.max(0, reported.getStoredBytes()),
                         reported.getPlaintextSha256(),
                         warning,
- reported.getPauseMs() > 0 ? reported.getPauseMs() : null));
+                        reported.getPauseMs() > 0 ? reported.getPauseMs() : null));
         VmBackupEvent.Purge purge = backup.created().purge();
         if (purge != null && warning == null) {
             purge.backupIds().stream()

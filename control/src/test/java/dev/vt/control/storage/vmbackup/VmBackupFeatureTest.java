@@ -40,7 +40,11 @@ class VmBackupFeatureTest {
             String vm = "/v1/vms/" + id;
             assertThat(server.operator().patch(vm, schedule(60)).code()).isEqualTo("not_supported");
             ObjectNode config = Json.object();
-            config.putObject("document").putObject("backup").put("vm_max_pause_seconds", 7).putArray("stores").add("main=dir:/srv/vt-backups");
+            config.putObject("document")
+                    .putObject("backup")
+                    .put("vm_max_pause_seconds", 7)
+                    .putArray("stores")
+                    .add("main=dir:/srv/vt-backups");
             ok(server.operator().ifMatch(0).put("/v1/cluster/config", config));
             assertThat(server.operator().patch(vm, schedule(59)).code()).isEqualTo("invalid_argument");
             assertThat(post(vm + "/backups").code()).isEqualTo("vm_state");
@@ -198,7 +202,7 @@ class VmBackupFeatureTest {
                 .setJobId(backup)
                 .setStatus(reason.isEmpty() ? "succeeded" : "failed")
                 .setReasonCode(reason)
-.setPauseMs(420)
+                .setPauseMs(420)
                 .setPlaintextSha256("a".repeat(64)));
     }
 }

@@ -69,7 +69,12 @@ class VmBackupPlannerTest {
         List<VmBackup> good = List.of(backup(5, Status.SUCCEEDED));
         List<VmBackup> failed = List.of(backup(5, Status.FAILED));
         BackupSource withDisk = new BackupSource(
-                "node_1", 1, VmStatus.STOPPED, null, List.of(new SavedDisk("disk_1", "data", 0, 1, "default")), minute(0));
+                "node_1",
+                1,
+                VmStatus.STOPPED,
+                null,
+                List.of(new SavedDisk("disk_1", "data", 0, 1, "default")),
+                minute(0));
 
         assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, List.of())).contains(Instant.EPOCH);
         assertThat(VmBackupPlanner.dueAt(HOURLY, VM, null, List.of(backup(5, Status.RUNNING))))
