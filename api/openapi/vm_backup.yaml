@@ -103,4 +103,5 @@ components:
         consistency: { type: string, description: "application: the root file system was consistent; crash: as after a power loss." }
         size_bytes: { type: integer, description: The amount of data on the disks. }
         stored_bytes: { type: integer, description: How much the store grew. }
+        pause_ms: { type: integer, description: "How long the VM was paused for it, if it was." }
       required: [id, resource_version, created_at, updated_at, vm_id, vm_name, trigger, status, data_time, node_id, run_epoch, store, disk_names]
