@@ -47,6 +47,16 @@ need_packages() {
     >/dev/null || die "apt-get could not install ${missing[*]}; see above"
 }
 
+# debian_source SUITE: prints an apt source for the suite, on the Debian mirror that this machine uses.
+debian_source() {
+  # shellcheck disable=SC2016 # apt expands the field
+  local query=(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian') mirrors
+  prints . "${query[@]}" || as_root apt-get -o DPkg::Lock::Timeout=300 update -qq >&2 || die "apt-get update failed; see above"
+  mirrors=$("${query[@]}")
+  [ -n "$mirrors" ] || die "apt has no Debian mirror; add one to /etc/apt/sources.list"
+  echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${mirrors%%$'\n'*} $1 main"
+}
+
 # A server runs PostgreSQL on a directory of its own: the package's start-up files need not make and run a database, too.
 without_main_cluster() {
   local directory=/etc/postgresql-common/createcluster.d

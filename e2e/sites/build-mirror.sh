@@ -38,7 +38,7 @@ if [ ! -d "$mirror" ]; then
   build=$mirror.partial
   rm -rf "$build"
   mkdir -p "$build"/{lists/partial,cache,out/{release,plugin,theme}}
-  printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian %s main\n' bookworm trixie >"$build/sources.list"
+  for suite in bookworm trixie; do debian_source "$suite"; done >"$build/sources.list"
   private_apt update >&2
   build_suite bookworm twentytwentythree >&2
   build_suite trixie twentytwentythree twentytwentyfour twentytwentyfive >&2

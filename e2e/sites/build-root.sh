@@ -14,7 +14,8 @@ revision=1
 cache=$(readlink -f guest/build)/sitehost/root-$(echo "$revision ${packages[*]} ${on_demand[*]}" | sha256sum | cut -c1-12)
 
 build_bare() {
-  local root=$cache/bare.partial
+  local root=$cache/bare.partial apt_source
+  apt_source=$(debian_source bookworm)
   rm -rf "$root"
   say "building the site host's root file system"
   # In a mount namespace, so that an interrupted build leaves nothing of this machine mounted below a directory that is deleted later.
@@ -25,7 +26,7 @@ build_bare() {
     --customize-hook='mkdir -p "$1/srv/apt/partial"' \
     --customize-hook='APT_CONFIG=$MMDEBSTRAP_APT_CONFIG apt-get install -qq --download-only --no-install-recommends \
       -o Dir::Cache::Archives="$1/srv/apt" '"${packages[*]} ${on_demand[*]}" \
-    bookworm "$root" http://deb.debian.org/debian >&2
+    bookworm "$root" "$apt_source" >&2
   # apt encodes the colon of an epoch in file names, and would decode it again when it reads the repository.
   for file in "$root"/srv/apt/*%*; do mv "$file" "${file//%/_}"; done
   (cd "$root/srv/apt" && apt-ftparchive packages . >Packages)

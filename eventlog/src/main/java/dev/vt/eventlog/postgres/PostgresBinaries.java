@@ -66,8 +66,9 @@ record PostgresBinaries(Path directory, int major) {
             return cause + ": " + install;
         }
         String source = wanted != DEBIAN_12_VERSION ? "" : """
-                  # On Debian 13, version 15 comes from Debian 12:
-                  echo 'deb http://deb.debian.org/debian bookworm main' > /etc/apt/sources.list.d/bookworm.list
+                  # On Debian 13, version 15 comes from Debian 12, on this machine's mirror:
+                  apt-get update
+                  apt-get indextargets --format 'deb $(REPO_URI) bookworm main' 'Label: Debian' | sort -u > /etc/apt/sources.list.d/bookworm.list
                   apt-get update
                 """;
         return cause + ". The data is intact. To upgrade it to PostgreSQL " + newest + ", run as root:\n" + source

@@ -41,7 +41,8 @@ class PostgresBinariesTest {
     @Test
     void afterADistributionUpgradeTheStepsAreNamed() {
         assertThatThrownBy(() -> PostgresBinaries.choose(List.of(NEW), Optional.of(15), DATA))
-                .hasMessageContaining("bookworm main")
+                .hasMessageContaining("'deb $(REPO_URI) bookworm main'")
+                .hasMessageNotContaining("://")
                 .hasMessageEndingWith(
                         "apt-get install postgresql-15\n  vt admin upgrade-postgres --data-dir /var/lib/vt");
     }
