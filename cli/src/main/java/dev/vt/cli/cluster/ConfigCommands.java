@@ -269,7 +269,7 @@ final class ConfigCommands {
                         component.str("kind"),
                         component.str("name"),
                         component.str("revision"),
-                        component.flag("lags") ? "yes" : "no",
+                        component.get("revision").isNull() ? "unknown" : component.flag("lags") ? "yes" : "no",
                         String.join(", ", keys));
             }
             table.print(session.out(), session.width());

@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param reservedMemoryBytes memory of a node reserved for the system, in addition to {@code reservedMemoryPercent}
  * @param reservedMemoryPercent the share of physical memory reserved for the system
- * @param cpuOvercommitPercent the CPU requests that a node may hold, relative to its cores
+ * @param cpuOvercommitPercent a node's CPU capacity in the score, relative to its cores
  * @param driverOrder the order of preference when the group names no driver
  * @param driverOverheadBytes the minimum memory that an instance needs in addition to its limit
  * @param edgeDrainDelay the time between leaving the backend set and the stop signal

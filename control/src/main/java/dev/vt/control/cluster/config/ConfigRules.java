@@ -189,12 +189,27 @@ final class ConfigRules {
         if (!raft && voters != ClusterConfig.DEFAULT.raft().desiredVoters()) {
             out.add(new Advice("not_raft", "raft.desired_voters", "has no effect while the log is in direct mode"));
         }
+        DetectionSection detection = config.detection();
+        DetectionSection defaults = ClusterConfig.DEFAULT.detection();
+        if (!detection.failoverAfter().equals(defaults.failoverAfter())
+                && detection.offlineAfter().compareTo(defaults.offlineAfter()) > 0) {
+            out.add(noEffect(
+                    "detection.failover_after_seconds",
+                    "detection.offline_after_seconds is above " + defaults.offlineAfter().toSeconds()));
+        }
+        if (!config.network().egressList().isEmpty() && !config.network().egress().equals("list")) {
+            out.add(noEffect("network.egress_list", "network.egress is not list"));
+        }
         for (ConfigKey key : ConfigSchema.keys()) {
             if (!key.read(config).equals(key.read(ClusterConfig.DEFAULT))) {
                 key.noEffect()
-                        .ifPresent(reason -> out.add(new Advice("no_effect", key.path(), "has no effect: " + reason)));
+                        .ifPresent(reason -> out.add(noEffect(key.path(), reason)));
             }
         }
         return out;
+    }
+
+    private static Advice noEffect(String path, String reason) {
+        return new Advice("no_effect", path, "has no effect: " + reason);
     }
 }

@@ -73,6 +73,25 @@ class ClusterConfigKeysTest {
         assertThat(ConfigRules.advice(ClusterConfig.DEFAULT, true)).isEmpty();
     }
 
+    @Test
+    void aKeyThatAnotherKeyDisablesWarns() {
+        ClusterConfig config = ConfigDocuments.of("""
+                {"detection": {"failover_after_seconds": 20, "offline_after_seconds": 120},
+                 "network": {"egress_list": ["[2001:db8::/32]:443"]}}""");
+
+        assertThat(ConfigRules.advice(config, true))
+                .extracting(ConfigRules.Advice::path)
+                .containsExactly("detection.failover_after_seconds", "network.egress_list");
+    }
+
+    @Test
+    void onlyTheKeysThatConfigureTheRaftLogNeedARestart() {
+        assertThat(ConfigSchema.keys())
+                .filteredOn(key -> key.rules().restart())
+                .extracting(ConfigKey::section)
+                .containsOnly("raft");
+    }
+
     /** Returns, for each accessor, the classes outside this package that use it. */
     private static Map<String, Set<String>> readers() throws IOException, URISyntaxException {
         Path classes = Path.of(ClusterConfig.class

@@ -18,7 +18,8 @@ import java.time.Duration;
  * @param clockSkewMax the clock offset above which a node gets new work only if no other node fits
  * @param heartbeatEvery the interval between agent heartbeats
  * @param clockOffsetAdvice the clock offset above which a warning is reported
- * @param failoverAfter the time after which a node is offline if heartbeats, gossip and probes have all lost it; not
+ * @param failoverAfter the time after which a node is offline if heartbeats, gossip and probes have all lost it; at least
+ *     two heartbeat intervals, and the suspect timeout if that is above its default; not
  *     used while the offline timeout is above its default
  * @param restartGrace the time for which a node is not offline after its agent announced a restart
  */

@@ -9,8 +9,8 @@ import java.util.List;
  *
  * @param addressCooldown the time before an instance's address can be reused
  * @param nodeCooldown the time before a node's address can be reused
- * @param mtu the MTU of the overlay
- * @param wireguardPort the UDP port of WireGuard
+ * @param mtu the MTU of the WireGuard devices; guests keep 1420, and discover a lower path MTU
+ * @param wireguardPort the UDP port of WireGuard; nodes switch immediately, so open it in their firewalls first
  * @param keepalive the keepalive interval for nodes behind NAT; 0 disables it
  * @param echoEvery the interval between echo probes on the mesh
  * @param echoMissesDegraded the number of missed echoes that marks a link as degraded
@@ -37,10 +37,10 @@ public record NetworkSection(
         @Key(value = 30, min = 1, max = 365, unit = Unit.DAYS, noEffect = "the address of a node is never reused")
         Duration nodeCooldown,
 
-        @Key(value = 1420, min = 1280, max = 9000, restart = true)
+        @Key(value = 1420, min = 1280, max = 9000)
         int mtu,
 
-        @Key(value = 51820, min = 1, max = 65535, restart = true)
+        @Key(value = 51820, min = 1, max = 65535)
         int wireguardPort,
 
         @Key(value = 25, max = 3600, unit = Unit.SECONDS) Duration keepalive,

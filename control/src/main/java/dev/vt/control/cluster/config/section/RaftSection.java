@@ -5,7 +5,7 @@ import dev.vt.kernel.ByteSize;
 import java.time.Duration;
 
 /**
- * Servers and Raft consensus.
+ * Servers and Raft consensus. A single server in direct mode uses only {@code raft.no_leader_wait_seconds}.
  *
  * @param desiredVoters the desired number of voting servers
  * @param compareEvery how often the leader compares the voters with the desired number

@@ -11,7 +11,8 @@ import java.util.List;
  * @param strategy the placement strategy for instances
  * @param reservedMemory the fixed amount of each node's memory reserved for the system
  * @param reservedMemoryPercent the additional percentage of physical memory reserved for the system
- * @param cpuOvercommitPercent the limit on a node's total CPU requests, as a percentage of its cores
+ * @param cpuOvercommitPercent a node's CPU capacity in the placement score, as a percentage of its cores; CPU
+ *     requests never exclude a node
  * @param driverOrder the order of preference among drivers, for a group that names none
  * @param firecrackerOverhead the memory reserved per Firecracker instance in addition to its limit
  * @param qemuOverhead the memory reserved per QEMU instance in addition to its limit
@@ -31,7 +32,7 @@ import java.util.List;
  * @param rebalance whether running VMs are migrated automatically to nodes with a better score
  * @param rebalanceEvery the interval between rebalancing passes
  * @param rebalanceGainPercent the minimum score improvement that justifies a move
- * @param rebalanceRest the minimum time between two moves of the same VM
+ * @param rebalanceRest how long the rebalancer leaves a VM alone after any migration
  * @param rebalanceMoves the number of running migrations in the cluster at which the rebalancer starts no more
  */
 public record SchedulerSection(
