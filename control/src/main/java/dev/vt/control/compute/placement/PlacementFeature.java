@@ -65,14 +65,15 @@ public final class PlacementFeature implements Feature {
         this.tasks = new TaskInstances(state, snapshots, processes, settings);
         this.scheduled = new ScheduledProcesses(state, processes);
         this.members = new EnvMembers(processes);
-        this.vms = new VmPlacements(state, snapshots, settings, vmLookup);
+        MemoryGuard memory = new MemoryGuard(() -> state.read(vmLookup::incoming));
+        this.vms = new VmPlacements(state, snapshots, settings, vmLookup, memory);
         this.instancePlacements = new InstancePlacements(state, snapshots, settings, clock);
         this.feasibility = new DeployFeasibility(state, snapshots, settings);
         this.tenants = new InstancesOfNode(state);
         this.statuses = new GroupStatuses(state, snapshots, clock, settings);
         this.handlers = new PlacementHandlers(mutations, state, envs, instances, statuses, scheduled);
         this.addresses = new IpamHandlers(mutations, state, new AddressLeaks(state, heartbeats), clock);
-        this.scheduler = new SchedulerReconciler(state, snapshots, system, clock, ids, settings);
+        this.scheduler = new SchedulerReconciler(state, snapshots, system, clock, ids, settings, memory);
         this.deploys = new DeployController(state, snapshots, statuses, system, clock, scheduler::passedEventId);
     }
 

@@ -53,6 +53,7 @@ final class SchedulerReconciler implements Reconciler {
     private final Clock clock;
     private final IdSource ids;
     private final SchedulerSettings settings;
+    private final MemoryGuard memory;
     private final Planner planner = new Planner();
     private final AtomicLong passedEventId = new AtomicLong();
     private volatile Duration untilNext = PERIOD;
@@ -64,13 +65,15 @@ final class SchedulerReconciler implements Reconciler {
             SystemMutations mutations,
             Clock clock,
             IdSource ids,
-            SchedulerSettings settings) {
+            SchedulerSettings settings,
+            MemoryGuard memory) {
         this.state = state;
         this.snapshots = snapshots;
         this.mutations = mutations;
         this.clock = clock;
         this.ids = ids;
         this.settings = settings;
+        this.memory = memory;
     }
 
     @Override
@@ -168,8 +171,19 @@ final class SchedulerReconciler implements Reconciler {
             }
             draft.require(facts.unchanged());
             requireQuota(draft, facts, actions);
+            requireMemory(draft, actions);
             actions.forEach(action -> add(draft, facts, action));
         });
+    }
+
+    private void requireMemory(Draft draft, List<Action> actions) {
+        Map<String, Long> bytesByNode = new TreeMap<>();
+        for (Action action : actions) {
+            if (action instanceof Action.Allocate allocate) {
+                bytesByNode.merge(allocate.nodeId(), allocate.reserved().memoryBytes(), Long::sum);
+            }
+        }
+        memory.preconditions(bytesByNode).forEach(draft::require);
     }
 
     /**
@@ -202,8 +216,6 @@ final class SchedulerReconciler implements Reconciler {
             case Action.Allocate allocate -> {
                 AggregateKey instance = Instances.key(allocate.instanceId());
                 draft.expect(instance, 0)
-                        .require(new Precondition.Capacity(
-                                allocate.nodeId(), allocate.reserved().memoryBytes()))
                         .require(
                                 new Precondition.Claim(Instances.ADDRESS_SCOPE, allocate.overlayIpv6(), instance),
                                 ErrorCode.ADDRESS_IN_USE,

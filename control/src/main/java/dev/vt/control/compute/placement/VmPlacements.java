@@ -33,12 +33,14 @@ public final class VmPlacements {
     private final SnapshotReader snapshots;
     private final SchedulerSettings settings;
     private final VmLookup vms;
+    private final MemoryGuard memory;
 
-    VmPlacements(StateReader state, SnapshotReader snapshots, SchedulerSettings settings, VmLookup vms) {
+    VmPlacements(StateReader state, SnapshotReader snapshots, SchedulerSettings settings, VmLookup vms, MemoryGuard memory) {
         this.state = state;
         this.snapshots = snapshots;
         this.settings = settings;
         this.vms = vms;
+        this.memory = memory;
     }
 
     /**
@@ -81,6 +83,11 @@ public final class VmPlacements {
                     located,
                     unmoved.orElse(null));
         });
+    }
+
+    /** Makes the draft fail unless the node still has this much memory free. */
+    public void requireMemory(Draft draft, String nodeId, long bytes) {
+        memory.preconditions(Map.of(nodeId, bytes)).forEach(draft::require);
     }
 
     /** The nodes, VMs and policies at one time. Immutable. */

@@ -264,6 +264,10 @@ public final class VmMoves {
                     Problem.of(ErrorCode.IN_USE, "the target node has not yet freed its previous copy of the VM's disk")
                             .withHint("try again in a moment"));
         }
+        if (reservesMemory(vm)) {
+            // Without the driver's overhead, which may differ from the one that the planner assumed.
+            placements.requireMemory(draft, nodeId, vm.definition().resources().memoryBytes());
+        }
         diskSpace.reserve(draft, nodeId, vms.disks(vm.id()));
         return !after.equals(vm.state());
     }

@@ -167,9 +167,8 @@ final class VmScheduler implements Reconciler {
                     view.guard(draft);
                     VmLocation home = vm.place();
                     String address = home == null ? placed.address() : home.overlayIpv6();
-                    draft.require(new Precondition.Capacity(
-                                    placed.nodeId(), placed.reserved().memoryBytes()))
-                            .require(
+                    placements.requireMemory(draft, placed.nodeId(), placed.reserved().memoryBytes());
+                    draft.require(
                                     new Precondition.Claim("overlay_address", address, vm.key()),
                                     ErrorCode.ADDRESS_IN_USE,
                                     "another workload took the address");
