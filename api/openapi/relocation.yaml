@@ -149,4 +149,5 @@ components:
           type: array
           items: { $ref: "#/components/schemas/RebalanceMove" }
           description: "In order; each assumes that those before it have finished."
-      required: [automatic, min_gain_percent, free_slots, running_migrations, moves]
+        resting_vms: { type: integer }
+      required: [automatic, min_gain_percent, free_slots, running_migrations, moves, resting_vms]

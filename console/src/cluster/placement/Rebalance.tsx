@@ -20,10 +20,13 @@ export function Rebalance() {
   );
 }
 
-function Moves({ plan: { moves, paused_because, running_migrations, min_gain_percent } }: { plan: Plan }) {
+function Moves({ plan }: { plan: Plan }) {
+  const { moves, paused_because, running_migrations, min_gain_percent, resting_vms } = plan;
+  const resting = `The plan omits ${plural(resting_vms, 'VM')} that migrated within scheduler.rebalance_rest_hours.`;
   return (
     <>
       {running_migrations > 0 && <Notice>{`${plural(running_migrations, 'migration')} in progress.`}</Notice>}
+      {resting_vms > 0 && <Notice>{resting}</Notice>}
       <Table
         label="Planned migrations"
         rows={moves}

@@ -31,7 +31,7 @@ final class PlacementGoldens extends GoldenCases {
     }
 
     private static String plan(String moves) {
-        return "{\"automatic\":false,\"min_gain_percent\":15,\"free_slots\":2,\"running_migrations\":0,\"moves\":["
+        return "{\"automatic\":false,\"min_gain_percent\":15,\"free_slots\":2,\"running_migrations\":0,\"resting_vms\":0,\"moves\":["
                 + moves + "]}";
     }
 
@@ -59,6 +59,10 @@ final class PlacementGoldens extends GoldenCases {
         text("placement-explain-no-kind", "placement explain db", api -> {});
         Consumer<StubApi> nodes = api -> api.on("GET /v1/nodes", page(Fixtures.node("active")));
         both("rebalance-plan", "rebalance plan", nodes.andThen(api -> api.on("GET /v1/rebalance/plan", plan(MOVE))));
+        text(
+                "rebalance-plan-resting",
+                "rebalance plan",
+                api -> api.on("GET /v1/rebalance/plan", plan("").replace("\"resting_vms\":0", "\"resting_vms\":3")));
         text(
                 "rebalance-run-nothing",
                 "rebalance run --wait",

@@ -24,9 +24,15 @@ final class RebalanceCommands {
     private RebalanceCommands() {}
 
     private static String whyNoMoves(Doc plan) {
-        return plan.str("paused_because").isEmpty()
-                ? "no VM that can move would gain " + plan.number("min_gain_percent") + "% or more"
-                : "rebalancing is paused: " + plan.str("paused_because");
+        if (!plan.str("paused_because").isEmpty()) {
+            return "rebalancing is paused: " + plan.str("paused_because");
+        }
+        String sentence = "no VM that can move would gain " + plan.number("min_gain_percent") + "% or more";
+        long resting = plan.number("resting_vms");
+        return resting == 0
+                ? sentence
+                : sentence + "; VMs left alone after a recent migration: " + resting
+                        + "; to include them: vt config set scheduler.rebalance_rest_hours=0";
     }
 
     @Command(name = "plan", description = "List the migrations that would improve the placement of VMs")

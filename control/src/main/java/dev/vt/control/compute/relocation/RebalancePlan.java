@@ -23,7 +23,10 @@ record RebalancePlan(
         String pausedBecause,
 
         @Doc("In order; each assumes that those before it have finished.")
-        List<Move> moves) {
+        List<Move> moves,
+
+        @Doc("The number of running VMs that are left alone after a recent migration (scheduler.rebalance_rest_hours).")
+        int restingVms) {
     /** One planned migration. */
     @Ref("RebalanceMove")
     record Move(

@@ -68,11 +68,18 @@ final class Rebalancing implements Reconciler {
                 Math.max(0, settings.rebalanceMoves() - migrating),
                 migrating,
                 paused,
-                planned.stream().map(RebalancePlan.Move::of).toList());
+                planned.stream().map(RebalancePlan.Move::of).toList(),
+                (int) survey.vms().stream()
+                        .filter(vm -> vm.running() && vm.movingTo() == null && isResting(vm, settings))
+                        .count());
+    }
+
+    private boolean isResting(MovableVm vm, SchedulerSection settings) {
+        Instant rested = clock.instant().minus(settings.rebalanceRest());
+        return vm.migrations().stream().anyMatch(migration -> migration.at().isAfter(rested));
     }
 
     private List<Rebalancer.Move> planMoves(VmMoves.Survey survey, SchedulerSection settings) {
-        Instant rested = clock.instant().minus(settings.rebalanceRest());
         VmPlanner planner = survey.view().planner();
         List<Rebalancer.Running> running = new ArrayList<>();
         for (MovableVm vm : survey.vms()) {
@@ -85,8 +92,7 @@ final class Rebalancing implements Reconciler {
             if (vm.running()) {
                 boolean movable = vm.busy() == null
                         && vm.obstacle() == null
-                        && vm.migrations().stream()
-                                .noneMatch(migration -> migration.at().isAfter(rested));
+                        && !isResting(vm, settings);
                 running.add(new Rebalancer.Running(
                         vm.demand(), target == null ? vm.nodeId() : target, vm.reserved(), movable));
             }
