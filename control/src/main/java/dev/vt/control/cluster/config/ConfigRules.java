@@ -195,15 +195,16 @@ final class ConfigRules {
                 && detection.offlineAfter().compareTo(defaults.offlineAfter()) > 0) {
             out.add(noEffect(
                     "detection.failover_after_seconds",
-                    "detection.offline_after_seconds is above " + defaults.offlineAfter().toSeconds()));
+                    "detection.offline_after_seconds is above "
+                            + defaults.offlineAfter().toSeconds()));
         }
-        if (!config.network().egressList().isEmpty() && !config.network().egress().equals("list")) {
+        if (!config.network().egressList().isEmpty()
+                && !config.network().egress().equals("list")) {
             out.add(noEffect("network.egress_list", "network.egress is not list"));
         }
         for (ConfigKey key : ConfigSchema.keys()) {
             if (!key.read(config).equals(key.read(ClusterConfig.DEFAULT))) {
-                key.noEffect()
-                        .ifPresent(reason -> out.add(noEffect(key.path(), reason)));
+                key.noEffect().ifPresent(reason -> out.add(noEffect(key.path(), reason)));
             }
         }
         return out;

@@ -29,7 +29,9 @@ final class MemoryGuard {
                 .entrySet().stream()
                         .<Precondition>map(node -> new Precondition.Capacity(
                                 node.getKey(),
-                                node.getValue() + arriving.getOrDefault(node.getKey(), Resources.NONE).memoryBytes()))
+                                node.getValue()
+                                        + arriving.getOrDefault(node.getKey(), Resources.NONE)
+                                                .memoryBytes()))
                         .toList();
     }
 }

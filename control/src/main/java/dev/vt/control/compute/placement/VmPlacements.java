@@ -35,7 +35,8 @@ public final class VmPlacements {
     private final VmLookup vms;
     private final MemoryGuard memory;
 
-    VmPlacements(StateReader state, SnapshotReader snapshots, SchedulerSettings settings, VmLookup vms, MemoryGuard memory) {
+    VmPlacements(
+            StateReader state, SnapshotReader snapshots, SchedulerSettings settings, VmLookup vms, MemoryGuard memory) {
         this.state = state;
         this.snapshots = snapshots;
         this.settings = settings;

@@ -90,9 +90,7 @@ final class Rebalancing implements Reconciler {
                         planner.without(vm.id(), vm.nodeId(), vm.reserved()).with(vm.demand(), target, Resources.NONE);
             }
             if (vm.running()) {
-                boolean movable = vm.busy() == null
-                        && vm.obstacle() == null
-                        && !isResting(vm, settings);
+                boolean movable = vm.busy() == null && vm.obstacle() == null && !isResting(vm, settings);
                 running.add(new Rebalancer.Running(
                         vm.demand(), target == null ? vm.nodeId() : target, vm.reserved(), movable));
             }

@@ -167,11 +167,12 @@ final class VmScheduler implements Reconciler {
                     view.guard(draft);
                     VmLocation home = vm.place();
                     String address = home == null ? placed.address() : home.overlayIpv6();
-                    placements.requireMemory(draft, placed.nodeId(), placed.reserved().memoryBytes());
+                    placements.requireMemory(
+                            draft, placed.nodeId(), placed.reserved().memoryBytes());
                     draft.require(
-                                    new Precondition.Claim("overlay_address", address, vm.key()),
-                                    ErrorCode.ADDRESS_IN_USE,
-                                    "another workload took the address");
+                            new Precondition.Claim("overlay_address", address, vm.key()),
+                            ErrorCode.ADDRESS_IN_USE,
+                            "another workload took the address");
                     decide(
                             draft,
                             vm,

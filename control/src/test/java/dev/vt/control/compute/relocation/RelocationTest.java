@@ -160,7 +160,9 @@ class RelocationTest {
                         .path("policy")
                         .asText())
                 .isEqualTo("elsewhere");
-        assertThat(get("/v1/rebalance/plan").path("resting_vms").asInt()).as("the drained VM").isEqualTo(1);
+        assertThat(get("/v1/rebalance/plan").path("resting_vms").asInt())
+                .as("the drained VM")
+                .isEqualTo(1);
         assertThat(get("/v1/rebalance/plan").at("/moves/0/vm_name").asText()).isEqualTo("late");
         TestReply run = server.operator().send("POST", "/v1/rebalance/run", null);
         assertThat(run.json().at("/receipt/changes/0/name").asText())

@@ -37,11 +37,9 @@ public record NetworkSection(
         @Key(value = 30, min = 1, max = 365, unit = Unit.DAYS, noEffect = "the address of a node is never reused")
         Duration nodeCooldown,
 
-        @Key(value = 1420, min = 1280, max = 9000)
-        int mtu,
+        @Key(value = 1420, min = 1280, max = 9000) int mtu,
 
-        @Key(value = 51820, min = 1, max = 65535)
-        int wireguardPort,
+        @Key(value = 51820, min = 1, max = 65535) int wireguardPort,
 
         @Key(value = 25, max = 3600, unit = Unit.SECONDS) Duration keepalive,
 
