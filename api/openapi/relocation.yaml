@@ -149,5 +149,5 @@ components:
           type: array
           items: { $ref: "#/components/schemas/RebalanceMove" }
           description: "In order; each assumes that those before it have finished."
-        resting_vms: { type: integer }
+        resting_vms: { type: integer, description: "The number of running VMs that are left alone after a recent migration (scheduler.rebalance_rest_hours)." }
       required: [automatic, min_gain_percent, free_slots, running_migrations, moves, resting_vms]
