@@ -155,7 +155,7 @@ components:
         reason_code: { type: [string, "null"] }
         detail: { type: [string, "null"] }
         labels: { type: object, additionalProperties: { type: string } }
-        drain_forced: { type: boolean, description: "Whether the current drain also stops workloads that cannot move." }
+        drain_forced: { type: boolean, description: "Whether the current drain also stops instances with volumes and VMs that cannot move." }
         fenced: { type: boolean, description: "Whether the node is confirmed to run nothing and has not reported since." }
         overlay_ipv6: { type: string }
         address_block: { type: string, description: "The /80 prefix of the node's instances." }

@@ -122,7 +122,7 @@ components:
       properties:
         node_id: { type: string }
         draining: { type: boolean, description: "If false, the list is empty." }
-        forced: { type: boolean, description: Whether workloads that cannot move are stopped. }
+        forced: { type: boolean, description: Whether instances with volumes and VMs that cannot move are stopped. }
         workloads:
           type: array
           items: { $ref: "#/components/schemas/DrainWorkload" }

@@ -11,16 +11,19 @@ type Workload = Schema<'DrainWorkload'>;
 const TONES: Record<Workload['progress'], Tone> = { moving: 'info', stopping: 'info', waiting: 'warn', blocked: 'bad' };
 const KINDS: Record<Workload['kind'], string> = { instance: 'Instance', vm: 'VM', template: 'Template' };
 
+const forceStops = ({ kind, running, progress, reason_code }: Workload) =>
+  running && progress === 'blocked' && (kind === 'vm' || reason_code === 'drain_blocked_stateful');
+
 /** What remains on a draining node, and why. */
 export function NodeDrain({ node }: { node: Schema<'Node'> }) {
   const path = { node_id: node.id };
   const { data, error } = useGet('/v1/nodes/{node_id}/drain-status', path, { poll: HEARTBEAT_MS });
-  const canForce = data && !data.forced && data.workloads.some((it) => it.running && it.progress === 'blocked');
+  const canForce = data && !data.forced && data.workloads.some(forceStops);
   const force = canForce && (
     <Action
       label="Force drain"
       title={`Force the drain of ${node.name}`}
-      description="Stops the workloads that cannot move. Their disks and volumes stay on the node."
+      description="Stops instances with volumes and VMs that cannot move. No data is deleted."
       confirm={node.name}
       command={() => ['vt', 'nodes', 'drain', node.name, '--force']}
       run={(_, key) => send('post', '/v1/nodes/{node_id}/drain', path, { body: { force: true }, key })}

@@ -69,7 +69,7 @@ function conditions(node: Schema<'Node'>): string[] {
     node.health !== 'online' && HEALTH[node.health],
     (node.health !== 'online' || node.state !== 'active') && node.detail,
     node.fenced && 'The node is fenced: it is confirmed to run nothing.',
-    node.drain_forced && 'The drain also stops workloads that cannot move.',
+    node.drain_forced && 'The drain also stops instances with volumes and VMs that cannot move.',
     node.flapping && "The node's health changes repeatedly. Check its network connection.",
     node.clock_skew && "The node's clock differs from the server's. Check its time synchronization.",
     ...observedConditions(node).map(([code, detail]) => `${humanize(code)}: ${detail}`),

@@ -53,7 +53,7 @@ export function StateActions({ kind, machine: { id, name, state }, impact }: Pro
           fields={{
             reason: REASON_FIELD,
             force: {
-              label: 'Also stop workloads that cannot move',
+              label: 'Also stop instances with volumes and VMs that cannot move',
               type: 'checkbox',
               hidden: kind !== 'nodes' || verb !== 'drain',
             },

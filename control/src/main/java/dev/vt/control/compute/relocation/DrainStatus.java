@@ -14,7 +14,7 @@ record DrainStatus(
         String nodeId,
         @Doc("If false, the list is empty.") boolean draining,
 
-        @Doc("Whether workloads that cannot move are stopped.")
+        @Doc("Whether instances with volumes and VMs that cannot move are stopped.")
         boolean forced,
 
         List<Workload> workloads) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A row of the {@code nodes} view.
  *
- * @param drainForced whether the current drain also stops workloads that cannot move
+ * @param drainForced whether the current drain also stops instances with volumes and VMs that cannot move
  * @param fenced whether the node is confirmed to run nothing and has not reported since
  * @param inventoryJson the inventory that the agent reported
  */

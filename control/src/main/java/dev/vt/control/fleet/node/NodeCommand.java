@@ -13,7 +13,7 @@ sealed interface NodeCommand {
     /**
      * An operator's state change: activate, drain, disable or revoke.
      *
-     * @param forced whether a drain also stops workloads that cannot move
+     * @param forced whether a drain also stops instances with volumes and VMs that cannot move
      */
     record Admit(NodeState.Admission wanted, @Nullable String reason, boolean forced) implements NodeCommand {}
 
