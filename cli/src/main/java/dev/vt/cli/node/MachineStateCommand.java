@@ -29,7 +29,9 @@ class MachineStateCommand extends VtCommand {
     @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the event")
     private @Nullable String reason;
 
-    @Option(names = "--force", description = "When draining a node, also stop instances with volumes and VMs that cannot move")
+    @Option(
+            names = "--force",
+            description = "When draining a node, also stop instances with volumes and VMs that cannot move")
     private boolean force;
 
     @Override
