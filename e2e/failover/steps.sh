@@ -19,6 +19,7 @@ in_vm() { operator vms console "$1" --no-tty -- sh -c "$2" </dev/null; }
 is_online() { [ "$(node_field "$1" .health)" = online ]; }
 
 all_protected() { api /v1/vms | jq -e '.items | all(.ha.state == "protected")' >/dev/null; }
+guard_has_own_cgroup() { grep -qs . /sys/fs/cgroup/{,pids/}"vt-vms-vtw$tag$1/lease-guard/cgroup.procs"; }
 
 # The node of each ready instance.
 ready_on() { api "$(jq -r .instances_path "$home/watch.json")" | jq -r '.items[] | select(.status == "ready") | .node_id'; }
@@ -62,6 +63,7 @@ step_workloads() {
   start_watcher
   expect_within 120 spread_over ${#nodes[@]}
   expect_within 60 all_protected
+  expect_within 30 guard_has_own_cgroup "$(host_of_vm db-1)"
   expect_within 30 grep -q '"kind": "process".*"present"' "$timeline"
 }
 

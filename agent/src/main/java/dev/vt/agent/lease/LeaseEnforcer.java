@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,9 +44,11 @@ public final class LeaseEnforcer implements BootResources.StartGate {
     private boolean wasValid = true;
     private boolean saveFailed;
 
-    public LeaseEnforcer(Path dataDir, Path runDir, VmDrivers drivers, String hostBootId) {
+    /** @param guardCgroup creates the guard's cgroup and returns its {@code cgroup.procs} files */
+    public LeaseEnforcer(
+            Path dataDir, Path runDir, VmDrivers drivers, String hostBootId, Supplier<List<Path>> guardCgroup) {
         this.file = dataDir.resolve("lease.json");
-        this.guard = new VmGuard(runDir.resolve("guard"), hostBootId);
+        this.guard = new VmGuard(runDir.resolve("guard"), hostBootId, guardCgroup);
         this.drivers = drivers;
         this.hostBootId = hostBootId;
         Optional<SavedLease> found = load(file);

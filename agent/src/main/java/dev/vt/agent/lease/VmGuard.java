@@ -1,5 +1,6 @@
 package dev.vt.agent.lease;
 
+import dev.vt.runtime.host.HostException;
 import dev.vt.runtime.host.ProcessIdentity;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,10 +10,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,10 +30,15 @@ final class VmGuard {
 
     private final Path directory;
     private final String hostBootId;
+    private final Supplier<List<Path>> cgroup;
     private String written = "";
 
-    /** @param directory in the agent's run directory; created on first use */
-    VmGuard(Path directory, String hostBootId) {
+    /**
+     * @param directory in the agent's run directory; created on first use
+     * @param cgroup creates the guard's cgroup and returns its {@code cgroup.procs} files
+     */
+    VmGuard(Path directory, String hostBootId, Supplier<List<Path>> cgroup) {
+        this.cgroup = cgroup;
         this.directory = directory;
         this.hostBootId = hostBootId;
     }
@@ -105,7 +113,19 @@ final class VmGuard {
             }
             Thread.sleep(POLL);
         }
+        process().ifPresent(this::leaveAgentCgroup);
         log.info("vm guard started vms={}", processes.keySet());
+    }
+
+    /** Like the VMs, the guard must not be affected when the agent's whole service is killed or frozen. */
+    private void leaveAgentCgroup(ProcessIdentity guard) {
+        try {
+            for (Path procs : cgroup.get()) {
+                Files.writeString(procs, Long.toString(guard.pid()));
+            }
+        } catch (IOException | HostException e) {
+            log.warn("the vm guard stays in the agent's cgroup; do not kill or freeze the agent's service", e);
+        }
     }
 
     private void replace(String name, byte[] content) throws IOException {

@@ -210,8 +210,12 @@ public final class Agent implements AutoCloseable {
                         HostInventory::availableMemoryBytes,
                         ids,
                         timeline));
-        LeaseEnforcer lease =
-                new LeaseEnforcer(options.dataDir(), options.runDir(), drivers, ProcessIdentity.currentHostBoot());
+        LeaseEnforcer lease = new LeaseEnforcer(
+                options.dataDir(),
+                options.runDir(),
+                drivers,
+                ProcessIdentity.currentHostBoot(),
+                () -> NodeDrivers.guardCgroup(options));
         BootResources host = new BootResources(
                 drivers,
                 new CachedImages(parts.images(), servers),

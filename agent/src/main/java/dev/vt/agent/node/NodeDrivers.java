@@ -6,9 +6,11 @@ import dev.vt.runtime.container.ContainerConfig;
 import dev.vt.runtime.container.ContainerDriver;
 import dev.vt.runtime.firecracker.FirecrackerConfig;
 import dev.vt.runtime.firecracker.FirecrackerDriver;
+import dev.vt.runtime.host.Cgroups;
 import dev.vt.runtime.qemu.QemuConfig;
 import dev.vt.runtime.qemu.QemuDriver;
 import dev.vt.runtime.sim.SimDriver;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +18,8 @@ import java.util.List;
 public final class NodeDrivers {
     /** The drivers that run real workloads, in order of preference. */
     private static final List<String> REAL = List.of("firecracker", "qemu", "container");
+
+    private static final Cgroups.Limits GUARD_LIMITS = new Cgroups.Limits(64L << 20, 1000, 8);
 
     /** The valid values of {@code --driver}. */
     public static final List<String> NAMES = List.of("firecracker", "qemu", "container", "sim");
@@ -48,6 +52,11 @@ public final class NodeDrivers {
         return options.overlayDevice().equals(AgentCommands.OVERLAY_DEVICE)
                 ? "vt-vms"
                 : "vt-vms-" + options.overlayDevice();
+    }
+
+    /** Creates the cgroup of the lease guard beside those of the VMs, and returns its {@code cgroup.procs} files. */
+    static List<Path> guardCgroup(AgentOptions options) {
+        return Cgroups.detect(groups(options)).create("lease-guard", GUARD_LIMITS);
     }
 
     private static VmDriver open(String name, AgentOptions options) {

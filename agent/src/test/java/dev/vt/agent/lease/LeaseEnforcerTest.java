@@ -31,7 +31,7 @@ class LeaseEnforcerTest {
 
     private LeaseEnforcer agent(String hostBootId) {
         VmDrivers drivers = VmDrivers.only(new SimDriver(new SimHost(new SimScript(), SimTime.real())));
-        return new LeaseEnforcer(directory, directory.resolve("run"), drivers, hostBootId);
+        return new LeaseEnforcer(directory, directory.resolve("run"), drivers, hostBootId, List::of);
     }
 
     private LeaseEnforcer granted() throws InterruptedException {
@@ -90,7 +90,7 @@ class LeaseEnforcerTest {
     }
 
     private VmGuard guard() {
-        return new VmGuard(directory.resolve("run/guard"), BOOT);
+        return new VmGuard(directory.resolve("run/guard"), BOOT, List::of);
     }
 
     /** The node is its own witness, because loopback has one address. */

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -27,9 +28,13 @@ class VmGuardTest {
 
     VmGuardTest() throws IOException {}
 
+    private VmGuard guard(String boot) {
+        return new VmGuard(directory, boot, () -> List.of(directory.resolve("cgroup.procs")));
+    }
+
     @AfterEach
     void theGuardExitsOnceNothingIsLeftToGuard() throws IOException {
-        var guard = new VmGuard(directory, BOOT).process();
+        var guard = guard(BOOT).process();
         vm.destroyForcibly();
         Await.until(
                 "the guard exits",
@@ -40,7 +45,7 @@ class VmGuardTest {
     @Test
     void killsAtTheDeadlineWithoutAnyHelpFromTheAgent() throws Exception {
         long deadline = BootClock.millis() + 1000;
-        new VmGuard(directory, BOOT).enforce(1, deadline, Map.of("vm_1", identity));
+        guard(BOOT).enforce(1, deadline, Map.of("vm_1", identity));
 
         assertThat(vm.waitFor(PATIENCE)).isTrue();
         assertThat(BootClock.millis()).isGreaterThanOrEqualTo(deadline);
@@ -52,15 +57,16 @@ class VmGuardTest {
     @Test
     void outlivesItsAgentAndObeysTheNextOne() throws Exception {
         long deadline = BootClock.millis() + FAR_MS;
-        VmGuard first = new VmGuard(directory, BOOT);
+        VmGuard first = guard(BOOT);
         first.enforce(1, deadline, Map.of("vm_1", identity));
         ProcessIdentity guard = first.process().orElseThrow();
+        assertThat(directory.resolve("cgroup.procs")).hasContent(Long.toString(guard.pid()));
         ProcessHandle.of(guard.pid()).orElseThrow().destroy();
 
-        VmGuard second = new VmGuard(directory, BOOT);
+        VmGuard second = guard(BOOT);
         assertThat(second.deadline(1)).hasValue(deadline);
         assertThat(second.deadline(2)).as("other terms").isEmpty();
-        assertThat(new VmGuard(directory, "another-boot").deadline(1)).isEmpty();
+        assertThat(guard("another-boot").deadline(1)).isEmpty();
         assertThat(vm.waitFor(Duration.ofMillis(500))).isFalse();
         assertThat(second.process()).as("SIGTERM is ignored").contains(guard);
         assertThat(ProcessHandle.current().descendants()).noneMatch(child -> child.pid() == guard.pid());
@@ -72,7 +78,7 @@ class VmGuardTest {
 
     @Test
     void isStartedAgainIfItWasKilled() throws Exception {
-        VmGuard guard = new VmGuard(directory, BOOT);
+        VmGuard guard = guard(BOOT);
         guard.enforce(1, BootClock.millis() + FAR_MS, Map.of("vm_1", identity));
         guard.process().orElseThrow().kill();
         Await.until("dead", () -> guard.process().isEmpty());
@@ -87,7 +93,7 @@ class VmGuardTest {
         Process other = new ProcessBuilder("sleep", "60").start();
         try {
             ProcessIdentity earlier = new ProcessIdentity(other.pid(), 1, BOOT);
-            new VmGuard(directory, BOOT).enforce(1, 0, Map.of("vm_0", earlier, "vm_1", identity));
+            guard(BOOT).enforce(1, 0, Map.of("vm_0", earlier, "vm_1", identity));
 
             assertThat(vm.waitFor(PATIENCE)).isTrue();
             assertThat(other.waitFor(Duration.ofMillis(300))).isFalse();
