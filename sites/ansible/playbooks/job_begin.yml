@@ -2,5 +2,5 @@
 - name: Prepare the host for a job that starts with a query or a stream
   hosts: all
   tasks:
-    - name: Claim the host
+    - name: Prepare the host
       vt_step: {name: begin}
