@@ -15,7 +15,7 @@ public interface ObjectStore extends AutoCloseable {
     /** @throws IOException if the settings are incomplete */
     static ObjectStore of(BackupStore store, Clock clock) throws IOException {
         String path = store.path();
-        return path != null ? new DirectoryStore(Path.of(path)) : new S3Store(store, clock);
+        return path != null ? new DirectoryStore(Path.of(path)) : new S3Store(store, clock, S3Client.Timing.DEFAULT);
     }
 
     /** Stores a file atomically and durably, replacing any object with this key. */

@@ -1,6 +1,8 @@
 package dev.vt.control.cluster.objectstore;
 
 import dev.vt.api.node.BackupStore;
+import dev.vt.control.cluster.objectstore.S3Client.Body;
+import dev.vt.control.cluster.objectstore.S3Client.RefusedException;
 import dev.vt.kernel.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -49,117 +51,126 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** A store in an S3 bucket. A failed request is not repeated; the caller's next run is the retry. */
+import java.io.InterruptedIOException;
+import java.nio.file.NoSuchFileException;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A store in an S3 bucket. */
 final class S3Store implements ObjectStore {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofHours(2);
+    /** A larger object is uploaded in parts. S3 accepts at most 5 GiB in one request, and a retry repeats only one part. */
+    static final long MAX_SINGLE_UPLOAD = 64 << 20;
 
-    /** An upload may be this slow before it times out. */
-    private static final long MIN_BYTES_PER_SECOND = 128 << 10;
-
+    private static final int MIN_PART_BYTES = 16 << 20;
+    private static final int MAX_PARTS = 10_000;
     private static final int MAX_PAGES = 10_000;
-    private static final String EMPTY_SHA256 = Digests.sha256Hex(new byte[0]);
-    private static final Pattern AWS_REGION = Pattern.compile("s3[.-](?:dualstack\\.)?([a-z0-9-]+)\\.amazonaws\\.com");
 
-    private final String bucketUrl;
+    private final S3Client client;
     private final String prefix;
-    private final S3Signature signature;
-    private final HttpClient http;
-    private final Clock clock;
 
-    S3Store(BackupStore store, Clock clock) throws IOException {
-        String keyId = store.accessKeyId();
-        String secret = store.secretAccessKey();
-        if (keyId == null || secret == null) {
-            throw new IOException("the store has no credentials");
-        }
-        URI endpoint = URI.create(Objects.requireNonNull(store.endpoint()));
-        int defaultPort = endpoint.getScheme().equals("https") ? 443 : 80;
-        String authority = endpoint.getRawAuthority().replaceFirst(":" + defaultPort + "$", "");
-        Matcher aws = AWS_REGION.matcher(authority);
+    S3Store(BackupStore store, Clock clock, S3Client.Timing timing) throws IOException {
         String folder = Objects.requireNonNullElse(store.prefix(), "").replaceAll("/+$", "");
-        this.bucketUrl = endpoint.getScheme() + "://"
-                + (store.pathStyle() ? authority + "/" + store.bucket() : store.bucket() + "." + authority) + "/";
         this.prefix = folder.isEmpty() ? "" : folder + "/";
-        this.signature = new S3Signature(
-                keyId, secret, Objects.requireNonNullElse(store.region(), aws.matches() ? aws.group(1) : "us-east-1"));
-        this.clock = clock;
-        HttpClient.Builder client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        String ca = store.ca();
-        this.http = (ca == null ? client : client.sslContext(trusting(ca))).build();
-    }
-
-    private static SSLContext trusting(String pem) throws IOException {
-        try {
-            KeyStore anchors = KeyStore.getInstance(KeyStore.getDefaultType());
-            anchors.load(null, null);
-            for (Certificate certificate : CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)))) {
-                anchors.setCertificateEntry("ca-" + anchors.size(), certificate);
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(anchors);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException("the CA certificate of the store is not valid PEM", e);
-        }
+        this.client = new S3Client(store, clock, timing);
     }
 
     @Override
     public void put(String key, Path content) throws IOException {
-        MessageDigest digest = Digests.newSha256();
-        try (InputStream in = new DigestInputStream(Files.newInputStream(content), digest)) {
-            in.transferTo(OutputStream.nullOutputStream());
-        }
-        HttpRequest request = request(
-                "PUT",
-                prefix + key,
-                BodyPublishers.ofFile(content),
-                HexFormat.of().formatHex(digest.digest()));
-        Duration timeout = REQUEST_TIMEOUT.plusSeconds(Files.size(content) / MIN_BYTES_PER_SECOND);
-        HttpResponse<byte[]> response = send(request, BodyHandlers.ofByteArray(), timeout);
-        if (response.statusCode() == 404) {
+        try {
+            upload(path(key), content);
+        } catch (RefusedException e) {
+            if (!e.isNoSuchBucket()) {
+                throw e;
+            }
             // Like restic, create a missing bucket.
-            check(send(request("PUT", ""), BodyHandlers.ofByteArray(), REQUEST_TIMEOUT));
-            response = send(request, BodyHandlers.ofByteArray(), timeout);
+            createBucket();
+            upload(path(key), content);
         }
-        check(response);
+    }
+
+    private void createBucket() throws IOException {
+        String region = client.region();
+        client.send(
+                "PUT",
+                "",
+                region.equals(S3Client.DEFAULT_REGION)
+                        ? Body.NONE
+                        : xml("<CreateBucketConfiguration><LocationConstraint>" + escape(region)
+                                + "</LocationConstraint></CreateBucketConfiguration>"));
+    }
+
+    private void upload(String path, Path content) throws IOException {
+        if (Files.size(content) <= MAX_SINGLE_UPLOAD) {
+            client.send("PUT", path, Body.of(content));
+            return;
+        }
+        Element started = parse(client.send("POST", path + "?uploads=", Body.NONE), "InitiateMultipartUploadResult");
+        String upload = "uploadId=" + encode(text(started, "UploadId"));
+        try {
+            Body parts = uploadParts(path, upload, content);
+            // This request can fail with status 200, which only the root element shows.
+            parse(client.send("POST", path + "?" + upload, parts), "CompleteMultipartUploadResult");
+        } catch (IOException e) {
+            try {
+                client.send("DELETE", path + "?" + upload, Body.NONE);
+            } catch (IOException abort) {
+                e.addSuppressed(abort);
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the list of parts that completes the upload. */
+    private Body uploadParts(String path, String upload, Path content) throws IOException {
+        long size = Files.size(content);
+        int partBytes = Math.toIntExact(Math.max(MIN_PART_BYTES, Math.ceilDiv(size, MAX_PARTS)));
+        StringBuilder parts = new StringBuilder();
+        try (InputStream in = Files.newInputStream(content)) {
+            for (int number = 1; number <= Math.ceilDiv(size, partBytes); number++) {
+                String etag = client.send(
+                                "PUT", path + "?partNumber=" + number + "&" + upload, Body.of(in.readNBytes(partBytes)))
+                        .headers()
+                        .firstValue("ETag")
+                        .orElseThrow(() -> new IOException("the store returned no ETag for a part of an upload"));
+                parts.append("<Part><PartNumber>" + number + "</PartNumber><ETag>" + escape(etag) + "</ETag></Part>");
+            }
+        }
+        return xml("<CompleteMultipartUpload>" + parts + "</CompleteMultipartUpload>");
     }
 
     @Override
     public boolean get(String key, Path target) throws IOException {
-        Files.deleteIfExists(target);
-        HttpResponse<byte[]> response = send(
-                request("GET", prefix + key),
-                head -> head.statusCode() == 200
-                        ? BodySubscribers.mapping(BodySubscribers.ofFile(target), file -> new byte[0])
-                        : BodySubscribers.ofByteArray(),
-                DOWNLOAD_TIMEOUT);
-        if (response.statusCode() == 404) {
+        try {
+            client.download(path(key), target);
+            return true;
+        } catch (RefusedException e) {
+            if (!e.isNotFound()) {
+                throw e;
+            }
             return false;
         }
-        check(response);
-        return true;
     }
 
     @Override
     public List<Entry> list(String keyPrefix) throws IOException {
+        try {
+            return listPages("list-type=2&prefix=" + encode(prefix + keyPrefix));
+        } catch (RefusedException e) {
+            if (!e.isNoSuchBucket()) {
+                throw e;
+            }
+            return List.of();
+        }
+    }
+
+    private List<Entry> listPages(String query) throws IOException {
         List<Entry> entries = new ArrayList<>();
         String continuation = "";
         for (int page = 0; page < MAX_PAGES; page++) {
-            HttpResponse<byte[]> response = send(
-                    request("GET", "?" + continuation + "list-type=2&prefix=" + encode(prefix + keyPrefix)),
-                    BodyHandlers.ofByteArray(),
-                    REQUEST_TIMEOUT);
-            if (response.statusCode() == 404) {
-                return List.of();
-            }
-            check(response);
-            Element result = parse(response.body());
+            Element result = parse(client.send("GET", "?" + continuation + query, Body.NONE), "ListBucketResult");
             NodeList contents = result.getElementsByTagName("Contents");
             for (int i = 0; i < contents.getLength(); i++) {
                 entries.add(entry((Element) contents.item(i)));
@@ -168,7 +179,11 @@ final class S3Store implements ObjectStore {
                 entries.sort(Comparator.comparing(Entry::key));
                 return entries;
             }
-            continuation = "continuation-token=" + encode(text(result, "NextContinuationToken")) + "&";
+            String token = text(result, "NextContinuationToken");
+            if (token.isEmpty()) {
+                throw new IOException("the store does not support ListObjectsV2");
+            }
+            continuation = "continuation-token=" + encode(token) + "&";
         }
         throw new IOException("the list of objects has more than " + MAX_PAGES + " pages");
     }
@@ -184,59 +199,43 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void delete(String key) throws IOException {
-        check(send(request("DELETE", prefix + key), BodyHandlers.ofByteArray(), REQUEST_TIMEOUT));
-    }
-
-    private HttpRequest request(String method, String path) {
-        return request(method, path, BodyPublishers.noBody(), EMPTY_SHA256);
-    }
-
-    private HttpRequest request(String method, String path, HttpRequest.BodyPublisher body, String sha256) {
-        URI uri = URI.create(bucketUrl + path);
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri).method(method, body);
-        signature.headers(method, uri, sha256, clock.instant()).forEach(request::header);
-        return request.build();
-    }
-
-    /** The timeout includes the body, which that of a request does not. */
-    private <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body, Duration timeout)
-            throws IOException {
-        CompletableFuture<HttpResponse<T>> response = http.sendAsync(request, body);
         try {
-            return response.get(timeout.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException("cannot reach " + bucketUrl + ": " + e.getCause(), e);
-        } catch (TimeoutException e) {
-            throw new IOException(bucketUrl + " did not respond within " + timeout.toSeconds() + " s", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for " + bucketUrl, e);
-        } finally {
-            response.cancel(true);
+            client.send("DELETE", path(key), Body.NONE);
+        } catch (RefusedException e) {
+            if (!e.isNotFound()) {
+                throw e;
+            }
         }
     }
 
-    /** Reports only the error code: the rest of the body can repeat parts of the credentials. */
-    private void check(HttpResponse<byte[]> response) throws IOException {
-        if (response.statusCode() / 100 != 2) {
-            Matcher code = Pattern.compile("<Code>(\\w{1,64})</Code>")
-                    .matcher(new String(response.body(), StandardCharsets.UTF_8));
-            throw new IOException(bucketUrl + " refused a " + response.request().method() + " request with status "
-                    + response.statusCode() + (code.find() ? " (" + code.group(1) + ")" : ""));
-        }
+    private String path(String key) {
+        return encode(prefix + key).replace("%2F", "/");
     }
 
-    private static Element parse(byte[] xml) throws IOException {
+    /** Checks the root element, so that the page of a proxy cannot pass as an empty list. */
+    private static Element parse(HttpResponse<byte[]> response, String root) throws IOException {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             DocumentBuilder builder = factory.newDocumentBuilder();
             builder.setErrorHandler(new DefaultHandler());
-            return builder.parse(new ByteArrayInputStream(xml)).getDocumentElement();
+            Element found = builder.parse(new ByteArrayInputStream(response.body())).getDocumentElement();
+            if (!found.getTagName().equals(root)) {
+                throw new IOException("the store returned " + found.getTagName() + " instead of " + root);
+            }
+            return found;
         } catch (ParserConfigurationException | SAXException e) {
-            throw new IOException("the store returned an invalid list of objects", e);
+            throw new IOException("the store returned an invalid " + root, e);
         }
+    }
+
+    private static Body xml(String document) {
+        return Body.of(document.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String escape(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 
     private static String text(Element parent, String name) {
@@ -253,6 +252,6 @@ final class S3Store implements ObjectStore {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        client.close();
     }
 }
