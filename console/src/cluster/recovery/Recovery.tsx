@@ -11,6 +11,10 @@ type HeldNode = Result<'get', '/v1/cluster/recovery'>['nodes'][number];
 const STATES: Record<HeldNode['state'], { tone: Tone; note?: string }> = {
   waiting: { tone: 'warn', note: 'Check that the machine and its agent are running.' },
   agent_too_old: { tone: 'bad', note: 'The agent cannot report. Upgrade it, or skip the node.' },
+  ahead: {
+    tone: 'bad',
+    note: 'It has seen these event ids after an earlier restore. Restore again, as the cluster status describes.',
+  },
   reported: { tone: 'good' },
   skipped: { tone: 'neutral', note: 'It receives no work until it has reported.' },
 };

@@ -165,6 +165,13 @@ final class BackupCommands {
         String toEvent;
 
         @Option(
+                names = "--seen-event",
+                paramLabel = "ID",
+                description = "Continue the event ids above this one. Needed only if vt cluster status asks for it after a restore.")
+        @Nullable
+        String seenEvent;
+
+        @Option(
                 names = "--from-survivor",
                 arity = "0",
                 description = "Make this stopped server the only member of the cluster, after a majority of the servers"
@@ -217,6 +224,10 @@ final class BackupCommands {
             if (toEvent != null && !toEvent.matches("[1-9][0-9]{0,17}")) {
                 problems.add("--to-event: expected an event id");
             }
+            // Overlay addresses are numbered from the event id, and have 48 bits for that.
+            if (seenEvent != null && !seenEvent.matches("[1-9][0-9]{0,12}")) {
+                problems.add("--seen-event: expected an event id");
+            }
         }
 
         @Override
@@ -232,7 +243,8 @@ final class BackupCommands {
                     Objects.requireNonNullElse(confirm, ""),
                     fromStore == null
                             ? null
-                            : new StoreSource(fromStore, storeCredentialsFile, storeCaFile, cluster, System::getenv));
+                            : new StoreSource(fromStore, storeCredentialsFile, storeCaFile, cluster, System::getenv),
+                    seenEvent == null ? 0 : Long.parseLong(seenEvent));
         }
     }
 }

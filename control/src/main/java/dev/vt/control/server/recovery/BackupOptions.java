@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param toEvent the last event to restore, or {@link #ALL_EVENTS}
  * @param confirmed the cluster id that confirms {@link Action#SURVIVE}; empty if it was not given
  * @param store the store from which {@link Action#RESTORE} reads instead of {@code file}
+ * @param seenEvent an event id above which {@link Action#RESTORE} must continue; 0 if only the backup decides
  */
 public record BackupOptions(
         Action action,
@@ -22,7 +23,8 @@ public record BackupOptions(
         @Nullable URI postgresUrl,
         long toEvent,
         String confirmed,
-        @Nullable StoreSource store) {
+        @Nullable StoreSource store,
+        long seenEvent) {
     public static final long ALL_EVENTS = Long.MAX_VALUE;
 
     /** Without a store. */
@@ -35,7 +37,7 @@ public record BackupOptions(
             @Nullable URI postgresUrl,
             long toEvent,
             String confirmed) {
-        this(action, dataDir, file, passphraseFile, masterKeyFile, postgresUrl, toEvent, confirmed, null);
+        this(action, dataDir, file, passphraseFile, masterKeyFile, postgresUrl, toEvent, confirmed, null, 0);
     }
 
     /** The operation to perform. */

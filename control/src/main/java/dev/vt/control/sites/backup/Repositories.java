@@ -3,6 +3,9 @@ package dev.vt.control.sites.backup;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import dev.vt.control.framework.resource.StateReader;
+import dev.vt.control.storage.job.RepositoryKeys;
+import org.jspecify.annotations.Nullable;
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.BackupEngine;
 import dev.vt.backup.BackupException;
@@ -50,7 +53,8 @@ public final class Repositories {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final long POLL_MILLIS = 200;
 
-    private record Key(String password) {
+    /** @param suffix from {@link RepositoryKeys#newSuffix} */
+    private record Key(String password, @Nullable String suffix) {
         @Override
         public String toString() {
             return "Key[redacted]";
@@ -62,6 +66,7 @@ public final class Repositories {
         T run(BackupEngine engine, Repository repository, Cancellation cancellation);
     }
 
+    private final StateReader state;
     private final BackupStores stores;
     private final SiteVault vault;
     private final SecureRandom random;
@@ -71,7 +76,8 @@ public final class Repositories {
 
     /** @param localDirectory receives the backups while the cluster has no store */
     public Repositories(
-            BackupStores stores, SiteVault vault, SecureRandom random, String serverId, Path localDirectory) {
+            StateReader state, BackupStores stores, SiteVault vault, SecureRandom random, String serverId, Path localDirectory) {
+        this.state = state;
         this.stores = stores;
         this.vault = vault;
         this.random = random;
@@ -115,7 +121,7 @@ public final class Repositories {
         if (vault.open(vaultKey(siteId), Key.class).isEmpty()) {
             byte[] secret = new byte[Sealing.KEY_BYTES];
             random.nextBytes(secret);
-            vault.put(draft, vaultKey(siteId), new Key(HexFormat.of().formatHex(secret)));
+            vault.put(draft, vaultKey(siteId), new Key(HexFormat.of().formatHex(secret), RepositoryKeys.newSuffix(state, random).orElse(null)));
         }
     }
 
@@ -201,7 +207,7 @@ public final class Repositories {
                         null)));
         return new Repository(
                 store(requireNonNull(backup.store())),
-                "sites/" + backup.orgId() + "/" + backup.siteId(),
+                "sites/" + backup.orgId() + "/" + backup.siteId() + requireNonNullElse(key.suffix(), ""),
                 key.password().getBytes(StandardCharsets.US_ASCII));
     }
 

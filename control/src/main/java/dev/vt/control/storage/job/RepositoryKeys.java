@@ -1,5 +1,7 @@
 package dev.vt.control.storage.job;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
@@ -26,8 +28,12 @@ public final class RepositoryKeys {
     private static final String KIND = "wrapped_key";
     private static final String PREFIX = "volume_backup/";
 
+    private static final int SUFFIX_BYTES = 6;
+
+    /** @param suffix from {@link #newSuffix} */
     @JsonNaming(SnakeCaseStrategy.class)
-    private record WrappedKey(String masterKeyId, byte[] wrapped) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record WrappedKey(String masterKeyId, byte[] wrapped, @Nullable String suffix) {
         @Override
         public String toString() {
             return "WrappedKey[masterKeyId=" + masterKeyId + "]";
@@ -55,12 +61,33 @@ public final class RepositoryKeys {
         byte[] key = new byte[Sealing.KEY_BYTES];
         random.nextBytes(key);
         try {
-            WrappedKey wrapped = new WrappedKey(wrapper.primaryKeyId(), wrapper.wrap(key, context(ownerId)));
+            WrappedKey wrapped = new WrappedKey(wrapper.primaryKeyId(), wrapper.wrap(key, context(ownerId)), newSuffix(state, random).orElse(null));
             draft.require(new Precondition.Side(KIND, PREFIX + ownerId, 0))
                     .side(new SideOperation.Put(KIND, PREFIX + ownerId, Json.bytes(wrapped), null));
         } finally {
             Arrays.fill(key, (byte) 0);
         }
+    }
+
+    /**
+     * Returns what a new key appends to the path of its repository; empty unless the control plane was ever restored. A restore can lose a key whose
+     * repository is still in the store, and a new key could never open that repository.
+     */
+    public static Optional<String> newSuffix(StateReader state, SecureRandom random) {
+        if (state.side("recovery", "epoch").isEmpty()) {
+            return Optional.empty();
+        }
+        byte[] unique = new byte[SUFFIX_BYTES];
+        random.nextBytes(unique);
+        return Optional.of("-" + HexFormat.of().formatHex(unique));
+    }
+
+    /** Returns the last part of the path of a volume's repository. */
+    String directory(String volumeId) {
+        return volumeId
+                + state.side(KIND, PREFIX + volumeId)
+                        .map(found -> Json.read(found.content(), WrappedKey.class).suffix())
+                        .orElse("");
     }
 
     boolean exists(String ownerId) {

@@ -445,7 +445,7 @@ public final class VolumeJobs {
     private String repository(Backup backup) {
         return clusters.require().id() + "/"
                 + Objects.requireNonNull(backup.row().orgId()) + "/"
-                + backup.created().volumeId();
+                + keys.directory(backup.created().volumeId());
     }
 
     /**

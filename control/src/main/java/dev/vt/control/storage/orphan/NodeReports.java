@@ -29,6 +29,7 @@ final class NodeReports implements Sources.Recovery {
     private final Recoveries recoveries;
     private final Orphans orphans;
     private final Map<String, NodeHoldings> reports = new ConcurrentHashMap<>();
+    private final Map<String, Long> cursors = new ConcurrentHashMap<>();
     private final Set<String> oldAgents = ConcurrentHashMap.newKeySet();
 
     NodeReports(Recoveries recoveries, Orphans orphans) {
@@ -42,6 +43,19 @@ final class NodeReports implements Sources.Recovery {
 
     boolean hasOldAgent(String nodeId) {
         return oldAgents.contains(nodeId);
+    }
+
+    /**
+     * Returns the cursor of a withheld node that has applied a plan from an earlier restore with the same event ids. It would ignore the plans of
+     * this log, and may have the addresses that this log allocates next.
+     */
+    Optional<Long> cursorIfAhead(String nodeId, Recoveries.Recovery recovery) {
+        return Optional.ofNullable(cursors.get(nodeId)).filter(cursor -> cursor >= recovery.firstEventId());
+    }
+
+    @Override
+    public void reportedCursor(String nodeId, long cursor) {
+        cursors.put(nodeId, cursor);
     }
 
     @Override
@@ -94,8 +108,12 @@ final class NodeReports implements Sources.Recovery {
 
     @Override
     public boolean wantsHoldings(String nodeId) {
-        return recoveries.latest().isPresent()
-                && (withholds(nodeId) || !orphans.openOn(nodeId).isEmpty());
+        return recoveries
+                .latest()
+                .filter(recovery -> withholds(nodeId)
+                        ? cursorIfAhead(nodeId, recovery).isEmpty()
+                        : !orphans.openOn(nodeId).isEmpty())
+                .isPresent();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.vt.control.storage.orphan;
 
+import java.util.Comparator;
 import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.fleet.recovery.Recoveries;
 import dev.vt.control.fleet.recovery.RecoveryEvent;
@@ -38,12 +39,13 @@ final class RecoveryHandlers {
             String nodeId,
             String name,
 
-            @Doc("`agent_too_old`: the agent cannot report; upgrade it or skip the node.")
+            @Doc("`agent_too_old`: the agent cannot report; upgrade it or skip the node. `ahead`: the node has seen these event ids after an earlier restore; restore again with `--seen-event`.")
             State state) {}
 
     enum State {
         WAITING,
         AGENT_TOO_OLD,
+        AHEAD,
         REPORTED,
         SKIPPED
     }
@@ -96,16 +98,19 @@ final class RecoveryHandlers {
                         recovery.row().createdAt(),
                         recoveries.withheld().stream()
                                 .map(each -> new RecoveryNode(
-                                        each.node().id(), each.node().name(), state(each)))
+                                        each.node().id(), each.node().name(), state(each, recovery)))
                                 .toList(),
                         orphans.open().size()))
                 .orElse(new RecoveryStatus(false, null, List.of(), 0));
     }
 
-    private State state(Recoveries.Withheld withheld) {
+    private State state(Recoveries.Withheld withheld, Recoveries.Recovery recovery) {
         String nodeId = withheld.node().id();
         if (withheld.skipped()) {
             return State.SKIPPED;
+        }
+        if (reports.cursorIfAhead(nodeId, recovery).isPresent()) {
+            return State.AHEAD;
         }
         if (reports.of(nodeId).isPresent()) {
             return State.REPORTED;
@@ -117,19 +122,7 @@ final class RecoveryHandlers {
         RecoveryStatus status = status();
         List<ClusterCondition> conditions = new ArrayList<>();
         if (status.inProgress()) {
-            List<String> waiting = status.nodes().stream()
-                    .filter(node -> node.state() == State.WAITING || node.state() == State.AGENT_TOO_OLD)
-                    .map(RecoveryNode::name)
-                    .limit(MAX_NAMED)
-                    .toList();
-            conditions.add(new ClusterCondition(
-                    "recovery_in_progress",
-                    waiting.isEmpty()
-                            ? "nothing is allocated until the reports of the nodes are recorded"
-                            : "nothing is allocated until these nodes report what they have: "
-                                    + String.join(", ", waiting) + "; to give up on a node: vt cluster recovery skip "
-                                    + waiting.getFirst(),
-                    null));
+            conditions.add(new ClusterCondition("recovery_in_progress", whyInProgress(status), null));
         }
         if (status.orphans() > 0) {
             conditions.add(new ClusterCondition(
@@ -139,6 +132,26 @@ final class RecoveryHandlers {
                     null));
         }
         return conditions;
+    }
+
+    private String whyInProgress(RecoveryStatus status) {
+        Optional<Long> seen = recoveries.latest().flatMap(recovery -> status.nodes().stream()
+                .filter(node -> node.state() == State.AHEAD)
+                .flatMap(node -> reports.cursorIfAhead(node.nodeId(), recovery).stream())
+                .max(Comparator.naturalOrder()));
+        if (seen.isPresent()) {
+            return "nodes have seen this log's event ids after an earlier restore, and would ignore its plans; stop this server, empty its"
+                    + " data directory, and repeat vt server restore with --seen-event " + seen.get();
+        }
+        List<String> waiting = status.nodes().stream()
+                .filter(node -> node.state() == State.WAITING || node.state() == State.AGENT_TOO_OLD)
+                .map(RecoveryNode::name)
+                .limit(MAX_NAMED)
+                .toList();
+        return waiting.isEmpty()
+                ? "nothing is allocated until the reports of the nodes are recorded"
+                : "nothing is allocated until these nodes report what they have: " + String.join(", ", waiting)
+                        + "; to give up on a node: vt cluster recovery skip " + waiting.getFirst();
     }
 
     private Reply skip(Call call) {

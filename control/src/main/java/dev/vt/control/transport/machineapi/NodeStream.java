@@ -194,6 +194,7 @@ final class NodeStream {
                     .build());
         }
         sendMembership();
+        recovery.reportedCursor(nodeId, heartbeat.getCursorEventId());
         if (recovery.wantsHoldings(nodeId)) {
             sender().offer(ToNode.newBuilder()
                     .setRequestHoldings(RequestHoldings.getDefaultInstance())

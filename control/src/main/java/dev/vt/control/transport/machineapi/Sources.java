@@ -142,6 +142,9 @@ public final class Sources {
         /** Whether the node receives no plan. Its statuses wait too, because the log would discard some as stale. */
         boolean withholds(String nodeId);
 
+        /** Records the cursor of the plan that the node has applied. */
+        void reportedCursor(String nodeId, long cursor);
+
         boolean wantsHoldings(String nodeId);
 
         /** @throws IllegalArgumentException if the report is invalid */

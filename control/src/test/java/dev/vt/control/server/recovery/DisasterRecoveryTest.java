@@ -153,18 +153,7 @@ class DisasterRecoveryTest {
     @Tag("matrix")
     void aFileHasTheImagesAndAnOldFileNamesTheTagsThatItLacks() throws Exception {
         pushImage();
-        Path current = temp.resolve("current.vtbackup");
-        assertThat(run(new BackupOptions(
-                        Action.BACKUP,
-                        server.dataDir(),
-                        current,
-                        null,
-                        null,
-                        url(server.database().address()),
-                        BackupOptions.ALL_EVENTS,
-                        "")))
-                .as(output())
-                .isZero();
+        Path current = backUp("current.vtbackup");
         Path old = temp.resolve("old.vtbackup");
         BackupFile.create(
                 old,
@@ -207,17 +196,7 @@ class DisasterRecoveryTest {
         TestNode lost = activeNode("lost");
         second.disconnect();
         lost.disconnect();
-        Path file = temp.resolve("backup.vtbackup");
-        assertThat(run(new BackupOptions(
-                        Action.BACKUP,
-                        server.dataDir(),
-                        file,
-                        null,
-                        null,
-                        url(server.database().address()),
-                        BackupOptions.ALL_EVENTS,
-                        "")))
-                .isZero();
+        Path file = backUp("backup.vtbackup");
 
         server.operator().send("POST", "/v1/vms/" + rebooted.vmId() + "/reboot", null);
         await(
@@ -355,6 +334,68 @@ class DisasterRecoveryTest {
         }
     }
 
+    @Test
+    @Tag("matrix")
+    void aSecondRestoreFromTheStoreHasWhatTheFirstAdded() throws Exception {
+        pushImage();
+        useStore();
+        server.replace((dataDir, database) ->
+                assertThat(restore(dataDir, database, null)).as(output()).isZero());
+        String org = server.operator()
+                .post("/v1/orgs", Json.object().put("name", "between"))
+                .id();
+        awaitStored();
+
+        server.replace((dataDir, database) ->
+                assertThat(restore(dataDir, database, null)).as(output()).isZero());
+
+        assertThat(get("/v1/orgs/" + org).path("name").asText()).isEqualTo("between");
+        assertThat(server.control().store().head()).isGreaterThan(20_000_000);
+        assertThat(registry("GET", "blobs/" + OciDigest.of(LAYER), new byte[0]).body())
+                .isEqualTo(LAYER);
+        awaitStored();
+    }
+
+    @Test
+    @Tag("matrix")
+    void aNodeThatSawAnEarlierRestoreOfTheSameFileBlocksTheRecovery() throws Exception {
+        TestNode node = activeNode("first");
+        Path file = backUp("backup.vtbackup");
+        node.close();
+        long seen = 10_000_500;
+        NodeHoldings nothing = new NodeHoldings(List.of(), List.of(), List.of(), List.of(), List.of());
+
+        server.replace((dataDir, database) ->
+                assertThat(restore(dataDir, database, file)).as(output()).isZero());
+        try (RestoredNode ahead = new RestoredNode(server, node, nothing, seen)) {
+            await("a condition", () -> get("/v1/cluster").path("conditions").toString().contains("--seen-event " + seen));
+            assertThat(get("/v1/cluster/recovery").at("/nodes/0/state").asText()).isEqualTo("ahead");
+            assertThat(ahead.plan().isMissingNode()).isTrue();
+        }
+
+        server.replace((dataDir, database) ->
+                assertThat(restore(dataDir, database, file, seen)).as(output()).isZero());
+        try (RestoredNode behind = new RestoredNode(server, node, nothing, seen)) {
+            await("a newer plan", () -> behind.plan().path("cursor_event_id").asLong() > seen);
+        }
+    }
+
+    private Path backUp(String name) {
+        Path file = temp.resolve(name);
+        assertThat(run(new BackupOptions(
+                        Action.BACKUP,
+                        server.dataDir(),
+                        file,
+                        null,
+                        null,
+                        url(server.database().address()),
+                        BackupOptions.ALL_EVENTS,
+                        "")))
+                .as(output())
+                .isZero();
+        return file;
+    }
+
     private static long number(String address) {
         return ByteBuffer.wrap(InetAddress.ofLiteral(address).getAddress()).getInt(12);
     }
@@ -489,6 +530,10 @@ class DisasterRecoveryTest {
 
     /** @param file null restores from the store */
     private int restore(Path dataDir, PostgresAddress database, @Nullable Path file) {
+        return restore(dataDir, database, file, 0);
+    }
+
+    private int restore(Path dataDir, PostgresAddress database, @Nullable Path file, long seenEvent) {
         return run(new BackupOptions(
                 Action.RESTORE,
                 dataDir,
@@ -498,7 +543,8 @@ class DisasterRecoveryTest {
                 url(database),
                 BackupOptions.ALL_EVENTS,
                 "",
-                file == null ? new StoreSource("dir:" + store, null, null, null, name -> null) : null));
+                file == null ? new StoreSource("dir:" + store, null, null, null, name -> null) : null,
+                seenEvent));
     }
 
     private int run(BackupOptions options) {

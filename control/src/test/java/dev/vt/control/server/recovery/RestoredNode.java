@@ -20,12 +20,21 @@ import java.time.Duration;
 final class RestoredNode implements AutoCloseable {
     private final TestMember member;
     private final TestStream<FromNode, ToNode> link;
+    private final FromNode heartbeat;
     private final Thread thread;
     private volatile NodeHoldings holdings;
     private volatile JsonNode plan = MissingNode.getInstance();
     private volatile boolean closed;
 
     RestoredNode(TestServer server, TestNode before, NodeHoldings holdings) {
+        this(server, before, holdings, 0);
+    }
+
+    /** @param cursor that of the plan which it has applied */
+    RestoredNode(TestServer server, TestNode before, NodeHoldings holdings, long cursor) {
+        FromNode.Builder beat = TestMember.heartbeat().toBuilder();
+        beat.getHeartbeatBuilder().setCursorEventId(cursor);
+        this.heartbeat = beat.build();
         this.member = before.member().reconnected(server);
         this.holdings = holdings;
         this.link = member.link();
@@ -49,7 +58,7 @@ final class RestoredNode implements AutoCloseable {
         while (!closed) {
             ToNode message = link.poll(Duration.ofMillis(200));
             if (message == null) {
-                link.send(TestMember.heartbeat());
+                link.send(heartbeat);
             } else if (message.hasPlan()) {
                 plan = Json.parse(message.getPlan().getPlanJson().toByteArray());
             } else if (message.hasRequestHoldings()) {
