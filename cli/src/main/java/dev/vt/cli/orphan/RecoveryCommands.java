@@ -37,7 +37,8 @@ final class RecoveryCommands {
                 table.print(session.out(), session.width());
             }
             if (status.list("nodes").stream().anyMatch(node -> node.str("state").equals("ahead"))) {
-                session.out().println("nodes are ahead of this log, so the restore must be repeated; see vt cluster status");
+                session.out()
+                        .println("nodes are ahead of this log, so the restore must be repeated; see vt cluster status");
             }
             if (status.number("orphans") > 0) {
                 session.out().println("orphans: " + status.number("orphans") + "; see vt orphans list");

@@ -61,7 +61,7 @@ public record Catalogue(ProjectionSet projections, EventSchemas schemas, List<Fe
     /** @param directory a data directory; nothing is read from it or written to it */
     public static Catalogue of(Path directory) {
         InetSocketAddress nowhere = InetSocketAddress.createUnresolved("localhost", 0);
-        ControlPlane.Options options = new ControlPlane.Options(
+        ServerOptions options = new ServerOptions(
                 directory,
                 new LeaderTerm.Self("srv_00000000000000000000000000", "offline", List.of(), ServiceFeature.VERSION),
                 new PostgresAddress("jdbc:postgresql://localhost/none", "none", ""),

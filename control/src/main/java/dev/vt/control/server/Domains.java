@@ -74,7 +74,7 @@ final class Domains {
     /** Built on first use, because parsing the fragments takes longer than the rest of a start. */
     private @Nullable ObjectNode openApi;
 
-    Domains(ControlPlane.Options options, RunningServer running) {
+    Domains(ServerOptions options, RunningServer running) {
         this.cluster = new ClusterDomain(options.self(), options.keys(), options.telemetry(), options.clock());
         this.group = new ServerGroup(options, cluster, this::disconnectMachines);
         RateLimiter.Limits fixedLimits = options.limits();
@@ -131,7 +131,7 @@ final class Domains {
         this.schemas = events.build();
     }
 
-    private ContinuousBackupFeature continuousBackup(ControlPlane.Options options) {
+    private ContinuousBackupFeature continuousBackup(ServerOptions options) {
         Supplier<BackupSection> config = () -> cluster.config.get().backup();
         BackupStores stores = new BackupStores(() -> config.get().stores(), apps.secretDelivery::bundle);
         ContinuousBackupFeature feature = new ContinuousBackupFeature(new ContinuousBackupFeature.Wiring(
@@ -148,7 +148,7 @@ final class Domains {
     }
 
     /** The order is that of the core views: a view may read only those before it. */
-    private List<Feature> features(ControlPlane.Options options, RunningServer running) {
+    private List<Feature> features(ServerOptions options, RunningServer running) {
         Maintenance maintenance =
                 new StoreMaintenance(cluster.store, this::projections, group.isRaft() ? group::raftLog : null);
         List<Runnable> gauges = Stream.of(

@@ -51,9 +51,9 @@ import org.slf4j.LoggerFactory;
 final class ServerGroup implements ClusterDomain.Peers {
     private static final Logger log = LoggerFactory.getLogger(ServerGroup.class);
 
-    private final ControlPlane.Options options;
+    private final ServerOptions options;
     private final ClusterDomain cluster;
-    private final ControlPlane.@Nullable Raft raft;
+    private final ServerOptions.@Nullable Raft raft;
     private final Runnable cutOff;
     private final Departures departures;
     private final StateComparison comparison;
@@ -61,7 +61,7 @@ final class ServerGroup implements ClusterDomain.Peers {
     private @Nullable RaftEventLog raftLog;
 
     /** @param cutOff disconnects nodes and edges when this server's state has diverged */
-    ServerGroup(ControlPlane.Options options, ClusterDomain cluster, Runnable cutOff) {
+    ServerGroup(ServerOptions options, ClusterDomain cluster, Runnable cutOff) {
         this.options = options;
         this.cluster = cluster;
         this.raft = options.raft();

@@ -105,7 +105,12 @@ public final class SitesDomain {
         BackupStores stores =
                 new BackupStores(() -> cluster.committedConfig().backup().stores(), apps.secretDelivery::bundle);
         this.repositories = new Repositories(
-                context.state(), stores, vault, context.random(), cluster.serverId, dataDir.resolve(ServerFiles.SITE_BACKUPS));
+                context.state(),
+                stores,
+                vault,
+                context.random(),
+                cluster.serverId,
+                dataDir.resolve(ServerFiles.SITE_BACKUPS));
         this.backups = new SiteBackups(
                 context.state(),
                 repositories,

@@ -18,6 +18,7 @@ import dev.vt.control.crypto.ca.ServerIdentity;
 import dev.vt.control.crypto.masterkey.MasterKeyFile;
 import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.server.ControlPlane;
+import dev.vt.control.server.ServerOptions;
 import dev.vt.control.server.launcher.ServerConfig;
 import dev.vt.control.server.launcher.ServerJoin;
 import dev.vt.eventlog.Verification;
@@ -116,7 +117,7 @@ public abstract class RaftServers {
                 ServerIdentity.load(dataDir).ifPresent(tls::install);
                 String address = addresses().raftAddress();
                 MasterKeyFile masterKey = MasterKeyFile.createIfAbsent(opened.masterKey(), ids, new SecureRandom());
-                plane = ControlPlane.start(new ControlPlane.Options(
+                plane = ControlPlane.start(new ServerOptions(
                         dataDir,
                         new LeaderTerm.Self(
                                 id,
@@ -135,7 +136,7 @@ public abstract class RaftServers {
                         null,
                         new PullTokens(masterKey, Clock.systemUTC()),
                         RegistrySettings.NONE,
-                        new ControlPlane.Raft(
+                        new ServerOptions.Raft(
                                 new RaftOptions(
                                         GROUP,
                                         id,

@@ -15,6 +15,7 @@ import dev.vt.control.iam.auth.PasswordHash;
 import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.server.Catalogue;
 import dev.vt.control.server.ControlPlane;
+import dev.vt.control.server.ServerOptions;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.NewEvent;
 import dev.vt.eventlog.Owner;
@@ -221,7 +222,7 @@ public final class TestServer implements BeforeAllCallback, AfterAllCallback, Be
         String serverId = ids.next("srv");
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         MasterKeyFile keys = MasterKeyFile.createIfAbsent(dataDir().resolve("master.key"), ids, new SecureRandom());
-        server = ControlPlane.start(new ControlPlane.Options(
+        server = ControlPlane.start(new ServerOptions(
                 dataDir(),
                 new LeaderTerm.Self(serverId, "test", List.of("[::1]:0"), "0"),
                 database().address(),

@@ -167,7 +167,8 @@ final class BackupCommands {
         @Option(
                 names = "--seen-event",
                 paramLabel = "ID",
-                description = "Continue the event ids above this one. Needed only if vt cluster status asks for it after a restore.")
+                description =
+                        "Continue the event ids above this one. Needed only if vt cluster status asks for it after a restore.")
         @Nullable
         String seenEvent;
 

@@ -7,12 +7,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,13 +23,10 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -40,19 +35,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import javax.xml.XMLConstants;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
-
-import java.io.InterruptedIOException;
-import java.nio.file.NoSuchFileException;
-import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -139,7 +121,8 @@ final class S3Client implements AutoCloseable {
         }
         // The HTTP client would quote an invalid header, and with it the key id, in an exception.
         if (!(keyId + Objects.requireNonNullElse(store.region(), "")).matches("\\p{Graph}+")) {
-            throw new IOException("the access key id or the region of the store contains a space or a special character");
+            throw new IOException(
+                    "the access key id or the region of the store contains a space or a special character");
         }
         URI endpoint = URI.create(Objects.requireNonNull(store.endpoint()));
         int defaultPort = endpoint.getScheme().equals("https") ? 443 : 80;
@@ -148,7 +131,9 @@ final class S3Client implements AutoCloseable {
         this.bucketUrl = endpoint.getScheme() + "://"
                 + (store.pathStyle() ? authority + "/" + store.bucket() : store.bucket() + "." + authority) + "/";
         this.signature = new S3Signature(
-                keyId, secret, Objects.requireNonNullElse(store.region(), aws.matches() ? aws.group(1) : DEFAULT_REGION));
+                keyId,
+                secret,
+                Objects.requireNonNullElse(store.region(), aws.matches() ? aws.group(1) : DEFAULT_REGION));
         this.clock = clock;
         this.timing = timing;
         HttpClient.Builder client =

@@ -18,6 +18,7 @@ import dev.vt.control.iam.auth.PasswordHash;
 import dev.vt.control.iam.auth.RateLimiter;
 import dev.vt.control.network.hostname.DnsTxtRecords;
 import dev.vt.control.server.ControlPlane;
+import dev.vt.control.server.ServerOptions;
 import dev.vt.control.sites.ansible.AnsibleRunner;
 import dev.vt.eventlog.postgres.EmbeddedPostgres;
 import dev.vt.eventlog.postgres.PostgresAddress;
@@ -167,7 +168,7 @@ public final class ServerMain {
                     RegistryClient registries = new RegistryClient(
                             RegistryOptions.forApiCalls(config.plainRegistries()), Retries.brief(Thread::sleep));
                     ControlPlane server = ControlPlane.start(
-                            new ControlPlane.Options(
+                            new ServerOptions(
                                     dataDir.root(),
                                     self(config, dataDir.serverId(ids), raft.isPresent()),
                                     postgres.address(),
@@ -229,12 +230,12 @@ public final class ServerMain {
     }
 
     /** All clusters use the same Raft group id; a peer's certificate proves that it belongs to this cluster. */
-    private static ControlPlane.Raft raft(ServerConfig config, DataDir dataDir, String serverId, RaftFile file) {
+    private static ServerOptions.Raft raft(ServerConfig config, DataDir dataDir, String serverId, RaftFile file) {
         String address = config.addresses().raftAddress();
         RaftTls tls = new RaftTls();
         ServerIdentity.load(dataDir.root()).ifPresent(tls::install);
         tls.refuse(file.refused()::contains);
-        return new ControlPlane.Raft(
+        return new ServerOptions.Raft(
                 new RaftOptions(
                         UUID.nameUUIDFromBytes("vt".getBytes(StandardCharsets.US_ASCII)),
                         serverId,

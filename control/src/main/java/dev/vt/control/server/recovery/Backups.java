@@ -165,7 +165,12 @@ public final class Backups {
             LogArchive.Contents contents = LogArchive.read(target.address(), content, options.toEvent());
             dataDir.recover();
             print(ServerFiles.read(content, dataDir.root()));
-            return finish(dataDir, target.address(), contents, Math.max(contents.archivedTo(), options.seenEvent()), RestoredImages.Source.NONE);
+            return finish(
+                    dataDir,
+                    target.address(),
+                    contents,
+                    Math.max(contents.archivedTo(), options.seenEvent()),
+                    RestoredImages.Source.NONE);
         }
     }
 
@@ -182,7 +187,12 @@ public final class Backups {
             try (Source target = emptyTarget(options, dataDir)) {
                 LogArchive.Contents contents = backup.readLog(pieces, target.address(), options.toEvent());
                 dataDir.recover();
-                return finish(dataDir, target.address(), contents, Math.max(backup.highestEventId(), options.seenEvent()), backup::readBlob);
+                return finish(
+                        dataDir,
+                        target.address(),
+                        contents,
+                        Math.max(backup.highestEventId(), options.seenEvent()),
+                        backup::readBlob);
             }
         } catch (IOException e) {
             return refuse(

@@ -3,9 +3,6 @@ package dev.vt.control.sites.backup;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
-import dev.vt.control.framework.resource.StateReader;
-import dev.vt.control.storage.job.RepositoryKeys;
-import org.jspecify.annotations.Nullable;
 import dev.vt.api.node.BackupStore;
 import dev.vt.backup.BackupEngine;
 import dev.vt.backup.BackupException;
@@ -15,10 +12,12 @@ import dev.vt.backup.ResticEngine;
 import dev.vt.control.cluster.backup.ServerFiles;
 import dev.vt.control.crypto.masterkey.Sealing;
 import dev.vt.control.framework.resource.Draft;
+import dev.vt.control.framework.resource.StateReader;
 import dev.vt.control.sites.remote.Failure;
 import dev.vt.control.sites.remote.HostException;
 import dev.vt.control.sites.vault.SiteVault;
 import dev.vt.control.storage.job.BackupStores;
+import dev.vt.control.storage.job.RepositoryKeys;
 import dev.vt.images.DurableFiles;
 import java.io.File;
 import java.io.IOException;
@@ -40,6 +39,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,7 +76,12 @@ public final class Repositories {
 
     /** @param localDirectory receives the backups while the cluster has no store */
     public Repositories(
-            StateReader state, BackupStores stores, SiteVault vault, SecureRandom random, String serverId, Path localDirectory) {
+            StateReader state,
+            BackupStores stores,
+            SiteVault vault,
+            SecureRandom random,
+            String serverId,
+            Path localDirectory) {
         this.state = state;
         this.stores = stores;
         this.vault = vault;
@@ -121,7 +126,12 @@ public final class Repositories {
         if (vault.open(vaultKey(siteId), Key.class).isEmpty()) {
             byte[] secret = new byte[Sealing.KEY_BYTES];
             random.nextBytes(secret);
-            vault.put(draft, vaultKey(siteId), new Key(HexFormat.of().formatHex(secret), RepositoryKeys.newSuffix(state, random).orElse(null)));
+            vault.put(
+                    draft,
+                    vaultKey(siteId),
+                    new Key(
+                            HexFormat.of().formatHex(secret),
+                            RepositoryKeys.newSuffix(state, random).orElse(null)));
         }
     }
 

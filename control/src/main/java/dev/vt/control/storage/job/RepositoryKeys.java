@@ -1,7 +1,6 @@
 package dev.vt.control.storage.job;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import dev.vt.control.crypto.masterkey.KeyWrapper;
@@ -18,6 +17,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the password of the backup repositories of each volume or VM: 256 random bits, wrapped by the master key in a side record
@@ -33,7 +33,8 @@ public final class RepositoryKeys {
     /** @param suffix from {@link #newSuffix} */
     @JsonNaming(SnakeCaseStrategy.class)
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    private record WrappedKey(String masterKeyId, byte[] wrapped, @Nullable String suffix) {
+    private record WrappedKey(
+            String masterKeyId, byte[] wrapped, @Nullable String suffix) {
         @Override
         public String toString() {
             return "WrappedKey[masterKeyId=" + masterKeyId + "]";
@@ -61,7 +62,10 @@ public final class RepositoryKeys {
         byte[] key = new byte[Sealing.KEY_BYTES];
         random.nextBytes(key);
         try {
-            WrappedKey wrapped = new WrappedKey(wrapper.primaryKeyId(), wrapper.wrap(key, context(ownerId)), newSuffix(state, random).orElse(null));
+            WrappedKey wrapped = new WrappedKey(
+                    wrapper.primaryKeyId(),
+                    wrapper.wrap(key, context(ownerId)),
+                    newSuffix(state, random).orElse(null));
             draft.require(new Precondition.Side(KIND, PREFIX + ownerId, 0))
                     .side(new SideOperation.Put(KIND, PREFIX + ownerId, Json.bytes(wrapped), null));
         } finally {
@@ -86,7 +90,8 @@ public final class RepositoryKeys {
     String directory(String volumeId) {
         return volumeId
                 + state.side(KIND, PREFIX + volumeId)
-                        .map(found -> Json.read(found.content(), WrappedKey.class).suffix())
+                        .map(found ->
+                                Json.read(found.content(), WrappedKey.class).suffix())
                         .orElse("");
     }
 

@@ -1,6 +1,5 @@
 package dev.vt.control.storage.orphan;
 
-import java.util.Comparator;
 import dev.vt.control.cluster.membership.ClusterCondition;
 import dev.vt.control.fleet.recovery.Recoveries;
 import dev.vt.control.fleet.recovery.RecoveryEvent;
@@ -19,6 +18,7 @@ import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,8 @@ final class RecoveryHandlers {
             String nodeId,
             String name,
 
-            @Doc("`agent_too_old`: the agent cannot report; upgrade it or skip the node. `ahead`: the node has seen these event ids after an earlier restore; restore again with `--seen-event`.")
+            @Doc(
+                    "`agent_too_old`: the agent cannot report; upgrade it or skip the node. `ahead`: the node has seen these event ids after an earlier restore; restore again with `--seen-event`.")
             State state) {}
 
     enum State {
@@ -135,10 +136,12 @@ final class RecoveryHandlers {
     }
 
     private String whyInProgress(RecoveryStatus status) {
-        Optional<Long> seen = recoveries.latest().flatMap(recovery -> status.nodes().stream()
-                .filter(node -> node.state() == State.AHEAD)
-                .flatMap(node -> reports.cursorIfAhead(node.nodeId(), recovery).stream())
-                .max(Comparator.naturalOrder()));
+        Optional<Long> seen = recoveries
+                .latest()
+                .flatMap(recovery -> status.nodes().stream()
+                        .filter(node -> node.state() == State.AHEAD)
+                        .flatMap(node -> reports.cursorIfAhead(node.nodeId(), recovery).stream())
+                        .max(Comparator.naturalOrder()));
         if (seen.isPresent()) {
             return "nodes have seen this log's event ids after an earlier restore, and would ignore its plans; stop this server, empty its"
                     + " data directory, and repeat vt server restore with --seen-event " + seen.get();

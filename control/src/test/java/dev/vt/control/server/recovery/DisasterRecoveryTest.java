@@ -368,8 +368,11 @@ class DisasterRecoveryTest {
         server.replace((dataDir, database) ->
                 assertThat(restore(dataDir, database, file)).as(output()).isZero());
         try (RestoredNode ahead = new RestoredNode(server, node, nothing, seen)) {
-            await("a condition", () -> get("/v1/cluster").path("conditions").toString().contains("--seen-event " + seen));
-            assertThat(get("/v1/cluster/recovery").at("/nodes/0/state").asText()).isEqualTo("ahead");
+            await(
+                    "a condition",
+                    () -> get("/v1/cluster").path("conditions").toString().contains("--seen-event " + seen));
+            assertThat(get("/v1/cluster/recovery").at("/nodes/0/state").asText())
+                    .isEqualTo("ahead");
             assertThat(ahead.plan().isMissingNode()).isTrue();
         }
 

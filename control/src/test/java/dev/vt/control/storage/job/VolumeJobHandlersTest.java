@@ -17,6 +17,7 @@ import dev.vt.control.testing.Shop;
 import dev.vt.control.testing.TestNode;
 import dev.vt.control.testing.TestReply;
 import dev.vt.control.testing.TestServer;
+import dev.vt.eventlog.SideOperation;
 import dev.vt.kernel.Json;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -170,6 +171,24 @@ class VolumeJobHandlersTest {
     }
 
     /** Snapshot, transfer, and restore to a new volume that cannot be used until it is verified. */
+    @Test
+    void aKeyThatIsCreatedAfterARestoreGetsARepositoryOfItsOwn() {
+        server.control()
+                .system()
+                .asSystem(
+                        "test",
+                        draft -> draft.side(
+                                new SideOperation.Put("recovery", "epoch", Json.bytes(Json.object()), null)));
+        store();
+        TestReply started = backup();
+        String snapshotId = started.json().at("/resource/snapshot_id").asText();
+        planned(snapshotId);
+        finish(snapshotId, "succeeded", "");
+        assertThat(planned(started.id()).repository()).matches(".*/" + volume + "-[0-9a-f]{12}");
+        assertThat(credentials(node, started.id()).getRepositoryPassword().size())
+                .isEqualTo(64);
+    }
+
     @Test
     void aBackupIsRestoredToANewVolume() {
         store();
