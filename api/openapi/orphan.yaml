@@ -87,7 +87,7 @@ components:
             properties:
               node_id: { type: string }
               name: { type: string }
-              state: { enum: [waiting, agent_too_old, reported, skipped], description: "`agent_too_old`: the agent cannot report; upgrade it or skip the node." }
+              state: { enum: [waiting, agent_too_old, ahead, reported, skipped], description: "`agent_too_old`: the agent cannot report; upgrade it or skip the node. `ahead`: the node has seen these event ids after an earlier restore; restore again with `--seen-event`." }
             required: [node_id, name, state]
           description: The nodes that receive no plan yet.
         orphans: { type: integer, description: The number of orphans. }
