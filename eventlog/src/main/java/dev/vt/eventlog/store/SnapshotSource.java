@@ -103,8 +103,9 @@ public final class SnapshotSource {
     }
 
     private static void table(Handle tx, SnapshotFrames.Writer out, String table) throws IOException {
-        String columns = tx.createQuery("SELECT string_agg(column_name, ',' ORDER BY ordinal_position)"
-                        + " FROM information_schema.columns WHERE table_schema || '.' || table_name = ?")
+        // A query of information_schema would read the columns of all tables for each table.
+        String columns = tx.createQuery("SELECT string_agg(attname, ',' ORDER BY attnum) FROM pg_catalog.pg_attribute"
+                        + " WHERE attrelid = CAST(? AS regclass) AND attnum > 0 AND NOT attisdropped")
                 .bind(0, table)
                 .mapTo(String.class)
                 .one();
