@@ -109,7 +109,7 @@ stage_failover_short() {
 }
 
 stage_failover() {
-  need_packages sitehost
+  need_packages sitehost images
   build_all
   e2e/failover.sh "$@"
 }
