@@ -27,8 +27,7 @@ import org.postgresql.copy.CopyOut;
 
 /**
  * Exports and imports a consistent copy of the log and its replicated tables as one text stream. Views are not
- * included; they
- * are rebuilt by replay. Blocks the caller's thread.
+ * included; they are rebuilt by replay. Blocks the caller's thread.
  *
  * <pre>
  * COPY log.events (event_id, …)      a table and its columns

@@ -157,8 +157,7 @@ final class ReservationProjection implements Projection {
         JsonNode payload = event.payload();
         if (event.type().equals(RECOVERY_STARTED)) {
             // Each allocation is an event, and this id is above those of all lost events. Higher numbers were therefore
-            // never used,
-            // not even by a node that does not report.
+            // never used, not even by a node that does not report.
             ViewWrites.of(tx)
                     .update(
                             "UPDATE node_reservations SET next_address = greatest(next_address, :event), last_event_id = :event")
