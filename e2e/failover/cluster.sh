@@ -3,8 +3,7 @@
 
 api_urls=$(printf 'https://[fd99::%s]:8440,' "${servers[@]}")
 api_urls=${api_urls%,}
-# Agents are told only of the first server and must discover the others.
-for n in "${servers[@]:1}"; do edge_flags+=(--server "[fd99::$n]:8441"); done
+# Agents and edges are told only of the first server and must discover the others.
 
 server_name() { if [ "$1" = 1 ]; then echo server; else echo "server-$1"; fi; }
 server_options() {
