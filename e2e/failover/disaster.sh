@@ -18,12 +18,14 @@ all_stored() {
 
 # The store is set back to before the VM "late" was created, as if the servers had been lost within the backup's delay.
 step_servers_destroyed() {
-  local n address boot began
+  local n address boot late_boot began
   expect_within 120 all_stored
   show 0 cluster backups status
   cp -a "$home/store/control-plane" "$home/control-plane"
   expect_exit 0 operator vms create late --image "$image" --memory 128Mi --cpu 0.25 --disk 256Mi --start --wait --wait-timeout 5m
   address=$(vm_field late .overlay_ipv6) boot=$(in_vm db-1 'cat /proc/sys/kernel/random/boot_id')
+  expect_within 60 in_vm late true
+  late_boot=$(in_vm late 'cat /proc/sys/kernel/random/boot_id')
 
   mark
   began=$SECONDS
@@ -46,6 +48,7 @@ step_servers_destroyed() {
   show 0 orphans adopt "$(operator orphans list --format ids)" --name late --yes
   expect_within 60 prints "^running $address\$" vm_field late '"\(.status) \(.overlay_ipv6)"'
   expect_within 30 prints "$boot" in_vm db-1 'cat /proc/sys/kernel/random/boot_id'
+  expect_within 30 prints "$late_boot" in_vm late 'cat /proc/sys/kernel/random/boot_id'
   expect_failed_requests_within 0
   expect_no_violation
 }

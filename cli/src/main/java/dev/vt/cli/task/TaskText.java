@@ -65,6 +65,9 @@ public final class TaskText {
         if (reason.isEmpty() || reason.equals(status)) {
             return status;
         }
+        if (status.equals("running") && reason.matches("node_(suspect|offline|fenced|revoked)")) {
+            return "unknown (" + reason + ")";
+        }
         return status.equals("running")
                 ? "stopping (" + reason + ")"
                 : status + " (" + (reason.equals("exited") ? "exit " + task.str("exit_code") : reason) + ")";

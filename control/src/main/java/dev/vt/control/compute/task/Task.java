@@ -1,6 +1,7 @@
 package dev.vt.control.compute.task;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.eventlog.AggregateKey;
 import dev.vt.eventlog.Owner;
@@ -10,6 +11,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +89,15 @@ public record Task(
     /** When a task that has started runs out of time. */
     Instant deadline() {
         return Objects.requireNonNull(startedAt).plus(timeout);
+    }
+
+    /** Like {@link #json()}, but says so if the task's node does not report. */
+    ObjectNode json(Map<String, NodeOutage> outages) {
+        NodeOutage outage = status == TaskStatus.RUNNING && nodeId != null ? outages.get(nodeId) : null;
+        return outage == null
+                ? json()
+                : json().put("reason_code", outage.reasonCode())
+                        .put("detail", outage.describe() + ", so the task may no longer be running");
     }
 
     ObjectNode json() {

@@ -6,6 +6,7 @@ import dev.vt.control.apps.env.Env;
 import dev.vt.control.apps.env.Envs;
 import dev.vt.control.apps.env.Protection;
 import dev.vt.control.compute.placement.ScheduledProcesses;
+import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.http.Access;
 import dev.vt.control.framework.http.Call;
 import dev.vt.control.framework.http.Endpoint;
@@ -23,6 +24,7 @@ import dev.vt.kernel.Problem;
 import dev.vt.kernel.ProblemException;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -74,7 +76,7 @@ final class TaskHandlers {
                         "tasks.get",
                         ITEM,
                         read,
-                        call -> Reply.resource(task(call).json())),
+                        call -> Reply.resource(task(call).json(outages()))),
                 Endpoint.post("tasks.cancel", ITEM + "/cancel", exec, this::cancel)
                         .auditedAs("task.cancel"),
                 Endpoint.get("tasks.output", ITEM + "/output/stream", Access.org("logs:read"), this::output)
@@ -85,13 +87,14 @@ final class TaskHandlers {
 
     private Reply list(Call call) {
         Env env = env(call);
+        Map<String, NodeOutage> outages = outages();
         return state.read(handle -> ListQuery.of("tasks")
                 .in(call.org())
                 .equal("env_id", env.id())
                 .filter(call, "kind")
                 .filter(call, "status")
                 .filter(call, "process_type")
-                .page(call, handle, (row, context) -> Task.of(row).json()));
+                .page(call, handle, (row, context) -> Task.of(row).json(outages)));
     }
 
     private Reply create(Call call) {
@@ -160,8 +163,14 @@ final class TaskHandlers {
                 .put("schedule", process.schedule().expression())
                 .put("next_run_at", process.schedule().next(clock.instant()).toString());
         ArrayNode recent = out.putArray("runs");
-        queries.runs(process.envId(), process.processType(), RUNS_SHOWN).forEach(task -> recent.add(task.json()));
+        Map<String, NodeOutage> outages = outages();
+        queries.runs(process.envId(), process.processType(), RUNS_SHOWN)
+                .forEach(task -> recent.add(task.json(outages)));
         return out;
+    }
+
+    private Map<String, NodeOutage> outages() {
+        return state.read(NodeOutage::all);
     }
 
     private Optional<ObjectNode> json(String id) {

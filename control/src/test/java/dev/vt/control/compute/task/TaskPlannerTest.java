@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.vt.control.compute.task.TaskPlanner.Facts;
 import dev.vt.control.compute.task.TaskPlanner.Report;
 import dev.vt.control.compute.task.TaskPlanner.Step;
+import dev.vt.control.fleet.node.NodeOutage;
 import dev.vt.control.framework.resource.AggregateRow;
 import dev.vt.scheduler.view.InstanceStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +106,18 @@ class TaskPlannerTest {
         assertThat(TaskPlanner.blocked(waiting, "full", "full", START)).isEqualTo(new TaskPlanner.Step.Wait());
         assertThat(summary(TaskPlanner.blocked(waiting, "full", "other", START)))
                 .isEqualTo("blocked full");
+    }
+
+    @Test
+    void aRunningTaskShowsThatItsNodeDoesNotReport() {
+        var outages = Map.of("node_1", new NodeOutage("node_1", "fra-1", NodeOutage.Kind.SUSPECT));
+        Task running = task(TaskStatus.RUNNING, null);
+        Task finished = task(TaskStatus.SUCCEEDED, null);
+
+        assertThat(running.json(outages).path("reason_code").asText()).isEqualTo("node_suspect");
+        assertThat(running.json(outages).path("detail").asText()).startsWith("node fra-1 is suspect");
+        assertThat(running.json(Map.of())).isEqualTo(running.json());
+        assertThat(finished.json(outages)).isEqualTo(finished.json());
     }
 
     @Test
