@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.apache.ratis.server.RaftServer;
@@ -32,6 +33,7 @@ public final class RaftEventLog implements LogEngine {
     private final DigestTaker digests;
     private final EntryApplier applier;
     private final RatisServer ratis;
+    private final CompletableFuture<Boolean> started = new CompletableFuture<>();
     private final Appender appender;
     private final Leadership leadership = new Leadership();
     private volatile @Nullable Throwable logFailure;
@@ -65,6 +67,7 @@ public final class RaftEventLog implements LogEngine {
     public void start() {
         applier.start();
         ratis.start();
+        started.complete(true);
         appender.start();
     }
 
@@ -223,7 +226,8 @@ public final class RaftEventLog implements LogEngine {
                 stepAside(HALTED_STEP_DOWN_DELAY);
                 return;
             }
-            applier.marker().whenComplete((reached, failure) -> {
+            // A single voter can be elected before start() has returned.
+            started.thenCompose(_ -> applier.marker()).whenComplete((reached, failure) -> {
                 if (failure == null && ratis.isLeader()) {
                     leadership.set(true);
                 }
