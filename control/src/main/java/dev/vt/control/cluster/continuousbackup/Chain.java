@@ -2,13 +2,16 @@ package dev.vt.control.cluster.continuousbackup;
 
 import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.eventlog.apply.LogHead;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,6 +48,10 @@ public record Chain(Id id, List<Piece> pieces, boolean broken, List<String> keys
                     firstEventId,
                     startedAt.toEpochMilli(),
                     masterKeyId);
+        }
+
+        private long periodNumber(Duration period) {
+            return startedAt.toEpochMilli() / period.toMillis();
         }
 
         String directory(String root) {
@@ -103,18 +110,26 @@ public record Chain(Id id, List<Piece> pieces, boolean broken, List<String> keys
     }
 
     /**
-     * Returns the chains that retention deletes. Pure.
+     * Returns the chains that retention deletes. It keeps the newest chains, and also the newest chain of each of the
+     * last periods, because a series of leader changes must not displace all older restore points. Pure.
      *
      * @param all oldest first
      * @param current chains after it belong to a newer leader or to a restored cluster, and are left alone
      */
-    static List<Chain> expired(List<Chain> all, Id current, int keep) {
+    static List<Chain> expired(List<Chain> all, Id current, int keep, Duration period) {
         List<Chain> older = all.stream()
                 .filter(chain -> chain.id().name().compareTo(current.name()) < 0)
                 .toList();
         List<Chain> usable =
                 older.stream().filter(chain -> !chain.pieces().isEmpty()).toList();
-        List<Chain> kept = usable.subList(Math.max(0, usable.size() - (keep - 1)), usable.size());
-        return older.stream().filter(chain -> !kept.contains(chain)).toList();
+        Set<Id> kept = new HashSet<>();
+        usable.reversed().stream().limit(keep - 1L).forEach(chain -> kept.add(chain.id()));
+        Set<Long> periods = new HashSet<>(Set.of(current.periodNumber(period)));
+        for (Chain chain : usable.reversed()) {
+            if (periods.size() < keep && periods.add(chain.id().periodNumber(period))) {
+                kept.add(chain.id());
+            }
+        }
+        return older.stream().filter(chain -> !kept.contains(chain.id())).toList();
     }
 }

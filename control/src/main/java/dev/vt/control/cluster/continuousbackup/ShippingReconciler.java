@@ -189,7 +189,10 @@ final class ShippingReconciler implements Reconciler {
                 retentionPlanned = true;
                 List<Chain> all = current.objects().chains();
                 List<Chain> expired = Chain.expired(
-                        all, current.chain().id(), wiring.config().get().controlPlaneKeepLast());
+                        all,
+                        current.chain().id(),
+                        wiring.config().get().controlPlaneKeepLast(),
+                        wiring.config().get().fullEvery());
                 // Newest object first, so that a partly deleted chain stays readable.
                 expired.forEach(chain -> toDelete.addAll(chain.keys().reversed()));
                 toDelete.addAll(current.images()

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.vt.control.cluster.objectstore.ObjectStore;
 import dev.vt.eventlog.apply.LogHead;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ChainTest {
+    private static final Duration DAY = Duration.ofDays(1);
     private static final String ROOT = "control-plane/cl_1/";
 
     private static Chain.Id id(long restoredAt, long firstEventId) {
@@ -54,7 +56,21 @@ class ChainTest {
                 key(id(0, 4), 0, 4),
                 key(id(7, 1), 0, 1));
 
-        assertThat(Chain.expired(all, id(0, 4), 2)).extracting(Chain::id).containsExactly(id(0, 1), id(0, 3));
-        assertThat(Chain.expired(all, id(0, 4), 1)).extracting(Chain::id).containsExactly(id(0, 1), id(0, 2), id(0, 3));
+        assertThat(Chain.expired(all, id(0, 4), 2, DAY)).extracting(Chain::id).containsExactly(id(0, 1), id(0, 3));
+        assertThat(Chain.expired(all, id(0, 4), 1, DAY))
+                .extracting(Chain::id)
+                .containsExactly(id(0, 1), id(0, 2), id(0, 3));
+    }
+
+    @Test
+    void leaderChangesDoNotDisplaceTheBackupsOfEarlierDays() {
+        List<Chain.Id> ids = Stream.of(0, 24, 25, 48, 72, 73, 74, 75, 76)
+                .map(hour -> new Chain.Id(Instant.EPOCH, hour, Instant.EPOCH.plus(Duration.ofHours(hour)), "k"))
+                .toList();
+        List<Chain> all = chains(ids.stream().map(id -> key(id, 0, 1)).toArray(String[]::new));
+
+        assertThat(Chain.expired(all, ids.getLast(), 3, DAY))
+                .extracting(chain -> chain.id().firstEventId())
+                .containsExactly(0L, 24L, 72L, 73L);
     }
 }
