@@ -7,7 +7,6 @@ expect_return() {
   expect_within 300 spread_over 3
   say "   the instances are on three nodes again after $(($(date +%s) - $(cut -d. -f1 "$home/mark"))) s"
   expect_within 60 all_protected
-  expect_failed_requests_within 0
   expect_no_violation
 }
 
@@ -15,6 +14,7 @@ step_node_returns() {
   mark
   power_on "$(cat "$home/victim")"
   expect_return "$(cat "$home/victim")"
+  expect_failed_requests_within 0
 }
 
 step_node_cut_off() {
@@ -28,6 +28,9 @@ step_node_cut_off() {
   mark
   reconnect "$victim"
   expect_return "$victim"
+  # The node stops its replaced instance immediately, while its own edge may still have the old table and one request in progress there.
+  say "   $(since_mark 'map(select(.kind == "request")) | length') requests failed"
+  [ "$(since_mark "map(select(.kind == \"request\").name) | . == [] or . == [\"[fd99::$victim]:8080\"]")" = true ] || fail "other requests failed"
 }
 
 # The node of db-1 is the only one that has not failed.
@@ -51,6 +54,7 @@ step_drain_and_leader_killed() {
   expect_exit 0 operator nodes activate "node-$drained" --yes
   expect_within 300 all_vote
   expect_return "$drained"
+  expect_failed_requests_within 0
 }
 
 # The instances of a suspect node are shown as unknown, and are not replaced.
