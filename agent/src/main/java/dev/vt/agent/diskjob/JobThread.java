@@ -113,7 +113,12 @@ public final class JobThread<J> {
 
     private JobResult failed(String code, Exception cause) {
         String reason = cancellation.isCancelled() ? "timeout" : code;
-        log.warn("job failed job={} reason={}", name, reason, cause);
+        // The source of a successful migration also ends this way.
+        if (dropped) {
+            log.debug("job left the plan job={}", name, cause);
+        } else {
+            log.warn("job failed job={} reason={}", name, reason, cause);
+        }
         return JobResult.failed(reason, "");
     }
 }
