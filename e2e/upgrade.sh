@@ -39,8 +39,11 @@ answers() { prints 'secrets DATABASE_URL' on 1 curl -sf -g --max-time 5 'http://
 
 # What an upgrade must not change: the VMs' processes, the instances and their boots.
 running() {
-  vm_pids 1 | sort -u
-  local app
+  local app pid
+  # The agent briefly runs a VM of its own to make a template.
+  for pid in $(vm_pids 1 | sort -u); do
+    ! grep -qsE '/vt-vms-[^/]+/(inst|vm|standby)_' "/proc/$pid/cgroup" || echo "$pid"
+  done
   for app in hello keeper; do
     operator instances list --app $app --json | jq -c '.items[] | select(.status != "stopped") | [.id, .status, .boot_id]'
   done
@@ -100,6 +103,7 @@ step_populate() {
   operator vms console machine --no-tty -- sh -c 'echo kept >/srv/mine'
   on 1 "$vt_program" server backup --data-dir "$home/server" --out "$home/server.backup" >&2
   running | tee "$home/running" >&2
+  [ "$(grep -c '^[0-9]' "$home/running")" -ge 3 ] || fail "the processes of the VMs were not found"
 }
 
 step_server() {
