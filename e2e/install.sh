@@ -15,25 +15,13 @@ first=1 second=2 laptop=3 services_host=4
 home=${VT_E2E_HOME:-$(mktemp -d /var/tmp/vt-install-XXXXXX)}
 source e2e/lib/services.sh
 source e2e/lib/machines.sh
+source e2e/lib/manual.sh
 
 domain=vt.example.test
 image=$domain:8440/main/hello:1
 roots=$home/services/pebble-root.pem
 max_commands=8
 all_steps=(nixos machines first second laptop app repeat upgrade reboot certificate edge remove archive)
-
-# manual BLOCK: the commands of the code block after <!-- e2e: BLOCK -->, with the test's domain and image.
-manual() {
-  sed -n "/^<!-- e2e: $1 -->/,/^\`\`\`\$/p" docs/getting-started/{install,first-app}.md docs/operations/upgrades.md |
-    sed "1,2d; \$d; s/example\.com/example.test/g; s|nginx:[0-9.]*|$image|" | grep . || fail "the manual has no block $1"
-}
-
-# run EXIT_CODE MACHINE SHELL_COMMAND: shows what a user would see, and leaves it in $work/all.
-run() {
-  say "   $(cat "$(machine_root "$2")/etc/hostname")\$ $3"
-  expect_exit "$1" as_user_on "$2" "$3"
-  cat "$work/err" "$work/out" | tee "$work/all" | sed '/^(Reading database/d; s/^/     /' >&2
-}
 
 # follow MACHINE BLOCK: runs a block of the manual. Only vt setup gets more flags: the test has its own CA, and no KVM.
 follow() {
@@ -56,7 +44,6 @@ follow() {
 # printed PATTERN: a line of the first vt setup's output.
 printed() { grep -m1 -- "$1" "$home/setup.out" | sed 's/^ *//'; }
 
-give() { install -m644 "${@:2}" "$(machine_root "$1")/home/ops/"; }
 fetch() { on $laptop curl -sSf --max-time 60 --cacert "$roots" "$@"; }
 app_answers() { prints 'hello from vt' fetch "$@" "$(cat "$home/url")"; }
 nodes_online() { [ "$(as_user_on $laptop 'vt nodes list --json' 2>/dev/null | jq '[.items[] | select(.health == "online")] | length')" = "$1" ]; }

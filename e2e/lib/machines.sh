@@ -2,19 +2,23 @@
 # Fresh Debian machines with systemd, as systemd-nspawn containers in the network namespaces of hosts.sh. Needs root and $home.
 
 : "${home:?}" "${hosts_prefix:?}"
+machine_suite=bookworm
+machine_packages=()
+machine_boot_arguments=()
 
 # Prints the directory of a Debian root without a JDK. The machines cannot reach a mirror, so it has the package's dependencies.
 machine_image() {
   local packages image
   packages=$(sed -n 's/^Depends: //p' distribution/packaging/debian/control | sed 's/ ([^)]*)//g; s/ //g')
   packages+=,systemd-sysv,dbus,sudo,curl,procps,bubblewrap,wireguard-go,tayga
-  image=$(readlink -f guest/build)/machines/$(sha256sum <<< "$packages" | cut -c1-12)
+  packages=$(printf '%s\n' "${packages//,/$'\n'}" "${machine_packages[@]}" | sort -u | paste -sd,)
+  image=$(readlink -f guest/build)/machines/$machine_suite-$(sha256sum <<< "$packages" | cut -c1-12)
   if [ ! -d "$image" ]; then
     say "building a Debian root for the machines"
     mkdir -p "$(dirname "$image")"
     unshare --mount --propagation private mmdebstrap --quiet --variant=minbase --include="$packages" --dpkgopt=force-unsafe-io \
       --dpkgopt='path-exclude=/usr/share/doc/*' --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' \
-      bookworm "$image.$$" >&2 || die "mmdebstrap could not build $image"
+      "$machine_suite" "$image.$$" "$(debian_source "$machine_suite")" >&2 || die "mmdebstrap could not build $image"
     mv "$image.$$" "$image"
   fi
   echo "$image"
@@ -56,7 +60,8 @@ machine_boot() {
     # The agent sets the sysctls of its network namespace.
     export SYSTEMD_NSPAWN_API_VFS_WRITABLE=network
     exec systemd-nspawn --quiet --directory "$dir/root" --machine "$(host "$1")" --boot --register=no --keep-unit --console=pipe \
-      --capability=CAP_NET_ADMIN --resolv-conf=off --link-journal=no --network-namespace-path "/run/netns/$(host "$1")"
+      --capability=CAP_NET_ADMIN --resolv-conf=off --link-journal=no --network-namespace-path "/run/netns/$(host "$1")" \
+      "${machine_boot_arguments[@]}"
   ) >> "$dir/console" 2>&1 < /dev/null &
   echo $! > "$dir/pid"
   disown
