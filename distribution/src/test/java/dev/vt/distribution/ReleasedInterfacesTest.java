@@ -12,17 +12,27 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
-/** Checks that the released client commands, flags and manifest keys still exist. The fixtures were taken from the released build. */
+/** Checks that the released client commands, flags and manifest keys still exist. The fixtures were taken from the released builds. */
 class ReleasedInterfacesTest {
     private static final Path ROOT = Path.of(System.getProperty("vt.root"));
     private static final String GLOBAL_FLAGS = "*";
 
-    @Test
-    void everyReleasedCommandAndFlagExists() throws IOException {
-        List<String> lines = fixture("commands.txt");
+    static List<String> releases() {
+        return List.of("b118f669", "cbc874ef");
+    }
+
+    static Path fixtures(String release) {
+        return ROOT.resolve("distribution/src/test/resources/released").resolve(release);
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void everyReleasedCommandAndFlagExists(String release) throws IOException {
+        List<String> lines = fixture(release, "commands.txt");
         String globalFlags = lines.getFirst().substring(GLOBAL_FLAGS.length() + 1);
         CommandLine root = CommandTree.full();
 
@@ -47,13 +57,14 @@ class ReleasedInterfacesTest {
         assertThat(missing).isEmpty();
     }
 
-    @Test
-    void everyReleasedManifestKeyExists() throws IOException {
+    @ParameterizedTest
+    @MethodSource("releases")
+    void everyReleasedManifestKeyExists(String release) throws IOException {
         Set<String> keys = new HashSet<>();
         // JsonSchemaTest checks that this file is what the validator accepts.
         collectKeys("", Json.parse(Files.readAllBytes(ROOT.resolve("api/schemas/manifest.json"))), keys);
 
-        assertThat(keys).containsAll(fixture("manifest-keys.txt"));
+        assertThat(keys).containsAll(fixture(release, "manifest-keys.txt"));
     }
 
     private static void collectKeys(String prefix, JsonNode schema, Set<String> keys) {
@@ -71,10 +82,8 @@ class ReleasedInterfacesTest {
         }
     }
 
-    private static List<String> fixture(String name) throws IOException {
-        return Files.readAllLines(
-                        ROOT.resolve("distribution/src/test/resources/released").resolve(name))
-                .stream()
+    private static List<String> fixture(String release, String name) throws IOException {
+        return Files.readAllLines(fixtures(release).resolve(name)).stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
     }

@@ -6,21 +6,47 @@ import dev.vt.distribution.command.RoleCommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that the roles still accept every released command line. The commands are parsed, not run. */
 class ReleasedRoleFlagsTest {
-    private static final String FIXTURE = "distribution/src/test/resources/released/role-flags.txt";
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    static Path tls;
 
-    static Stream<String> released() throws IOException {
-        return Files.readString(Path.of(System.getProperty("vt.root"), FIXTURE))
-                .replaceAll("\\\\\n +", "")
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"));
+    /** {@code vt setup} reads the certificate while it validates its flags. */
+    @BeforeAll
+    static void createCertificate() throws IOException, InterruptedException {
+        String command =
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout key.pem -out cert.pem"
+                        + " -subj /CN=vt.example.com -addext subjectAltName=DNS:vt.example.com";
+        Process openssl = new ProcessBuilder(command.split(" "))
+                .directory(tls.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        assertThat(openssl.waitFor()).isZero();
+    }
+
+    static List<String> released() throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String release : ReleasedInterfacesTest.releases()) {
+            Path directory = ReleasedInterfacesTest.fixtures(release);
+            Files.readString(directory.resolve("role-flags.txt"))
+                    .replaceAll("\\\\\n +", "")
+                    .replace("@DIR", directory.toString())
+                    .replace("@CERT", tls.resolve("cert.pem").toString())
+                    .replace("@KEY", tls.resolve("key.pem").toString())
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .forEach(lines::add);
+        }
+        return lines;
     }
 
     @ParameterizedTest

@@ -12,6 +12,9 @@ sealed interface RetentionEvent {
 
     int MAX_IDS = 200;
 
+    /** The feature level that introduced these events. */
+    int FEATURE_LEVEL = 4;
+
     /** The rows with these ids were removed from a view. */
     @EventType("retention.applied")
     record Applied(

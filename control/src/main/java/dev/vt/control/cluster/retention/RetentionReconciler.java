@@ -1,7 +1,6 @@
 package dev.vt.control.cluster.retention;
 
 import dev.vt.control.cluster.config.section.RetentionSection;
-import dev.vt.control.cluster.membership.FeatureLevels;
 import dev.vt.control.cluster.metadata.Cluster;
 import dev.vt.control.cluster.metadata.Clusters;
 import dev.vt.control.framework.resource.History;
@@ -58,7 +57,7 @@ final class RetentionReconciler implements Reconciler {
     @Override
     public ReconcileReport reconcile() {
         Cluster cluster = clusters.require();
-        if (cluster.featureLevel() < FeatureLevels.SUPPORTED) {
+        if (cluster.featureLevel() < RetentionEvent.FEATURE_LEVEL) {
             return ReconcileReport.NOTHING;
         }
         AggregateKey key = new AggregateKey("retention", cluster.id());

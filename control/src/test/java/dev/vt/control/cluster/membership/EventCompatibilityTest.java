@@ -3,6 +3,7 @@ package dev.vt.control.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,11 +35,23 @@ class EventCompatibilityTest {
         try (Stream<Path> files = Files.walk(SCHEMAS)) {
             for (Path file : files.filter(path -> path.toString().endsWith(".events.json"))
                     .toList()) {
-                Json.parse(Files.readAllBytes(file))
-                        .properties()
-                        .forEach(schema -> out.put(schema.getKey(), schema.getValue()));
+                JsonNode document = Json.parse(Files.readAllBytes(file));
+                document.properties().forEach(schema -> out.put(schema.getKey(), inlined(schema.getValue(), document)));
             }
         }
+        return out;
+    }
+
+    /** Replaces each {@code $ref} with its definition, so that the lock covers nested records too. */
+    private static JsonNode inlined(JsonNode schema, JsonNode document) {
+        if (schema.has("$ref")) {
+            return inlined(document.requiredAt(schema.get("$ref").asText().substring(1)), document);
+        }
+        if (!schema.isObject()) {
+            return schema;
+        }
+        ObjectNode out = Json.object();
+        schema.properties().forEach(member -> out.set(member.getKey(), inlined(member.getValue(), document)));
         return out;
     }
 
@@ -76,6 +89,7 @@ class EventCompatibilityTest {
         out.removeAll(now);
         now.stream()
                 .filter(line -> !before.contains(line))
+                .filter(line -> existed(line.replaceFirst("(@[0-9]+).*", "$1"), before))
                 .filter(line ->
                         line.contains(" may be ") || line.endsWith(" is required") && existed(parent(line), before))
                 .forEach(out::add);
@@ -101,6 +115,8 @@ class EventCompatibilityTest {
         if (Boolean.getBoolean("vt.golden.write")) {
             Files.write(LOCK, now);
         }
+        Set<String> locked = new TreeSet<>(Files.readAllLines(LOCK));
+        assertThat(FeatureLevels.closed()).allMatch(event -> existed(event, locked), "is in events.lock");
     }
 
     @Test

@@ -26,6 +26,8 @@ class RetentionTest {
 
     @Test
     void finishedRowsAreRemovedAfterTheirPeriodAndOthersStay() {
+        assertThat(server.control().eventSchemas().level("retention.applied", 1))
+                .isEqualTo(RetentionEvent.FEATURE_LEVEL);
         retain(1, 5);
         Shop shop = Shop.on(server);
         String stopped;
