@@ -21,7 +21,7 @@ domain=vt.example.test
 image=$domain:8440/main/hello:1
 roots=$home/services/pebble-root.pem
 max_commands=8
-all_steps=(nixos machines first second laptop app repeat upgrade reboot certificate edge remove archive)
+all_steps=(nixos machines first second laptop console_cli app repeat upgrade reboot certificate edge remove archive)
 
 # follow MACHINE BLOCK: runs a block of the manual. Only vt setup gets more flags: the test has its own CA, and no KVM.
 follow() {
@@ -135,6 +135,13 @@ step_laptop() {
   run 2 $laptop 'vt server run'
   expect_text "$work/all" 'client archive'
   run 0 $laptop 'JAVA_TOOL_OPTIONS=-XX:AOTMode=on vt version'
+}
+
+# The sandbox must start under the restrictions of vt-server.service.
+step_console_cli() {
+  on $laptop python3 e2e/lib/console_cli.py "https://$domain:8440" "$roots" you@example.test 'vt nodes list' \
+    <<< 'correct horse battery' > "$work/cli" || fail "the console's CLI did not run"
+  expect_text "$work/cli" 'second .*online'
 }
 
 step_app() {

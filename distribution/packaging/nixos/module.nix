@@ -104,7 +104,7 @@ in
         # The server looks for PostgreSQL where Debian installs it.
         "L+ /usr/lib/postgresql/${pkgs.postgresql.psqlSchema} - - - - ${pkgs.postgresql}"
       ];
-      systemd.services.vt-server = service "server" (with pkgs; [ ansible bash openssh restic util-linux ]) { };
+      systemd.services.vt-server = service "server" (with pkgs; [ ansible bash bubblewrap openssh restic util-linux ]) { };
     })
     (mkIf cfg.agent.enable {
       assertions = [{

@@ -94,7 +94,9 @@ final class ResticSession implements AutoCloseable {
     }
 
     private void configure(Repository repository) throws IOException {
-        environment.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        // On NixOS, nice and restic are only in the directories of the service's own PATH.
+        String inherited = System.getenv("PATH") instanceof String path && !path.isEmpty() ? ":" + path : "";
+        environment.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin" + inherited);
         environment.put("LC_ALL", "C");
         environment.put(
                 "RESTIC_PASSWORD_FILE",

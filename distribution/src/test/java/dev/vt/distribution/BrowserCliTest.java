@@ -56,8 +56,9 @@ class BrowserCliTest {
 
     @BeforeAll
     static void start(@TempDir Path programs) throws Exception {
-        Path broken =
-                Files.writeString(programs.resolve("bwrap"), "#!/bin/sh\necho 'no user namespaces' >&2\nexit 1\n");
+        Path broken = Files.writeString(
+                programs.resolve("bwrap"),
+                "#!/bin/sh\necho 'bwrap: setting up uid map: Permission denied' >&2\nexit 1\n");
         assertThat(broken.toFile().setExecutable(true)).isTrue();
         servers = new ServerPair();
         servers.start(Map.of("PATH", programs + ":" + System.getenv("PATH")));
@@ -162,7 +163,8 @@ class BrowserCliTest {
     void aServerWithoutAWorkingSandboxRefusesWithTheCauseAndTheFix() throws Exception {
         try (BrowserTerminal terminal = connect(servers.leader, Console.signIn().code())) {
             assertThat(terminal.awaitExit().path("detail").asText())
-                    .contains("no user namespaces", "apt-get install bubblewrap");
+                    .contains("setting up uid map: Permission denied", "user.max_user_namespaces")
+                    .doesNotContain("apt-get");
         }
     }
 }

@@ -23,10 +23,7 @@ record CliEnd(
     }
 
     static CliEnd sandboxUnavailable(String cause) {
-        return of(
-                "sandbox_unavailable",
-                "The server cannot start the CLI's sandbox: " + cause + ". An operator must install bubblewrap 0.8 or"
-                        + " later on the server (apt-get install bubblewrap) and allow it to create user namespaces.");
+        return of("sandbox_unavailable", SandboxFailure.explain(cause));
     }
 
     ObjectNode json() {

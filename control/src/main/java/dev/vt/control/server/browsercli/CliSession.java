@@ -35,6 +35,7 @@ final class CliSession {
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(15);
     private static final Duration EXIT_FRAME_TIMEOUT = Duration.ofSeconds(5);
     private static final int OUTPUT_BUFFER_BYTES = 32 * 1024;
+    private static final int EXIT_KILLED = 128 + 9;
 
     private final CliSessions sessions;
     private final CliToken token;
@@ -157,6 +158,8 @@ final class CliSession {
                 end(new CliEnd("exited", sandbox.exitCode(), null));
             } else if (!sandbox.diagnostics().isEmpty()) {
                 end(unavailable(sandbox.diagnostics()));
+            } else if (sandbox.exitCode() != EXIT_KILLED) {
+                end(unavailable("it exited with status " + sandbox.exitCode() + " and no message"));
             }
         } catch (IOException | InterruptedException e) {
             log.debug("browser CLI output failed token={}", token.id(), e);

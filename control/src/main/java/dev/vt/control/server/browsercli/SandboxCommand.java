@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,8 +17,9 @@ import java.util.stream.Stream;
  *
  * @param classPath absolute paths
  * @param dataDir the server's data directory, which no mount may contain
+ * @param searchPath the directories with bwrap and setpriv, as in {@code PATH}
  */
-record SandboxCommand(Path javaHome, List<Path> classPath, Path dataDir) {
+record SandboxCommand(Path javaHome, List<Path> classPath, Path dataDir, String searchPath) {
     private static final String MAIN_CLASS = "dev.vt.distribution.Main";
     private static final String HOME = "/home/vt";
     private static final String NOBODY = "65534";
@@ -26,6 +28,9 @@ record SandboxCommand(Path javaHome, List<Path> classPath, Path dataDir) {
     /** There is no {@code /usr/bin}, and so no shell. */
     private static final List<Path> SYSTEM =
             Stream.of("/usr/lib", "/usr/lib64", "/lib", "/lib64").map(Path::of).toList();
+
+    /** On NixOS, the loader and the libraries of the Java runtime are in other directories of the store. */
+    private static final Path NIX_STORE = Path.of("/nix/store");
 
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xmx128m",
@@ -53,18 +58,22 @@ record SandboxCommand(Path javaHome, List<Path> classPath, Path dataDir) {
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                         .map(entry -> Path.of(entry).toAbsolutePath().normalize())
                         .toList(),
-                dataDir);
+                dataDir,
+                Objects.requireNonNullElse(System.getenv("PATH"), "/usr/bin:/bin"));
     }
 
-    /** @throws IOException if the sandbox would contain the data directory */
+    /** @throws IOException if a program is missing, or the sandbox would contain the data directory */
     List<String> build(Path apiSocket) throws IOException {
         String java = javaHome.resolve("bin/java").toString();
-        List<String> command = new ArrayList<>(List.of("bwrap", "--die-with-parent", "--new-session"));
+        List<Path> mounts = readOnlyMounts();
+        // bubblewrap refuses to run with capabilities, and would inherit the one that lets the service bind port 80.
+        List<String> command = new ArrayList<>(List.of(program("setpriv"), "--inh-caps=-all", "--ambient-caps=-all"));
+        command.addAll(List.of(program("bwrap"), "--die-with-parent", "--new-session"));
         command.addAll(List.of("--unshare-all", "--unshare-user", "--disable-userns", "--hostname", "vt"));
         command.addAll(List.of("--uid", NOBODY, "--gid", NOBODY, "--cap-drop", "ALL"));
         command.addAll(List.of("--clearenv", "--setenv", "HOME", HOME, "--setenv", "LANG", "C.UTF-8"));
         command.addAll(List.of("--size", Integer.toString(HOME_BYTES), "--tmpfs", HOME, "--chdir", HOME));
-        for (Path path : readOnlyMounts()) {
+        for (Path path : mounts) {
             command.addAll(List.of("--ro-bind", path.toString(), path.toString()));
         }
         for (String device : List.of("/dev/null", "/dev/random", "/dev/urandom")) {
@@ -80,10 +89,21 @@ record SandboxCommand(Path javaHome, List<Path> classPath, Path dataDir) {
         return command;
     }
 
+    /** The programs start with an empty environment, so they cannot search for each other. */
+    private String program(String name) throws IOException {
+        return Stream.of(searchPath.split(File.pathSeparator))
+                .map(directory -> Path.of(directory, name).toAbsolutePath())
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(() -> new IOException(name + " is not installed"))
+                .toString();
+    }
+
     private List<Path> readOnlyMounts() throws IOException {
         List<Path> mounts = new ArrayList<>();
         Path data = dataDir.toRealPath();
-        for (List<Path> paths : List.of(SYSTEM, List.of(javaHome), linkedJdkFiles(), classPath, startupCache())) {
+        List<Path> libraries = javaHome.startsWith(NIX_STORE) ? List.of(NIX_STORE) : SYSTEM;
+        for (List<Path> paths : List.of(libraries, List.of(javaHome), linkedJdkFiles(), classPath, startupCache())) {
             for (Path path : paths) {
                 if (!Files.exists(path) || mounts.stream().anyMatch(path::startsWith)) {
                     continue;

@@ -82,7 +82,7 @@ class CliGrantsTest {
     void aSandboxThatWouldContainTheDataDirectoryIsRefused() {
         Path above = server.dataDir().resolve("..").normalize();
         SandboxCommand command =
-                new SandboxCommand(Path.of(System.getProperty("java.home")), List.of(above), server.dataDir());
+                new SandboxCommand(Path.of(System.getProperty("java.home")), List.of(above), server.dataDir(), "");
 
         assertThatThrownBy(() -> command.build(Path.of("api.sock"))).hasMessageContaining("data directory");
     }
