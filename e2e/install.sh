@@ -49,6 +49,7 @@ app_answers() { prints 'hello from vt' fetch "$@" "$(cat "$home/url")"; }
 nodes_online() { [ "$(as_user_on $laptop 'vt nodes list --json' 2>/dev/null | jq '[.items[] | select(.health == "online")] | length')" = "$1" ]; }
 vm_pids() { as_root_on "$1" pgrep qemu-system || true; }
 ready_instances() { [ "$(as_user_on $laptop 'vt instances list --json' 2>/dev/null | jq '[.items[] | select(.status == "ready")] | length')" = "$1" ]; }
+has_monitoring_files() { expect_exit 0 diff -r monitoring "$(machine_root "$1")/usr/lib/vt/current/share/monitoring"; }
 
 # browser PATH JSON [CURL_OPTION...]: a request of the console.
 browser() {
@@ -112,6 +113,7 @@ step_first() {
   expect_text "$home/setup.out" 'software emulation'
   prints '<title>' fetch "https://$domain:8440/" || fail "the console does not load with the certificate from ACME"
   run 0 $first 'vt nodes list'
+  has_monitoring_files $first
   local limit unit score
   for limit in vt-server:3.0 vt-edge:3.0 vt-agent:6.5; do
     unit=${limit%:*}
@@ -260,6 +262,7 @@ step_remove() {
 step_archive() {
   give $second distribution/target/vt-[0-9]*.tar.gz
   follow $second archive
+  has_monitoring_files $second
   expect_within 600 app_answers --connect-to "::192.0.2.$second:"
   expect_within 600 nodes_online 2
   expect_within 600 ready_instances 2

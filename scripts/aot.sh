@@ -10,14 +10,33 @@ jars=$(LC_ALL=C && printf '%s:' "$dist"/lib/*.jar)
 # Cached machine code would use the instructions of this CPU, which the machine that installs a package may lack.
 common=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching)
 common+=(-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -cp "${jars%:}")
-rm -f "$dist/aot.log"
+limit=${VT_TRAINING_SECONDS:-1200}
+[[ $limit =~ ^[1-9][0-9]*$ ]] || { echo "error: VT_TRAINING_SECONDS must be a number of seconds" >&2; exit 1; }
 build() { # STEP [OPTION...] [-- ARGUMENT...]
   local step=$1 options=()
   shift
   while [ $# -gt 0 ] && [ "$1" != -- ]; do options+=("$1"); shift; done
   [ $# = 0 ] || shift
-  "$java" "${common[@]}" "${options[@]}" "-Dvt.build=$step" dev.vt.distribution.Main "$@" >> "$dist/aot.log" 2>&1 ||
-    { cat "$dist/aot.log" >&2; exit 1; }
+  timeout --kill-after 90 "$limit" "$java" "${common[@]}" "${options[@]}" "-Dvt.build=$step" dev.vt.distribution.Main "$@" > "$dist/aot.log" 2>&1 &
+  local pid=$! began=$SECONDS reported=$SECONDS status=0
+  trap 'kill $! 2>/dev/null' EXIT
+  while kill -0 $pid 2>/dev/null; do
+    sleep 0.2
+    [ $((SECONDS - reported)) -ge 20 ] || continue
+    reported=$SECONDS
+    echo "start-up caches: $step has run for $((SECONDS - began)) s; last output: $(tail -n 1 "$dist/aot.log" | cut -c1-200)" >&2
+  done
+  trap - EXIT
+  wait $pid || status=$?
+  [ $status != 0 ] || return 0
+  tail -n 30 "$dist/aot.log" >&2
+  if [ $((SECONDS - began)) -ge "$limit" ]; then
+    echo "error: start-up caches: $step did not finish in $limit s; VT_TRAINING_SECONDS=$((limit * 2)) allows more time" >&2
+  else
+    echo "error: start-up caches: $step failed with status $status: $(sed -n 's/^error: //p' "$dist/aot.log" | head -n 1)" >&2
+  fi
+  echo "the full output is in $dist/aot.log" >&2
+  exit 1
 }
 build renew -- "$dist"/lib/picocli-*.jar
 build train "-XX:AOTCacheOutput=$dist/vt.aot.new"

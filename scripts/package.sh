@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # ./dev package [--no-build]: builds the Debian package, the archive and the client archive in distribution/target.
-# --no-build packages the jars of the last build. VT_VERSION overrides the version.
+# --no-build packages the jars of the last build. VT_VERSION overrides the version, and VT_TRAINING_SECONDS limits each training run (1200).
 set -euo pipefail
 cd "$(dirname "$(readlink -f "$0")")/.."
 source scripts/common.sh
@@ -42,6 +42,7 @@ program() {
   install -m644 "${@:3}" "$tree/lib/"
   link_runtime "$tree" "$2"
   # The caches stay valid when the tree moves, as long as the jars keep their sizes and modification times.
+  say "training the start-up caches"
   scripts/aot.sh "$tree"
   rm -f "$tree/aot.log"
   chmod 644 "$tree"/*.aot "$tree"/lib/*
@@ -72,7 +73,7 @@ stage_full() {
   cp -r "$(readlink -f "$bundle_link")" "$tree/kernels/"
   for script in "$packaging"/libexec/*.sh; do install -m755 "$script" "$tree/libexec/$(basename "$script" .sh)"; done
   install -m755 $packaging/install.sh "$tree/install"
-  cp -r $packaging/systemd $packaging/nixos "$tree/share/"
+  cp -r $packaging/systemd $packaging/nixos monitoring "$tree/share/"
   cp -r docs "$tree/share/doc"
   # Two builds of one commit can differ, so the name of a release includes its content.
   echo "$version-$(cat "$tree"/vt "$tree"/*.aot "$tree"/libexec/* "$tree"/kernels/*/bundle.json | sha256sum | cut -c1-8)" > "$tree/release"
@@ -92,7 +93,7 @@ build_deb() {
   { echo '#compdef vt' && cat "$package/share/completion/vt.zsh" && echo '_vt "$@"'; } > "$root/usr/share/zsh/vendor-completions/_vt"
   install -Dm644 $packaging/debian/lintian-overrides "$root/usr/share/lintian/overrides/vt"
   mv "$package/share/doc" "$doc"
-  rm -r "$package/share" "$package/install"
+  rm -r "$package"/share/{completion,nixos,systemd} "$package/install"
   install -m644 $packaging/debian/copyright "$doc/"
   printf 'vt (%s) unstable; urgency=medium\n\n  * See the Git history.\n\n -- %s  %s\n' \
     "$version" "$(sed -n 's/^Maintainer: //p' $packaging/debian/control)" "$(date -R)" | gzip -9n > "$doc/changelog.gz"

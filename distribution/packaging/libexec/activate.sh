@@ -34,9 +34,17 @@ switch() {
 
 # Agents and edges may not be newer than their server, and would compete with its start for the CPU.
 await_server() {
-  local pid deadline=$((SECONDS + 300))
-  while pid=$(systemctl show --value --property MainPID vt-server.service) && [ "$pid" != 0 ] && [ $SECONDS -lt $deadline ]; do
+  local pid waited began=$SECONDS reported=0
+  while pid=$(systemctl show --value --property MainPID vt-server.service) && [ "$pid" != 0 ]; do
     [[ $(ss -Hltnp) != *"pid=$pid,"* ]] || return 0
+    waited=$((SECONDS - began))
+    if [ $waited -ge 300 ]; then
+      echo "vt: vt-server is not listening after $waited s, continuing; see: journalctl -u vt-server" >&2
+      return 0
+    elif [ $((waited - reported)) -ge 20 ]; then
+      reported=$waited
+      echo "vt: waiting for vt-server to start ($waited s)"
+    fi
     sleep 1
   done
 }

@@ -4,6 +4,7 @@ import dev.vt.cli.Cli;
 import dev.vt.cli.prompt.Prompt;
 import dev.vt.cli.shell.Interrupts;
 import dev.vt.cli.shell.Shell;
+import dev.vt.kernel.IoErrors;
 import dev.vt.kernel.prompt.PromptProtocol;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -27,15 +28,7 @@ public final class Main {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         if (System.getProperty("vt.build") instanceof String step) {
-            System.exit(
-                    switch (step) {
-                        case "renew" ->
-                            ClassFileUpgrade.run(
-                                    Arrays.stream(args).map(Path::of).toList());
-                        case "train" -> Training.run();
-                        case "train-server" -> ServerTraining.run();
-                        default -> throw new IllegalArgumentException("unknown vt.build step: " + step);
-                    });
+            System.exit(buildStep(step, args));
         }
         if (args.length == 1 && args[0].equals(PromptProtocol.COMMAND)) {
             Runtime.getRuntime().halt(Prompt.run(shell(new Interrupts()), new FileOutputStream(FileDescriptor.out)));
@@ -44,6 +37,22 @@ public final class Main {
         System.out.flush();
         // Library threads must not keep a finished command alive.
         Runtime.getRuntime().halt(exit);
+    }
+
+    /** Never throws, because the threads of a training server would keep the JVM alive after the main thread has died. */
+    private static int buildStep(String step, String[] args) {
+        try {
+            return switch (step) {
+                case "renew" ->
+                    ClassFileUpgrade.run(Arrays.stream(args).map(Path::of).toList());
+                case "train" -> Training.run();
+                case "train-server" -> ServerTraining.run();
+                default -> throw new IllegalArgumentException("unknown vt.build step: " + step);
+            };
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            System.err.println("error: " + IoErrors.describe(e));
+            return 1;
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.vt.distribution;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.vt.kernel.IoErrors;
 import dev.vt.kernel.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +36,12 @@ import org.jspecify.annotations.Nullable;
  * speeds up a restart and the first requests of a new leader.
  */
 final class ServerTraining {
-    private static final Duration START_LIMIT = Duration.ofMinutes(2);
-    private static final Duration REQUEST_LIMIT = Duration.ofSeconds(30);
+    private static final Duration START_LIMIT = Duration.ofMinutes(10);
+    private static final Duration REQUEST_LIMIT = Duration.ofMinutes(2);
+    /** A slow machine stops sending requests after this time. Its cache is valid, with fewer profiles. */
+    private static final Duration TRAINING_LIMIT = Duration.ofMinutes(3);
+
+    private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
     private static final int CLIENTS = 8;
     /** Beyond 1,000 calls of a method, its profile no longer changes the order of compilation. */
     private static final int PROJECTS = 400;
@@ -73,21 +80,24 @@ final class ServerTraining {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> clear(directory, running), "training-end"));
         try {
             ServerTraining training = new ServerTraining(URI.create("http://127.0.0.1:" + ports[0]));
-            training.awaitReady();
+            awaitReady(training.server, START_LIMIT, running::isAlive);
             training.bootstrap(
                     Files.readString(directory.resolve("server/bootstrap-code")).strip());
             training.requests();
             return 0;
         } catch (ExecutionException e) {
-            throw new IOException("a request of the training run failed", e);
+            throw new IOException("a request of the training run failed", e.getCause());
         }
     }
 
     /** Waits until the server's own shutdown hook has stopped it, then deletes its directory. */
     private static void clear(Path directory, Thread server) {
         try {
-            server.join();
-            Training.delete(directory);
+            if (server.join(STOP_LIMIT)) {
+                Training.delete(directory);
+            } else {
+                System.err.println("the training server did not stop; its data remains in " + directory);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete " + directory, e);
         } catch (InterruptedException e) {
@@ -104,20 +114,31 @@ final class ServerTraining {
         }
     }
 
-    private void awaitReady() throws IOException, InterruptedException {
-        Instant deadline = Instant.now().plus(START_LIMIT);
-        HttpRequest probe = HttpRequest.newBuilder(server.resolve("/readyz")).build();
-        while (Instant.now().isBefore(deadline)) {
-            try {
-                if (http.send(probe, HttpResponse.BodyHandlers.discarding()).statusCode() == 200) {
-                    return;
+    /** @throws IOException with the last answer, if the server has exited or is not ready within the limit */
+    static void awaitReady(URI server, Duration limit, BooleanSupplier running)
+            throws IOException, InterruptedException {
+        Instant deadline = Instant.now().plus(limit);
+        HttpRequest probe =
+                HttpRequest.newBuilder(server.resolve("/readyz")).timeout(limit).build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            String last;
+            do {
+                if (!running.getAsBoolean()) {
+                    throw new IOException("the training server exited before it was ready");
                 }
-            } catch (IOException notYet) {
-                // It does not listen yet.
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+                try {
+                    HttpResponse<String> response = http.send(probe, HttpResponse.BodyHandlers.ofString());
+                    if (response.statusCode() == 200) {
+                        return;
+                    }
+                    last = "/readyz returned " + response.statusCode() + ": " + response.body();
+                } catch (IOException e) {
+                    last = "/readyz did not answer: " + IoErrors.describe(e);
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
+            } while (Instant.now().isBefore(deadline));
+            throw new IOException("the training server was not ready in " + limit.toSeconds() + " s; " + last);
         }
-        throw new IOException("the server was not ready in " + START_LIMIT.toSeconds() + " s");
     }
 
     private void bootstrap(String code) throws IOException, InterruptedException {
@@ -136,11 +157,12 @@ final class ServerTraining {
         String org = call("GET", "/v1/orgs", null).at("/items/0/id").asText();
         String projects = "/v1/orgs/" + org + "/projects";
         List<Future<?>> ended = new ArrayList<>();
+        Instant deadline = Instant.now().plus(TRAINING_LIMIT);
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int client = 0; client < CLIENTS; client++) {
                 int first = client;
                 ended.add(clients.submit(() -> {
-                    for (int number = first; number < PROJECTS; number += CLIENTS) {
+                    for (int number = first; number < PROJECTS && Instant.now().isBefore(deadline); number += CLIENTS) {
                         call("POST", projects, Json.object().put("name", "project-" + number));
                         call("GET", projects, null);
                         call("GET", "/v1/cluster", null);
@@ -168,7 +190,8 @@ final class ServerTraining {
                                 : HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body)));
         HttpResponse<byte[]> response = http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() / 100 != 2) {
-            throw new IOException(method + " " + path + " returned " + response.statusCode());
+            throw new IOException(method + " " + path + " returned " + response.statusCode() + ": "
+                    + new String(response.body(), StandardCharsets.UTF_8));
         }
         return Json.parse(response.body());
     }
