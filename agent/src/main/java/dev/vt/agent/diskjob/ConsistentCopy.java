@@ -7,6 +7,7 @@ import dev.vt.runtime.channel.GuestChannel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +15,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Takes a point-in-time copy of a disk that a guest is writing to. The guest gets two seconds to freeze its file
  * system; if it does not, the copy is only {@code crash} consistent. On pools without reflinks the VM is also paused.
- * Thread-safe.
+ * A VM that is starting or stopping cannot be paused, so the copy waits for it, and is repeated if the VM starts or stops
+ * meanwhile. Thread-safe.
  */
 public final class ConsistentCopy {
     private static final Logger log = LoggerFactory.getLogger(ConsistentCopy.class);
@@ -24,6 +26,12 @@ public final class ConsistentCopy {
     /** How long the file system is certain to stay frozen, allowing for clock drift. */
     private static final Duration CERTAINLY_FROZEN = Duration.ofSeconds(4);
 
+    /** The total wait for a VM that cannot be paused yet. Half of a snapshot job's timeout, which leaves time to copy. */
+    private static final Duration MAX_WAIT = Duration.ofMinutes(5);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final int MAX_ATTEMPTS = 5;
+
     /** The limit for a copy that has none of its own. */
     public static final Duration MAX_PAUSE = Duration.ofMinutes(10);
 
@@ -32,36 +40,43 @@ public final class ConsistentCopy {
     private final String deviceId;
     private final String fsUuid;
     private final Duration maxPause;
+    private final BooleanSupplier cancelled;
 
     /**
      * @param fsUuid the UUID by which the guest identifies the file system
      * @param maxPause the VM resumes after this time even if the copy is stuck, and the copy then fails
      */
-    public ConsistentCopy(Pool pool, GuestAccess guests, String deviceId, String fsUuid, Duration maxPause) {
+    public ConsistentCopy(
+            Pool pool,
+            GuestAccess guests,
+            String deviceId,
+            String fsUuid,
+            Duration maxPause,
+            BooleanSupplier cancelled) {
         this.pool = pool;
         this.guests = guests;
         this.deviceId = deviceId;
         this.fsUuid = fsUuid;
         this.maxPause = maxPause;
+        this.cancelled = cancelled;
     }
 
     /**
      * @param holder the instance or VM that uses the disk
-     * @param copy performs the copy and returns its size
+     * @param copy performs the copy and returns its size; it may be called again after {@code undo}
      * @param undo deletes the copy if the VM did not stay paused
+     * @throws PoolException {@code BUSY} if the VM could not be kept from writing
      */
     public JobResult run(String holder, LongSupplier copy, Runnable undo) throws InterruptedException {
-        Optional<GuestChannel> channel = guests.channel(holder);
-        boolean frozen = channel.isPresent() && freeze(channel.get());
+        if (pool.pausesWriters()) {
+            return copyPaused(holder, copy, undo, true);
+        }
+        Optional<GuestChannel> frozen = freeze(holder);
         long frozenAt = System.nanoTime();
         try {
-            return pool.pausesWriters()
-                    ? copyPaused(holder, copy, undo, frozen, frozenAt)
-                    : end(copy.getAsLong(), frozen && isStillFrozen(frozenAt));
+            return end(copy.getAsLong(), frozen.isPresent() && isStillFrozen(frozenAt));
         } finally {
-            if (frozen) {
-                channel.ifPresent(this::thaw);
-            }
+            frozen.ifPresent(this::thaw);
         }
     }
 
@@ -70,23 +85,56 @@ public final class ConsistentCopy {
      * copy is {@code crash} consistent.
      */
     public JobResult runWithDataDisks(String holder, LongSupplier copy, Runnable undo) throws InterruptedException {
-        Optional<GuestChannel> frozen = guests.channel(holder);
-        if (frozen.isPresent() && !freeze(frozen.get())) {
-            frozen = Optional.empty();
+        return copyPaused(holder, copy, undo, false);
+    }
+
+    /** @param freezeCoversAll whether the guest can freeze everything that is copied */
+    private JobResult copyPaused(String holder, LongSupplier copy, Runnable undo, boolean freezeCoversAll)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+            awaitSettled(holder, deadline);
+            Optional<GuestChannel> frozen = freeze(holder);
+            try {
+                Optional<JobResult> result = attempt(holder, copy, undo, freezeCoversAll && frozen.isPresent());
+                if (result.isPresent()) {
+                    return result.get();
+                }
+            } finally {
+                frozen.ifPresent(this::thaw);
+            }
+            log.info("vm did not stay paused for a copy device={} attempt={}", deviceId, attempt);
         }
-        try {
-            return copyPaused(holder, copy, undo, false, 0);
-        } finally {
-            frozen.ifPresent(this::thaw);
+        throw new PoolException(PoolException.Problem.BUSY, "the VM ran during each attempt to copy its device");
+    }
+
+    private void awaitSettled(String holder, long deadline) throws InterruptedException {
+        if (guests.isBusy(holder)) {
+            log.info("copy waits for its vm device={} instance={}", deviceId, holder);
+        }
+        while (guests.isBusy(holder)) {
+            if (cancelled.getAsBoolean()) {
+                throw new PoolException(PoolException.Problem.CANCELLED, "the copy was cancelled");
+            }
+            if (System.nanoTime() - deadline >= 0) {
+                throw new PoolException(
+                        PoolException.Problem.BUSY,
+                        "the VM was still starting or stopping after " + MAX_WAIT.toMinutes() + " minutes");
+            }
+            Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    private JobResult copyPaused(String holder, LongSupplier copy, Runnable undo, boolean frozen, long frozenAt)
+    /** Returns empty if the VM started, stopped or could not be paused, so that there is no usable copy. */
+    private Optional<JobResult> attempt(String holder, LongSupplier copy, Runnable undo, boolean frozen)
             throws InterruptedException {
         long pausedAt = System.nanoTime();
         Optional<GuestAccess.Pause> pause = guests.pause(holder, maxPause);
+        if (pause.isEmpty() && (guests.isBusy(holder) || !pool.isFree(deviceId))) {
+            return Optional.empty();
+        }
         // The guest's thaw timer does not run while the VM is paused.
-        boolean application = frozen && isStillFrozen(frozenAt);
+        boolean application = frozen && isStillFrozen(pausedAt);
         long bytes;
         boolean stayedPaused = false;
         try {
@@ -96,15 +144,17 @@ public final class ConsistentCopy {
             // The guest's clock was paused too, and would lag further with each copy.
             guests.channel(holder).ifPresent(channel -> send("clock", () -> channel.clock(Instant.now())));
         }
-        if (!stayedPaused) {
-            undo.run();
+        Duration took = Duration.ofNanos(System.nanoTime() - pausedAt);
+        if (stayedPaused) {
+            JobResult result = end(bytes, application);
+            return Optional.of(pause.isPresent() ? result.withPauseMs(took.toMillis()) : result);
+        }
+        undo.run();
+        if (pause.isPresent() && took.compareTo(maxPause) >= 0) {
+            // Another attempt would pause the VM for as long, with the same result.
             throw new PoolException(PoolException.Problem.DRIVER_ERROR, "the VM ran while its device was copied");
         }
-        JobResult result = end(bytes, application);
-        return pause.isPresent()
-                ? result.withPauseMs(
-                        Duration.ofNanos(System.nanoTime() - pausedAt).toMillis())
-                : result;
+        return Optional.empty();
     }
 
     private static JobResult end(long bytes, boolean application) {
@@ -113,6 +163,12 @@ public final class ConsistentCopy {
 
     private static boolean isStillFrozen(long frozenAt) {
         return System.nanoTime() - frozenAt < CERTAINLY_FROZEN.toNanos();
+    }
+
+    /** Returns the guest's channel if its file system is now frozen. */
+    private Optional<GuestChannel> freeze(String holder) throws InterruptedException {
+        Optional<GuestChannel> channel = guests.channel(holder);
+        return channel.isPresent() && freeze(channel.get()) ? channel : Optional.empty();
     }
 
     private boolean freeze(GuestChannel channel) throws InterruptedException {

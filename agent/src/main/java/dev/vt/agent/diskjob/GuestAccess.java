@@ -16,6 +16,9 @@ public interface GuestAccess {
      */
     List<String> holders(String volumeId);
 
+    /** Returns whether an instance cannot be paused for now: it is starting, stopping, migrating or paused for another copy. */
+    boolean isBusy(String instanceId);
+
     /**
      * Pauses an instance's VM. Its actor resumes it after the limit, or earlier if the instance must stop.
      *

@@ -95,6 +95,17 @@ final class InstanceActor {
         return boots.metrics();
     }
 
+    /** Returns whether a VM exists or is about to, but cannot be paused for now. Any thread may call. */
+    boolean isBusy() {
+        InstanceRecord known = record();
+        return switch (known.phase()) {
+            case ALLOCATED, PREPARING, BOOTING, MOVING, DRAINING, STOPPING -> true;
+            case STARTING, READY, UNREADY -> temporaryPause.isActive() || !known.wantsToRun();
+            case PAUSED -> !known.wantsToPause();
+            case BACKOFF, FAILED, STOPPED -> false;
+        };
+    }
+
     /** Pauses the VM. It resumes at {@code until} at the latest, or earlier if the instance must stop. */
     Optional<TemporaryPause.Handle> pause(Instant until) {
         return askUninterruptibly(answer -> new InstanceMessage.Pause(until, answer), Optional.empty());

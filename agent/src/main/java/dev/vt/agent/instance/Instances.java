@@ -251,6 +251,12 @@ public final class Instances {
                 .flatMap(running -> running.actor().channel());
     }
 
+    /** See {@link GuestAccess#isBusy}. */
+    public boolean isBusy(String instanceId) {
+        Running running = actors.get(instanceId);
+        return running != null && running.actor().isBusy();
+    }
+
     /**
      * Pauses an instance's VM while its disks are copied.
      *

@@ -11,14 +11,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Pauses an instance's VM for a limited time while its disks are copied. The instance's phase does not change;
- * {@link Phase#PAUSED} is only for pauses that a user requests. Used by the instance's thread.
+ * {@link Phase#PAUSED} is only for pauses that a user requests. Used by the instance's thread; any thread may call
+ * {@link #isActive}.
  */
 final class TemporaryPause {
     private static final Logger log = LoggerFactory.getLogger(TemporaryPause.class);
 
     private final String instanceId;
     private final Supplier<VmDriver> driver;
-    private @Nullable Handle hold;
+    private volatile @Nullable Handle hold;
 
     /** The handle of one pause, compared by identity. */
     static final class Handle {

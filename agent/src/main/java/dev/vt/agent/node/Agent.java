@@ -443,6 +443,11 @@ public final class Agent implements AutoCloseable {
         }
 
         @Override
+        public boolean isBusy(String instanceId) {
+            return instances.isBusy(instanceId);
+        }
+
+        @Override
         public Optional<Pause> pause(String instanceId, Duration limit) throws InterruptedException {
             return instances.pause(instanceId, limit);
         }

@@ -135,7 +135,8 @@ final class DiskOperations {
             }
             return 0;
         };
-        return read(vm, guest, maxPause, finish, staged::close);
+        // A repeated attempt updates the same copies, and the caller deletes them.
+        return read(vm, guest, maxPause, cancelled, finish, () -> {});
     }
 
     private JobResult restored(PlannedVm vm, Operation operation, Cancellation cancellation)
@@ -165,6 +166,7 @@ final class DiskOperations {
                         vm,
                         guest,
                         ConsistentCopy.MAX_PAUSE,
+                        cancellation::isCancelled,
                         () -> sum(
                                 devices,
                                 device ->
@@ -311,6 +313,7 @@ final class DiskOperations {
                 vm,
                 snapshotId == null ? guest : Guest.OFF,
                 ConsistentCopy.MAX_PAUSE,
+                cancellation::isCancelled,
                 copy,
                 () -> sources.keySet().forEach(target -> target.pool().delete(target.id())));
     }
@@ -334,14 +337,16 @@ final class DiskOperations {
     }
 
     /** Runs a copy of all the VM's disks, so that it sees them at one point in time. */
-    private JobResult read(PlannedVm vm, Guest guest, Duration maxPause, LongSupplier copy, Runnable undo)
+    private JobResult read(
+            PlannedVm vm, Guest guest, Duration maxPause, BooleanSupplier cancelled, LongSupplier copy, Runnable undo)
             throws InterruptedException {
         String vmId = vm.vmId();
         return switch (guest) {
             case OFF -> JobResult.snapshot("application", copy.getAsLong());
             case PAUSED -> JobResult.snapshot("crash", copy.getAsLong());
             case RUNNING -> {
-                ConsistentCopy consistent = new ConsistentCopy(pool, guests, vmId, GuestChannel.KEPT_DISK, maxPause);
+                ConsistentCopy consistent =
+                        new ConsistentCopy(pool, guests, vmId, GuestChannel.KEPT_DISK, maxPause, cancelled);
                 yield vm.dataDisks().isEmpty()
                         ? consistent.run(vmId, copy, undo)
                         : consistent.runWithDataDisks(vmId, copy, undo);

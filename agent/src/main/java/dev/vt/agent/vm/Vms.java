@@ -211,6 +211,11 @@ public final class Vms {
         }
 
         @Override
+        public boolean isBusy(String vmId) {
+            return runs.isBusy(vmId);
+        }
+
+        @Override
         public Optional<Pause> pause(String vmId, Duration limit) throws InterruptedException {
             return runs.pause(vmId, limit);
         }

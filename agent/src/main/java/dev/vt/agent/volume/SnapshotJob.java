@@ -31,7 +31,13 @@ final class SnapshotJob implements JobThread.Body {
         LongSupplier take = () -> pool.takeSnapshot(volume.id(), snapshotId, cancellation::isCancelled);
         return holder == null
                 ? JobResult.snapshot("application", take.getAsLong())
-                : new ConsistentCopy(pool, guests, volume.id(), volume.planned().fsUuid(), ConsistentCopy.MAX_PAUSE)
+                : new ConsistentCopy(
+                                pool,
+                                guests,
+                                volume.id(),
+                                volume.planned().fsUuid(),
+                                ConsistentCopy.MAX_PAUSE,
+                                cancellation::isCancelled)
                         .run(holder, take, () -> pool.deleteSnapshot(volume.id(), snapshotId));
     }
 }

@@ -33,7 +33,9 @@ class InstanceActorTest extends SimulatedInstances {
         GuestAccess.Pause first = instances.pause(ID, Duration.ofMinutes(1)).orElseThrow();
         assertThat(vmPhase()).isEqualTo(VmState.Phase.PAUSED);
         assertThat(instances.pause(ID, Duration.ofMinutes(1))).isEmpty();
+        assertThat(instances.isBusy(ID)).isTrue();
         assertThat(first.end()).isTrue();
+        assertThat(instances.isBusy(ID)).isFalse();
         assertThat(vmPhase()).isEqualTo(VmState.Phase.RUNNING);
 
         // Cancelling a disk job interrupts its thread.

@@ -19,7 +19,9 @@ import dev.vt.api.node.WorkloadSpec;
 import dev.vt.api.proto.JobCredentialsResponse;
 import dev.vt.api.proto.JobStatus;
 import dev.vt.kernel.Json;
+import dev.vt.os.DiskFile;
 import dev.vt.runtime.host.HostCommand;
+import dev.vt.runtime.sim.GuestScript;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -309,6 +311,25 @@ class VolumeJobsTest {
         assertThat(server.history("inst_1")).containsExactly("booting", "ready");
         plan(List.of(), List.of());
         assertThat(server.awaitStatus("inst_1", "stopped").getExitCode()).isZero();
+    }
+
+    @Test
+    @Tag("matrix")
+    void snapshotWaitsForBootingInstance() throws Exception {
+        node.script.guests(id -> GuestScript.healthy().startingAfter(Duration.ofSeconds(4)));
+        node.start();
+        makeVolume();
+        Workloads one = Workloads.of("inst_1").mounts(new WorkloadSpec.Mount(A, "/data", false, UUID));
+        plan(List.of(), List.of(), one.running(1));
+        Await.until("started", PATIENCE, () -> node.script.count("start", "inst_1") > 0);
+        // A real VMM holds the lock of its device.
+        try (DiskFile vmm = DiskFile.read(device(A))) {
+            assertThat(vmm.tryLock()).isTrue();
+            plan(List.of(snapshot("snap_1")), List.of(), one.running(1));
+            assertThat(server.awaitJob("snap_1", PATIENCE).getStatus()).isEqualTo("succeeded");
+        }
+        assertThat(snapshotFile("snap_1")).exists();
+        assertThat(server.awaitStatus("inst_1", "ready").getReasonCode()).isEmpty();
     }
 
     /** A volume missing from the plan is left untouched, and a lost device is not recreated. */
