@@ -77,7 +77,7 @@ let
   };
 
   units = pkgs.runCommand "vt-units" { } "install -Dm644 -t $out/lib/systemd/system ${cfg.package}/lib/vt/share/systemd/*.service";
-  agentPath = with pkgs; [ bash e2fsprogs iproute2 nftables procps qemu restic squashfs-tools-ng tayga util-linux wireguard-tools ];
+  agentPath = with pkgs; [ bash crun e2fsprogs iproute2 nftables procps qemu restic squashfs-tools-ng tayga util-linux wireguard-tools ];
   startEdge = [ "" "${cfg.package}/lib/vt/libexec/start-edge /etc/vt/edge.toml /run/vt-edge/pid" ];
   hasPassword = url: url != null && builtins.match ".*(://[^/@]*:[^/@]*@|password=).*" url != null;
 in

@@ -4,6 +4,7 @@ import dev.vt.cli.Cli;
 import dev.vt.cli.prompt.Prompt;
 import dev.vt.cli.shell.Interrupts;
 import dev.vt.cli.shell.Shell;
+import dev.vt.distribution.command.Terminals;
 import dev.vt.kernel.IoErrors;
 import dev.vt.kernel.prompt.PromptProtocol;
 import java.io.BufferedOutputStream;

@@ -2,6 +2,7 @@ package dev.vt.edge;
 
 import com.google.protobuf.ByteString;
 import dev.vt.api.proto.EnrollRequest;
+import dev.vt.edge.observe.EdgeStatus;
 import dev.vt.edge.plane.EdgeIdentity;
 import dev.vt.identity.BootstrapCa;
 import dev.vt.identity.CertificateRenewal;
@@ -161,18 +162,36 @@ public final class EdgeCommands {
             err().println("vt edge status: no edge has run with this data directory");
             return UNAVAILABLE;
         }
-        int port = Json.parse(Files.readAllBytes(adminFile)).path("port").asInt();
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/status"))
-                .timeout(Duration.ofSeconds(5))
-                .build();
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            HttpResponse<byte[]> answer = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            out().println(Json.parse(answer.body()).toPrettyString());
-            return OK;
-        } catch (IOException e) {
-            log.debug("edge does not respond", e);
+        Optional<byte[]> status = fetchStatus(adminFile, "127.0.0.1");
+        if (status.isEmpty()) {
             err().println("vt edge status: the edge is not running");
             return UNAVAILABLE;
+        }
+        out().println(Json.parse(status.get()).toPrettyString());
+        return OK;
+    }
+
+    /**
+     * Returns the status of the edge that is running with this data directory; empty if none responds.
+     *
+     * @param adminHost the address of its admin port, as in a URL
+     */
+    public static Optional<EdgeStatus> readStatus(Path dataDir, String adminHost) throws InterruptedException {
+        return fetchStatus(dataDir.resolve(Edge.ADMIN_FILE), adminHost).map(body -> Json.read(body, EdgeStatus.class));
+    }
+
+    private static Optional<byte[]> fetchStatus(Path adminFile, String host) throws InterruptedException {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            int port = Json.parse(Files.readAllBytes(adminFile)).path("port").asInt();
+            HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + host + ":" + port + "/status"))
+                    .timeout(Duration.ofSeconds(5))
+                    .build();
+            HttpResponse<byte[]> answer = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            return answer.statusCode() == 200 ? Optional.of(answer.body()) : Optional.empty();
+        } catch (IOException | IllegalArgumentException e) {
+            // The file is incomplete while a starting edge writes it.
+            log.debug("edge does not respond", e);
+            return Optional.empty();
         }
     }
 

@@ -16,7 +16,8 @@ public final class JoinCommand {
                 + quoted(fingerprint) + " --token-file -" + (kind.equals("edge") ? " --edge" : "");
     }
 
-    private static String quoted(String word) {
-        return word.matches("[\\w.:-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    /** Returns the word as the shell must read it. */
+    public static String quoted(String word) {
+        return word.matches("[\\w.:/@-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -62,7 +62,9 @@ final class FirstMachine {
                 : managed.without("acme").without("acme_challenge_dir");
     }
 
-    Summary run() throws IOException, InterruptedException, SetupException {
+    Summary run(DriverChoice choice) throws IOException, InterruptedException, SetupException {
+        List<String> warnings = new ArrayList<>(checkPorts());
+        choice.check();
         startServer();
         Path code = dataDir.resolve("bootstrap-code");
         if (Files.exists(code)) {
@@ -73,7 +75,9 @@ final class FirstMachine {
                 + operator.call("api", "GET", "/v1/cluster")
                         .findPath("ca_fingerprint")
                         .asText();
-        String appDomain = configureCluster();
+        JsonNode config = operator.call("config", "get");
+        warnings.addAll(checkConfiguredPorts(config));
+        String appDomain = configureCluster(config);
         signInSudoUser(fingerprint);
         ServerAddress grpc = new ServerAddress(address, port("grpc_listen"));
         // The public address of a machine behind NAT may be unreachable from the machine itself.
@@ -81,15 +85,17 @@ final class FirstMachine {
                 host,
                 new Members.Enrollment(
                         new ServerAddress("localhost", grpc.port()), fingerprint, flags.name(), address));
-        String driver = members.startAgent(() -> operator.enrollmentToken("node"), flags.allowEmulation);
+        NodeFacts node = members.startAgent(() -> operator.enrollmentToken("node"), choice);
         members.startEdge(() -> operator.enrollmentToken("edge"));
         Optional<String> warning = awaitCertificate();
+        warning.ifPresent(warnings::add);
         boolean hasCertificate = warning.isEmpty()
                 && (settings.isTrue("acme") || settings.string("tls_cert").isPresent());
         String console = url(hasCertificate ? domain.orElseThrow() : address);
         String byFingerprint = "vt login " + url(address) + " --fingerprint " + fingerprint;
         return new Summary(
-                driver,
+                node.driver(),
+                node.isolation(),
                 new Summary.Cluster(
                         console,
                         passwordLink(console).orElse(null),
@@ -100,7 +106,31 @@ final class FirstMachine {
                         byFingerprint,
                         JoinCommand.of(operator.enrollmentToken("node"), "node", grpc.toString(), fingerprint),
                         dataDir.resolve("master.key").toString()),
-                warning.stream().toList());
+                warnings);
+    }
+
+    /** The HTTP port of an existing cluster is known only once its server runs. */
+    private List<String> checkPorts() throws IOException, InterruptedException, SetupException {
+        RoleSettings edge = RoleSettings.of(Service.EDGE);
+        List<Port> ports = new ArrayList<>(Port.ofServer(settings));
+        ports.addAll(Port.ofAgent(RoleSettings.of(Service.AGENT)));
+        if (!Files.exists(dataDir.resolve("ca.pem"))) {
+            ports.addAll(Port.http(edge, Port.HTTP));
+        }
+        ports.addAll(Port.ofEdge(edge));
+        return new PortCheck(host).require(ports, "");
+    }
+
+    private List<String> checkConfiguredPorts(JsonNode config) throws IOException, InterruptedException, SetupException {
+        List<Port> ports = new ArrayList<>(
+                Port.http(RoleSettings.of(Service.EDGE), config.findPath("http_port").asInt(Port.HTTP)));
+        int wireguard = config.findPath("wireguard_port").asInt(Port.WIREGUARD);
+        ports.add(Port.wireguard(wireguard, false));
+        return new PortCheck(host)
+                .require(ports, "").stream()
+                        .map(warning -> warning + ". Or, before you add a machine: vt config set network.wireguard_port="
+                                + (wireguard + 1))
+                        .toList();
     }
 
     private void startServer() throws IOException, InterruptedException, SetupException {
@@ -113,22 +143,13 @@ final class FirstMachine {
             host.write(Service.CONFIG_DIR.resolve("api.crt"), Files.readAllBytes(flags.tlsCert), group);
             host.write(Service.CONFIG_DIR.resolve("api.key"), Files.readAllBytes(flags.tlsKey), group);
         }
-        if (!host.isActive(Service.SERVER)) {
-            for (int port : List.of(port("listen"), port("grpc_listen"))) {
-                if (isListening(port)) {
-                    throw new SetupException(
-                            "another program listens on port " + port, "find it with: sudo ss -ltnp sport = :" + port);
-                }
-            }
-        }
         host.start(Service.SERVER, settings, restart);
         // The server opens the gRPC port last.
         host.await(Service.SERVER, "the server to start", () -> isListening(port("grpc_listen")));
     }
 
     /** Returns the domain of apps. An operator's own choice of it is replaced only by {@code --domain}. */
-    private String configureCluster() throws IOException, SetupException {
-        JsonNode config = operator.call("config", "get");
+    private String configureCluster(JsonNode config) throws IOException, SetupException {
         String current = config.findPath("app_domain").asText();
         String appDomain = flags.domain != null ? flags.domain() : current.isEmpty() ? LOCAL_APP_DOMAIN : current;
         List<String> command = new ArrayList<>(List.of("config", "set", "edge.app_domain=" + appDomain));

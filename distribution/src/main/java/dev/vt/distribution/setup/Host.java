@@ -1,7 +1,12 @@
 package dev.vt.distribution.setup;
 
 import dev.vt.agent.node.DriverReport;
+import java.io.BufferedReader;
+import java.io.FileInputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -42,8 +47,33 @@ final class Host {
         boolean holds() throws IOException, InterruptedException, SetupException;
     }
 
+    /** Returns what is still awaited, or empty. */
+    @FunctionalInterface
+    interface Obstacle {
+        Optional<String> find() throws IOException, InterruptedException, SetupException;
+    }
+
     void step(String text) {
         progress.println(text);
+    }
+
+    /** Asks on the controlling terminal, because standard input may carry a token. Empty if there is none. */
+    Optional<String> ask(String question) throws IOException {
+        InputStream terminal;
+        try {
+            terminal = new FileInputStream("/dev/tty");
+        } catch (FileNotFoundException noTerminal) {
+            return Optional.empty();
+        }
+        try (BufferedReader in = new BufferedReader(new InputStreamReader(terminal, StandardCharsets.UTF_8))) {
+            progress.print(question);
+            progress.flush();
+            return Optional.ofNullable(in.readLine());
+        }
+    }
+
+    boolean hasProgram(String name) throws IOException, InterruptedException {
+        return run("sh", "-c", "command -v \"$0\"", name).ok();
     }
 
     Result run(String... command) throws IOException, InterruptedException {
@@ -134,13 +164,17 @@ final class Host {
     /** Waits for a condition that a running service brings about. */
     void await(Service service, String what, Condition condition)
             throws IOException, InterruptedException, SetupException {
+        awaitNoObstacle(service, () -> condition.holds() ? Optional.empty() : Optional.of(what));
+    }
+
+    void awaitNoObstacle(Service service, Obstacle obstacle) throws IOException, InterruptedException, SetupException {
         long deadline = System.nanoTime() + START_LIMIT.toNanos();
-        while (!condition.holds()) {
+        for (Optional<String> what = obstacle.find(); what.isPresent(); what = obstacle.find()) {
             if (!isActive(service)) {
                 throw failure(service, service.unit() + " exited");
             }
             if (System.nanoTime() - deadline > 0) {
-                throw failure(service, "waited " + START_LIMIT.toMinutes() + " minutes for " + what);
+                throw failure(service, "waited " + START_LIMIT.toMinutes() + " minutes for " + what.get());
             }
             Thread.sleep(POLL);
         }

@@ -17,9 +17,6 @@ import java.util.stream.Collectors;
 
 /** Enrolls and starts the agent and the edge of this machine. */
 final class Members {
-    private static final String EMULATION_FIX = "enable virtualization for this machine; or, to try vt with slow"
-            + " software emulation, repeat the command with --allow-emulation";
-
     /** Creates an enrollment token only if one is needed. */
     @FunctionalInterface
     interface TokenSource {
@@ -47,16 +44,6 @@ final class Members {
                 RoleSettings.of(service).path("data_dir", service.dataDir()).resolve("certificate.pem"));
     }
 
-    /** Fails before anything is changed if no guest could run. The agent's self-test decides whether KVM really works. */
-    static void requireKvm(boolean allowEmulation) throws IOException, SetupException {
-        RoleSettings agent = RoleSettings.of(Service.AGENT);
-        boolean optional = allowEmulation || agent.isTrue("allow_emulation") || agent.isTrue("allow_weak_isolation");
-        if (!optional && !Files.exists(Path.of("/dev/kvm"))) {
-            throw new SetupException(
-                    "this machine has no /dev/kvm, so it cannot run VMs; nothing was changed", EMULATION_FIX);
-        }
-    }
-
     /** Refuses to report success for a machine that is a member of another cluster. */
     void requireSameCluster() throws IOException, SetupException {
         Path trusted = RoleSettings.of(Service.AGENT)
@@ -80,46 +67,47 @@ final class Members {
                         + trusted.getParent() + " away");
     }
 
-    /** Returns a description of the driver that runs instances. */
-    String startAgent(TokenSource tokens, boolean allowEmulation)
+    NodeFacts startAgent(TokenSource tokens, DriverChoice choice)
             throws IOException, InterruptedException, SetupException {
-        RoleSettings settings = RoleSettings.of(Service.AGENT)
+        RoleSettings base = RoleSettings.of(Service.AGENT)
                 .withDefault("run_dir", Service.RUN_DIR.toString())
                 .withDefault("kernel_bundle", Service.KERNEL_BUNDLE.toString())
                 .withDefault("server", List.of(enrollment.server().toString()));
-        if (allowEmulation) {
-            settings = settings.with("allow_emulation", true);
-        }
-        Path dataDir = settings.path("data_dir", Service.AGENT.dataDir());
-        Path runDir = settings.path("run_dir", Service.RUN_DIR);
+        Path dataDir = base.path("data_dir", Service.AGENT.dataDir());
         enroll(Service.AGENT, dataDir, tokens);
-        boolean failedBefore = DriverReport.read(runDir)
-                .filter(report -> usable(report).isEmpty())
-                .isPresent();
-        host.start(Service.AGENT, settings, failedBefore);
-        host.step("Waiting for the agent to boot a test VM");
-        host.await(Service.AGENT, "the test VM", () -> DriverReport.read(runDir).isPresent());
-        DriverReport report = DriverReport.read(runDir).orElseThrow();
-        DriverReport.Result driver = usable(report)
-                .orElseThrow(() -> new SetupException(
-                        "this machine cannot run VMs: "
-                                + report.drivers().stream()
-                                        .map(each -> each.driver() + ": " + each.unusableReason())
-                                        .collect(Collectors.joining("; ")),
-                        allowEmulation ? Service.AGENT.logCommand() : EMULATION_FIX));
+        RoleSettings settings = choice.applyTo(base);
+        DriverReport report = selfTest(settings);
+        if (NodeFacts.of(report).isEmpty() && !Fallback.isChosen(settings)) {
+            choice.offerContainers(reasons(report));
+            report = selfTest(choice.applyTo(base));
+        }
+        Optional<NodeFacts> node = NodeFacts.of(report);
+        if (node.isEmpty()) {
+            boolean containers = report.drivers().stream().anyMatch(each -> each.driver().equals("container"));
+            throw new SetupException(
+                    "this machine cannot run instances: " + reasons(report),
+                    (containers ? "containers need Linux 6.2 or later, as in Debian 13, and loop devices; see: " : "")
+                            + Service.AGENT.logCommand());
+        }
         host.await(Service.AGENT, "a connection to the server", () -> Files.exists(dataDir.resolve("plan.json")));
-        return driver.driver()
-                + switch (driver.accelerator()) {
-                    case "kvm" -> " with KVM";
-                    case "tcg" -> " with software emulation, which is slow and not for production";
-                    default -> "";
-                };
+        return node.get();
     }
 
-    private static Optional<DriverReport.Result> usable(DriverReport report) {
+    private DriverReport selfTest(RoleSettings settings) throws IOException, InterruptedException, SetupException {
+        Path runDir = settings.path("run_dir", Service.RUN_DIR);
+        boolean failedBefore = DriverReport.read(runDir)
+                .filter(report -> NodeFacts.of(report).isEmpty())
+                .isPresent();
+        host.start(Service.AGENT, settings, failedBefore);
+        host.step("Waiting for the agent to start a test instance");
+        host.await(Service.AGENT, "the test instance", () -> DriverReport.read(runDir).isPresent());
+        return DriverReport.read(runDir).orElseThrow();
+    }
+
+    private static String reasons(DriverReport report) {
         return report.drivers().stream()
-                .filter(each -> each.unusableReason() == null)
-                .findFirst();
+                .map(each -> each.driver() + ": " + each.unusableReason())
+                .collect(Collectors.joining("; "));
     }
 
     void startEdge(TokenSource tokens) throws IOException, InterruptedException, SetupException {
@@ -128,6 +116,7 @@ final class Members {
                 .withDefault("acme_challenge_dir", Service.CHALLENGE_DIR.toString());
         enroll(Service.EDGE, settings.path("data_dir", Service.EDGE.dataDir()), tokens);
         host.start(Service.EDGE, settings, false);
+        EdgeCheck.await(host, settings);
     }
 
     private void enroll(Service service, Path dataDir, TokenSource tokens)

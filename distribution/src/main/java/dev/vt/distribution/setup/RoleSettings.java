@@ -7,9 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tomlj.Toml;
+import org.tomlj.TomlArray;
+import org.tomlj.TomlPosition;
 
 /** The text of a role's configuration file. Changes keep the operator's other keys and comments. Immutable. */
 record RoleSettings(String text) {
@@ -36,13 +37,18 @@ record RoleSettings(String text) {
         return Toml.parse(text).get(key) instanceof Boolean value && value;
     }
 
+    boolean has(String key, Object value) {
+        Object found = Toml.parse(text).get(key);
+        return value.equals(found instanceof TomlArray array ? array.toList() : found);
+    }
+
     Path path(String key, Path otherwise) {
         return string(key).map(Path::of).orElse(otherwise);
     }
 
     /** @param value a string, a boolean or a list of strings */
     RoleSettings with(String key, Object value) {
-        if (value.equals(Toml.parse(text).get(key))) {
+        if (has(key, value)) {
             return this;
         }
         String rest = without(key).text;
@@ -53,9 +59,19 @@ record RoleSettings(String text) {
         return Toml.parse(text).contains(key) ? this : with(key, value);
     }
 
-    /** Only for keys whose value is on one line. */
+    /** Removes the key's line, and the further lines of a value that spans several. */
     RoleSettings without(String key) {
-        return new RoleSettings(text.replaceAll("(?m)^[ \\t]*\"?" + Pattern.quote(key) + "\"?[ \\t]*=.*\\R?", ""));
+        TomlPosition position = Toml.parse(text).inputPositionOf(key);
+        if (position == null) {
+            return this;
+        }
+        List<String> lines = new ArrayList<>(List.of(text.split("(?<=\n)")));
+        int index = position.line() - 1;
+        StringBuilder removed = new StringBuilder();
+        do {
+            removed.append(lines.remove(index));
+        } while (index < lines.size() && Toml.parse(removed.toString()).hasErrors());
+        return new RoleSettings(String.join("", lines));
     }
 
     private static String literal(Object value) {

@@ -1,7 +1,10 @@
 package dev.vt.distribution.setup;
 
+import dev.vt.cli.node.JoinCommand;
+import dev.vt.cli.shell.Shell;
 import dev.vt.control.server.launcher.ApiDomain;
 import dev.vt.distribution.command.RoleCommand;
+import dev.vt.distribution.command.Terminals;
 import dev.vt.identity.ServerAddress;
 import dev.vt.kernel.Hostname;
 import dev.vt.kernel.Json;
@@ -24,7 +27,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The command line of {@code vt setup}. */
 @Command(
@@ -37,7 +43,16 @@ import picocli.CommandLine.Option;
         })
 public final class SetupRole implements RoleCommand {
     private static final int MAX_TOKEN_BYTES = 1024;
+    /** Holds a token from standard input after a failure, so that the suggested command needs no secret. */
+    private static final Path SAVED_TOKEN = Path.of("/run/vt-setup.token");
+
     private static final String NAME = "[a-z]([a-z0-9-]{0,30}[a-z0-9])?";
+
+    @Spec
+    @Nullable
+    CommandSpec spec;
+
+    private @Nullable String token;
 
     @Option(
             names = "--domain",
@@ -112,6 +127,19 @@ public final class SetupRole implements RoleCommand {
     @Nullable
     InetAddress address;
 
+    @Option(
+            names = "--skip-port",
+            paramLabel = "PORT",
+            description = "With --join: do not require port 80 or 51820 to be free, because the cluster is configured"
+                    + " to use another one. Repeatable.")
+    List<Integer> skippedPorts = new ArrayList<>();
+
+    @Option(
+            names = "--containers",
+            description = "Run apps in containers instead of VMs, on a machine without KVM. Containers share the"
+                    + " machine's kernel, so their isolation is weaker: run only code that you trust.")
+    boolean containers;
+
     @Option(names = "--allow-emulation", description = "Run VMs without KVM if necessary, which is slow.")
     boolean allowEmulation;
 
@@ -122,6 +150,12 @@ public final class SetupRole implements RoleCommand {
     public void validate(Collection<String> problems) {
         if (name != null && !name.matches(NAME)) {
             problems.add("--name must be 1 to 32 lower-case letters, digits or dashes, starting with a letter");
+        }
+        if (containers && allowEmulation) {
+            problems.add("choose either --containers or --allow-emulation");
+        }
+        if (!List.of(Port.HTTP, Port.WIREGUARD).containsAll(skippedPorts)) {
+            problems.add("--skip-port must be 80 or 51820, the ports that a cluster can configure");
         }
         if (join == null) {
             validateNewCluster(problems);
@@ -141,8 +175,8 @@ public final class SetupRole implements RoleCommand {
     }
 
     private void validateNewCluster(Collection<String> problems) {
-        if (fingerprint != null || tokenFile != null || edge) {
-            problems.add("--fingerprint, --token-file and --edge require --join");
+        if (fingerprint != null || tokenFile != null || edge || !skippedPorts.isEmpty()) {
+            problems.add("--fingerprint, --token-file, --edge and --skip-port require --join");
         }
         if (email != null && !email.matches("[^@\\s]+@[^@\\s]+\\.[^@\\s]+")) {
             problems.add("--email must be an email address");
@@ -172,7 +206,6 @@ public final class SetupRole implements RoleCommand {
     public int run() {
         try {
             requireInstalled();
-            Members.requireKvm(allowEmulation);
             Host host = new Host(System.err);
             Summary summary = join == null ? create(host) : join(host, join);
             if (json) {
@@ -217,7 +250,7 @@ public final class SetupRole implements RoleCommand {
                     "this machine has joined a cluster, so it cannot start a new one",
                     "repeat the command with which it joined, or check it with: systemctl status vt-agent");
         }
-        return new FirstMachine(host, this).run();
+        return new FirstMachine(host, this).run(driverChoice(host));
     }
 
     private Summary join(Host host, ServerAddress server) throws IOException, InterruptedException, SetupException {
@@ -230,18 +263,77 @@ public final class SetupRole implements RoleCommand {
         Members members = new Members(
                 host, new Members.Enrollment(server, ca, name(), address(host, Optional.of(server.host()))));
         members.requireSameCluster();
-        String driver = members.startAgent(this::token, allowEmulation);
+        List<String> warnings = checkPorts(host);
+        DriverChoice choice = driverChoice(host);
+        choice.check();
+        NodeFacts node = members.startAgent(this::token, choice);
         if (edge) {
             members.startEdge(this::token);
         }
-        return new Summary(driver, null, List.of());
+        Files.deleteIfExists(SAVED_TOKEN);
+        return new Summary(node.driver(), node.isolation(), null, warnings);
+    }
+
+    /** A machine cannot read the cluster's configuration before it joins, so the default ports are assumed. */
+    private List<String> checkPorts(Host host) throws IOException, InterruptedException, SetupException {
+        List<Port> ports = new ArrayList<>(Port.ofAgent(RoleSettings.of(Service.AGENT)));
+        if (!Members.isEnrolled(Service.AGENT)) {
+            ports.add(Port.wireguard(Port.WIREGUARD, true));
+        }
+        if (edge) {
+            ports.addAll(Port.http(RoleSettings.of(Service.EDGE), Port.HTTP));
+            ports.addAll(Port.ofEdge(RoleSettings.of(Service.EDGE)));
+        }
+        ports.removeIf(port -> skippedPorts.contains(port.number()));
+        return new PortCheck(host)
+                .require(
+                        ports,
+                        "If the cluster uses another port instead of 80 or 51820 (edge.http_port,"
+                                + " network.wireguard_port), add --skip-port PORT.");
+    }
+
+    private DriverChoice driverChoice(Host host) {
+        Shell.Terminals terminals = Terminals.detect();
+        boolean interactive = !json && terminals.err() && (terminals.in() || "-".equals(tokenFile));
+        ContainerOffer offer = new ContainerOffer(question -> interactive ? host.ask(question) : Optional.empty(), flag -> {
+            if ("-".equals(tokenFile)) {
+                host.write(SAVED_TOKEN, token().getBytes(StandardCharsets.UTF_8), "root");
+            }
+            return commandWith(flag);
+        });
+        Optional<Fallback> fallback = containers
+                ? Optional.of(Fallback.CONTAINERS)
+                : allowEmulation ? Optional.of(Fallback.EMULATION) : Optional.empty();
+        return new DriverChoice(host, offer, fallback);
+    }
+
+    /** Returns this command with one more flag. */
+    String commandWith(String flag) {
+        List<String> words = new ArrayList<>(List.of("sudo", "vt", "setup"));
+        for (OptionSpec option : Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionsSet()) {
+            if (option.typeInfo().isBoolean()) {
+                words.add(option.longestName());
+                continue;
+            }
+            for (String value : option.originalStringValues()) {
+                boolean fromStdin = option.longestName().equals("--token-file") && value.equals("-");
+                words.add(option.longestName());
+                words.add(JoinCommand.quoted(fromStdin ? SAVED_TOKEN.toString() : value));
+            }
+        }
+        words.add(flag);
+        return String.join(" ", words);
     }
 
     private String token() throws IOException {
-        try (InputStream in =
-                "-".equals(tokenFile) ? System.in : Files.newInputStream(Path.of(Objects.requireNonNull(tokenFile)))) {
-            return new String(in.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.UTF_8).strip();
+        if (token == null) {
+            try (InputStream in = "-".equals(tokenFile)
+                    ? System.in
+                    : Files.newInputStream(Path.of(Objects.requireNonNull(tokenFile)))) {
+                token = new String(in.readNBytes(MAX_TOKEN_BYTES), StandardCharsets.UTF_8).strip();
+            }
         }
+        return token;
     }
 
     String domain() {

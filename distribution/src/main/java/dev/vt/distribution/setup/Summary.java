@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
  * The result of {@code vt setup}.
  *
  * @param driver how instances run on this machine
+ * @param isolation the weakest that an instance on this machine can get
  * @param cluster null on a machine that joined
  */
-record Summary(String driver, @Nullable Cluster cluster, List<String> warnings) {
+record Summary(String driver, Isolation isolation, @Nullable Cluster cluster, List<String> warnings) {
     /** @param passwordLink null if an earlier run has printed it */
     @JsonNaming(SnakeCaseStrategy.class)
     record Cluster(
@@ -28,7 +29,8 @@ record Summary(String driver, @Nullable Cluster cluster, List<String> warnings) 
 
     void print(PrintStream out) {
         out.println(cluster == null ? "OK    this machine has joined the cluster" : "OK    vt is running");
-        out.println("      VMs       " + driver);
+        out.println("      driver    " + driver);
+        out.println("      isolation " + isolation.description());
         if (cluster != null) {
             out.println("      console   " + cluster.console());
             out.println("      apps      point *." + cluster.appDomain() + " at " + cluster.address());

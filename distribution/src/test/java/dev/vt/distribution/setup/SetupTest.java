@@ -49,6 +49,9 @@ class SetupTest {
     void flagsOfTheOtherModeAreRefused() {
         assertThat(problems("--join a:1 --domain vt.example.com")).hasSize(3);
         assertThat(problems("--edge")).hasSize(1);
+        assertThat(problems("--containers --allow-emulation")).hasSize(1);
+        assertThat(problems("--skip-port 80")).hasSize(1);
+        assertThat(problems("--skip-port 443")).hasSize(2);
     }
 
     @Test

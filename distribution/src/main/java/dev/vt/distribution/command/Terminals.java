@@ -1,4 +1,4 @@
-package dev.vt.distribution;
+package dev.vt.distribution.command;
 
 import dev.vt.cli.shell.Shell;
 import java.io.IOException;
@@ -6,12 +6,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Detects which standard streams are terminals, from their links in {@code /proc/self/fd}. */
-final class Terminals {
+public final class Terminals {
     private static final int DEFAULT_WIDTH = 100;
 
     private Terminals() {}
 
-    static Shell.Terminals detect() {
+    public static Shell.Terminals detect() {
         boolean out = isTerminal(1);
         return new Shell.Terminals(isTerminal(0), out, isTerminal(2), out ? width() : DEFAULT_WIDTH);
     }
